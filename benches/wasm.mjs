@@ -88,7 +88,7 @@ function seeking() {
 }
 
 /**
- * The reads of `App.refresh` in www/app.js.
+ * The reads of `App.refresh` in www/run/app.js.
  * @param {any} playground
  */
 function readPicture(playground) {

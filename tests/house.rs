@@ -205,7 +205,7 @@ fn strings(line: &str) -> Vec<&str> {
 }
 
 /// The data that names protocols on purpose: which comparisons are offered.
-const READY: &str = "www/compare/ready.js";
+const READY: &str = "www/pages/compare/ready.js";
 
 /// True if a text names a protocol: as a word of its own or at the beginning of a path. Parts of longer
 /// names do not count, since some protocols are called by common words.

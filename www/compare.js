@@ -1,3 +1,3 @@
 // The comparison, as compare.html loads it.
 
-import "./compare/main.js";
+import "./pages/compare/main.js";

@@ -1,27 +1,27 @@
 // Boot and wiring: loads the core, makes the parts of the page, opens what the address asks for.
 
-import { createButtons, createEventLog } from "./a11y.js";
-import { addressState, followAddress } from "./address.js";
-import { App } from "./app.js";
-import { takeDrops } from "./drop.js";
-import { engine, fetchProtocol, start } from "./engine.js";
-import { createHeader } from "./header.js";
-import { applyLanguage, fetchWords, teach } from "./i18n.js";
-import { createKeys } from "./keys.js";
-import { createMeters } from "./meters.js";
-import { fetchAtFirstSign, openedIfThere } from "./opening.js";
-import { breath } from "./page.js";
-import { createName } from "./name.js";
-import { watchPromises } from "./promise.js";
-import { createSentence } from "./sentence.js";
-import { keepSession, likelyProtocol, openFromAddress, restoreSession, savedSession } from "./session.js";
-import { Stage } from "./stage/index.js";
-import { prepareSide } from "./side.js";
-import { applyTheme, watchSystemTheme } from "./theme.js";
-import { createStrip } from "./timeline/strip.js";
-import { createToasts } from "./toast.js";
-import { createTransport } from "./transport.js";
-import { createTrouble } from "./trouble.js";
+import { createButtons, createEventLog } from "./stage/buttons.js";
+import { addressState, followAddress } from "./run/url.js";
+import { App } from "./run/app.js";
+import { takeDrops } from "./lib/drop.js";
+import { engine, fetchProtocol, start } from "./core/engine.js";
+import { createHeader } from "./pages/main/header.js";
+import { applyLanguage, fetchWords, teach } from "./i18n/i18n.js";
+import { createKeys } from "./pages/main/keys.js";
+import { createMeters } from "./pages/main/meters.js";
+import { fetchAtFirstSign, openedIfThere } from "./ui/overlay-loader.js";
+import { breath } from "./run/page.js";
+import { createName } from "./pages/main/run-name.js";
+import { watchPromises } from "./pages/main/violation-watch.js";
+import { createSentence } from "./pages/main/caption.js";
+import { keepSession, likelyProtocol, openFromAddress, restoreSession, savedSession } from "./run/saved-runs.js";
+import { Stage } from "./stage/stage.js";
+import { prepareSide } from "./pages/main/side.js";
+import { applyTheme, watchSystemTheme } from "./lib/theme.js";
+import { createStrip } from "./diagram/strip.js";
+import { createToasts } from "./ui/toast.js";
+import { createTransport } from "./pages/main/transport.js";
+import { createTrouble } from "./pages/main/error-dialog.js";
 
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));

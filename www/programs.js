@@ -1,3 +1,3 @@
 // The page of people's own programs, as programs.html loads it.
 
-import "./programs/main.js";
+import "./pages/programs/main.js";

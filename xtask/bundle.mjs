@@ -8,7 +8,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
-import { EMBEDDED, LATER_STYLES, glue, notice, replacing, root, shared } from "./replace.mjs";
+import { EMBEDDED, LAZY_STYLES, glue, notice, replacing, root, shared } from "./replace.mjs";
 
 const [gluePath, out, what = "page"] = process.argv.slice(2);
 const isEmbed = what === "embed";
@@ -21,13 +21,13 @@ const AHEAD = ["frame.js", "player.js"],
 const replace = replacing({
   ...glue(gluePath),
   // As seen from pkg/page/ and pkg/embed/. In a site these lie in the folder of their version (xtask/src/dist/).
-  "/root.js": () => `const beside = new URL("./", import.meta.url);
-    export { beside as JUDGE, beside as EXPLORE, beside as COURSE, beside as FORMS, beside as PROTOCOL };
+  "www/lib/root.js": () => `const beside = new URL("./", import.meta.url);
+    export const assetAddress = (path) => new URL(path.split("/").pop(), beside);
     export const ROOT = new URL("../../", beside);
     export const SITE = new URL(/\\/version-\\w+\\/$/.test(ROOT.pathname) ? "../" : "./", ROOT);
     export const pageAddress = () => location.origin + location.pathname;`,
   ...(isEmbed && EMBEDDED),
-  ...(isPrograms && { "/opened.js": () => "export {};" }),
+  ...(isPrograms && { "www/pages/main/overlays.js": () => "export {};" }),
 });
 
 /**
@@ -36,8 +36,8 @@ const replace = replacing({
  * and they pack better.
  */
 const LATER = [
-  ...["opened", "panels/more", "panels/explore", "panels/share", "course/course", "forms/forms"],
-  "protocol/protocol",
+  ...["overlays", "panels", "forms"].map((name) => `pages/main/${name}`),
+  ...["explore", "share", "course", "editor"].map((name) => `features/${name}/${name}`),
 ].map((name) => join(root, `www/${name}.js`));
 const later = {
   name: "later",
@@ -68,8 +68,8 @@ const ENTRIES = isEmbed
     ? { scripts: ["www/programs.js"], workers: [], styles: ["www/programs.css"] }
     : {
         scripts: ["www/main.js", "www/compare.js"],
-        workers: ["www/judge/judge-worker.js", "www/explore/worker.js"],
-        styles: ["www/main.css", "www/compare.css", ...LATER_STYLES],
+        workers: ["www/features/history/history-worker.js", "www/core/search/search-worker.js"],
+        styles: ["www/main.css", "www/compare.css", ...LAZY_STYLES.map((path) => `www/${path}`)],
       };
 const scripts = await build({
   ...shared,
@@ -92,7 +92,7 @@ const editor =
     ? { outputFiles: [] }
     : await build({
         ...shared,
-        entryPoints: [`www/${EDITOR}`],
+        entryPoints: [`www/vendor/${EDITOR}`],
         entryNames: "[name]",
         format: "esm",
         banner: { js: `/*!\n${notice()}\n*/` },

@@ -20,7 +20,7 @@ export function scenarioTexts() {
 /** The paths of what the core says in other languages. */
 export const wordTables = () => files("words/zh", ".json");
 
-/** Everything that www/packed/files.js can be asked for. */
+/** Everything that www/single-file/files.js can be asked for. */
 export function packedFiles() {
   // The page of people's own programs is not among them.
   const modules = files("pkg", ".wasm").filter((path) => !path.startsWith("pkg/programs/"));

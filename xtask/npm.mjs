@@ -14,7 +14,7 @@ for (const folder of ["embed", "scenarios", "words/zh"]) mkdirSync(join(out, fol
 
 const GLUE = "pkg/consensus_playground.js";
 const ROOT = `const site = ${JSON.stringify(site)}; export const SITE = site ? new URL(site) : null;`;
-const COMMON = { ...glue(join(root, GLUE)), ...EMBEDDED, "/root.js": () => ROOT };
+const COMMON = { ...glue(join(root, GLUE)), ...EMBEDDED, "www/lib/root.js": () => ROOT };
 
 const modules = readdirSync(join(root, "pkg"))
   .filter((name) => name.endsWith(".wasm"))
@@ -63,7 +63,13 @@ const scripts = await build({
   splitting: true,
   chunkNames: "shared-[hash]",
   entryPoints: ["element", "auto", "loader"].map((name) => `www/embed/${name}.js`),
-  plugins: [replacing({ ...COMMON, "/files.js": "www/packed/asset-files.js", "/assets.js": () => ASSETS })],
+  plugins: [
+    replacing({
+      ...COMMON,
+      "www/lib/files.js": "www/single-file/asset-files.js",
+      "www/single-file/assets.js": () => ASSETS,
+    }),
+  ],
 });
 for (const { path, text } of scripts.outputFiles) writeFileSync(join(out, "embed", basename(path)), text);
 
@@ -75,8 +81,8 @@ const inline = await build({
   plugins: [
     replacing({
       ...COMMON,
-      "/files.js": "www/packed/files.js",
-      "/packed.js": () =>
+      "www/lib/files.js": "www/single-file/files.js",
+      "www/single-file/packed.js": () =>
         `const FILES = ${JSON.stringify(packed)}; export const lettersOf = (path) => FILES[path] ?? null;`,
     }),
   ],

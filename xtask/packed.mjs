@@ -3,10 +3,10 @@
 // is the address of a playground that others can open, for its links; without it links are but their text.
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { build } from "esbuild";
 import { lettersOf, packedFiles } from "./letters.mjs";
-import { LATER_STYLES, glue, notice, replacing, root, shared } from "./replace.mjs";
+import { LAZY_STYLES, glue, notice, replacing, root, shared } from "./replace.mjs";
 
 const [out, site = ""] = process.argv.slice(2);
 const GLUE = "pkg/consensus_playground.js";
@@ -30,21 +30,20 @@ async function whole(entry, texts = {}) {
   return text;
 }
 
-const BESIDE = { "/files.js": "www/packed/worker-files.js" };
+const BESIDE = { "www/lib/files.js": "www/single-file/worker-files.js" };
 const texts = {
-  JUDGING: await whole("www/judge/judge-worker.js", BESIDE),
-  SEARCHING: await whole("www/explore/worker.js", BESIDE),
-  STYLES: Object.fromEntries(await Promise.all(LATER_STYLES.map(async (path) => [basename(path), await whole(path)]))),
+  HISTORY_WORKER: await whole("www/features/history/history-worker.js", BESIDE),
+  SEARCH_WORKER: await whole("www/core/search/search-worker.js", BESIDE),
+  STYLES: Object.fromEntries(await Promise.all(LAZY_STYLES.map(async (path) => [path, await whole(`www/${path}`)]))),
 };
-const script = await whole("www/packed/main.js", {
-  "/files.js": "www/packed/files.js",
-  "/workers.js": "www/packed/workers.js",
-  "/texts.js": () =>
+const script = await whole("www/single-file/main.js", {
+  "www/lib/files.js": "www/single-file/files.js",
+  "www/lib/workers.js": "www/single-file/workers.js",
+  "www/single-file/texts.js": () =>
     Object.entries(texts)
       .map(([name, text]) => `export const ${name} = ${JSON.stringify(text)};`)
       .join("\n"),
-  "/root.js": () => `const site = ${JSON.stringify(site)}; export const SITE = site ? new URL(site) : null;
-    export const JUDGE = null, EXPLORE = null, COURSE = null, FORMS = null, PROTOCOL = null;
+  "www/lib/root.js": () => `const site = ${JSON.stringify(site)}; export const SITE = site ? new URL(site) : null;
     const isComparing = new URLSearchParams(location.search).get("view") === "compare";
     export const pageAddress = () => (SITE ? new URL(isComparing ? "compare.html" : "./", SITE).href : "");`,
 });

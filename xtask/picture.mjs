@@ -13,13 +13,13 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import * as core from "../pkg/consensus_playground.js";
-import { addWords, fetchWords, pick, translate } from "../www/i18n.js";
+import { addWords, fetchWords, pick, translate } from "../www/i18n/i18n.js";
 import pictureWords from "../www/locale/en.share.js";
-import { pictureOf } from "../www/picture.js";
-import { coloursIn } from "../www/share/colours.js";
-import { drawPicture, momentOf, momentWords, sentenceOf, titleOf } from "../www/share/picture.js";
-import { SvgPen } from "../www/share/svg-pen.js";
-import { writeSvg } from "../www/share/svg.js";
+import { pictureOf } from "../www/core/frame.js";
+import { coloursIn } from "../www/features/share/colours.js";
+import { drawPicture, momentOf, momentWords, sentenceOf, titleOf } from "../www/features/share/picture.js";
+import { SvgPen } from "../www/features/share/svg-pen.js";
+import { writeSvg } from "../www/features/share/svg.js";
 
 const ROOT = new URL("../", import.meta.url);
 /** The limits of the search for a busy moment, and of a run without steps. */
@@ -137,7 +137,7 @@ export function busiestOf(playground, moments) {
 
 /** The colours of the style sheet in a theme. @param {"light"|"dark"} theme */
 export function coloursOf(theme) {
-  return coloursIn(readFileSync(new URL("www/palette.css", ROOT), "utf8"), theme);
+  return coloursIn(readFileSync(new URL("www/ui/palette.css", ROOT), "utf8"), theme);
 }
 
 /** Widths in thousandths of the size, of the characters from the space to the tilde. */

@@ -1,7 +1,7 @@
 // The common parts of the page's bundles: the folder, the settings, and modules whose text in a bundle
 // is not that of their file.
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
@@ -21,10 +21,11 @@ export const shared = {
   target: "es2022",
 };
 
-/** Sheets that the page asks for later, each by the name of its file. */
-export const LATER_STYLES = ["judge/judge", "course/course", "explore/explore", "forms/forms", "protocol/protocol"].map(
-  (name) => `www/${name}.css`,
-);
+/** The style sheets that `addStyles` loads, below www/. In a bundle they keep only their file names. */
+export const LAZY_STYLES = [
+  ...["history", "course", "explore", "editor"].map((name) => `features/${name}/${name}.css`),
+  "pages/main/forms.css",
+];
 
 /** CodeMirror's licence, which must go wherever its code goes; all of its packages have the same. */
 export const notice = () =>
@@ -57,27 +58,31 @@ async function sheetOf(path, name) {
 
 /** The modules that an embedded run replaces. */
 export const EMBEDDED = {
-  "/sheet.js": () => sheetOf("www/embed/sheet.css", "sheetText"),
-  "/opened.js": "www/embed/hands.js",
-  "/hand-sheet.js": () => sheetOf("www/embed/hand-sheet.css", "handSheetText"),
+  "www/embed/styles.js": () => sheetOf("www/embed/styles.css", "embedStyles"),
+  "www/embed/overlay-styles.js": () => sheetOf("www/embed/overlay-styles.css", "overlayStyles"),
+  "www/pages/main/overlays.js": "www/stage/menus-and-forms.js",
 };
 
 /**
- * Puts others in the place of modules.
- * @param {Record<string, string | (() => string | Promise<string>)>} others by how the import of a module
- *   ends: the path of another file, or what makes its text
+ * An esbuild plugin that replaces modules.
+ * @param {Record<string, string | (() => string | Promise<string>)>} replacements by a module's path below the root:
+ *   the path of another file, or a function that returns the text
  */
-export function replacing(others) {
+export function replacing(replacements) {
+  // After a move the original module would be bundled without a word.
+  const missing = Object.keys(replacements).find((path) => !existsSync(join(root, path)));
+  if (missing) throw new Error(`${missing} is to be replaced in a bundle, but there is no such file`);
+  const names = new Map(Object.keys(replacements).map((name) => [join(root, name), name]));
   return {
     name: "replace",
     setup({ onLoad, onResolve }) {
-      onResolve({ filter: /\.js$/ }, ({ path }) => {
-        const name = Object.keys(others).find((end) => path.endsWith(end));
+      onResolve({ filter: /\.js$/ }, ({ path, resolveDir }) => {
+        const name = names.get(resolve(resolveDir, path));
         if (name === undefined) return undefined;
-        const other = others[name];
+        const other = replacements[name];
         return typeof other === "string" ? { path: join(root, other) } : { path: name, namespace: "replaced" };
       });
-      onLoad({ filter: /./, namespace: "replaced" }, async ({ path }) => ({ contents: await others[path]() }));
+      onLoad({ filter: /./, namespace: "replaced" }, async ({ path }) => ({ contents: await replacements[path]() }));
     },
   };
 }

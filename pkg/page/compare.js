@@ -1,4 +1,4 @@
-import{c as vt,e as tt,h as et,i as ot}from"./shared-compare-opened.js";import{A as yt,Ba as Tt,C as gt,F as O,H as bt,M as kt,N as F,Na as Ct,Oa as Ot,P as U,Q as J,R as Z,S as xt,Z as nt,a,c as y,d as x,j as pt,ja as $t,la as St,ma as q,n as L,o as ft,q as X,ra as Mt,sa as st,ta as Et,x as wt,z as Q}from"./shared.js";var N=`nodes 5
+import{c as vt,e as tt,h as et,i as ot}from"./shared-compare-overlays.js";import{A as yt,Ba as Tt,C as gt,F as O,H as bt,M as kt,N as F,Na as Ct,Oa as Ot,P as U,Q as J,R as Z,S as xt,Z as nt,a,c as y,d as x,j as pt,ja as $t,la as St,ma as q,n as L,o as ft,q as X,ra as Mt,sa as st,ta as Et,x as wt,z as Q}from"./shared.js";var N=`nodes 5
 clients 3
 seed 11
 workload register every 60..180`,ne=`nodes 5

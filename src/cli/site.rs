@@ -88,7 +88,7 @@ impl Site {
         }
         // Its source names packages, which no browser finds.
         if let Some(bundled) = site.files.remove(&format!("/pkg/page/{PACKAGES}")) {
-            site.files.insert(format!("/{PACKAGES}"), bundled);
+            site.files.insert(format!("/vendor/{PACKAGES}"), bundled);
         }
         site
     }
@@ -218,7 +218,7 @@ mod tests {
     #[test]
     fn no_page_is_served_a_script_that_names_packages() {
         let site = Site::of_sources();
-        let script = site.answer(true, &format!("/{PACKAGES}"), false);
+        let script = site.answer(true, &format!("/vendor/{PACKAGES}"), false);
         assert_eq!(script.status, 200);
         assert!(!String::from_utf8_lossy(script.body).contains("from \"@"));
     }

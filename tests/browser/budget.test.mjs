@@ -51,7 +51,7 @@ for (const language of ["en", "zh"]) {
         `all ${total} bytes after gzip -9 in ${files.length} requests`,
     );
     // Readers of Chinese fetch their words beside the English ones, which stand in for missing ones.
-    const spoken = files.filter(({ path }) => /\/(zh|words)\.js$|\/words\//.test(path));
+    const spoken = files.filter(({ path }) => /\/(zh|messages)\.js$|\/words\//.test(path));
     const words = sum(spoken, [""]);
     assert.equal(words > 0, language === "zh");
     assert.ok(words <= WORDS_MAX, `words: ${words} bytes`);

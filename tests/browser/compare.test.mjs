@@ -31,7 +31,7 @@ const goTo = (page, ms) =>
   }, ms);
 const addressOf = (page) =>
   page.evaluate(async () => {
-    const { addressOf } = await import("/compare/address.js");
+    const { addressOf } = await import("/pages/compare/url.js");
     return addressOf(globalThis.consensusComparison);
   });
 

@@ -105,7 +105,7 @@ for (const language of ["en", "zh"]) {
 }
 
 test("a history is judged when the judge can be had", async () => {
-  const { page, on, close } = await without(/part_judge|judge-worker/, "?protocol=raft&nodes=3&clients=1");
+  const { page, on, close } = await without(/part_judge|history-worker/, "?protocol=raft&nodes=3&clients=1");
   await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
   await page.evaluate(() => {
     const app = globalThis.consensusPlayground;

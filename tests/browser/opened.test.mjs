@@ -62,8 +62,8 @@ test("it is fetched at the first sign of a hand, and not before", async () => {
     (page) => page.keyboard.press("Tab"),
   ]) {
     const { page, scripts, calm, close } = await start();
-    assert.ok(!scripts.includes("opened.js"), scripts.join(" "));
-    const answered = page.waitForResponse((response) => response.url().endsWith("/opened.js"));
+    assert.ok(!scripts.includes("overlays.js"), scripts.join(" "));
+    const answered = page.waitForResponse((response) => response.url().endsWith("/overlays.js"));
     await sign(page);
     await answered;
     calm();
@@ -131,7 +131,7 @@ test("where it comes late only the last that was asked for opens", async () => {
   let release;
   const held = new Promise((resolve) => (release = resolve));
   const { page, calm, close } = await start("", {}, (context) =>
-    context.route("**/opened.js", async (route) => {
+    context.route("**/overlays.js", async (route) => {
       await held;
       await route.continue();
     }),
@@ -152,7 +152,7 @@ test("what was asked for in one run does not open in another", async () => {
   let release;
   const held = new Promise((resolve) => (release = resolve));
   const { page, calm, close } = await start("", {}, (context) =>
-    context.route("**/opened.js", async (route) => {
+    context.route("**/overlays.js", async (route) => {
       await held;
       await route.continue();
     }),
@@ -160,7 +160,7 @@ test("what was asked for in one run does not open in another", async () => {
   await page.locator("#cut").click();
   await page.evaluate(() => globalThis.consensusPlayground.openScenario("raft/figure-7"));
   release();
-  await page.evaluate(() => import("/pkg/page/opened.js"));
+  await page.evaluate(() => import("/pkg/page/overlays.js"));
   await drawn(page);
   assert.equal(await page.locator(".pop").count(), 0);
   calm();
@@ -170,7 +170,7 @@ test("what was asked for in one run does not open in another", async () => {
 test("where it cannot be had the page says so, goes on, and asks again", async () => {
   let isOff = true;
   const { page, complaints, close } = await start("", {}, (context) =>
-    context.route("**/opened.js", (route) => (isOff ? route.abort() : route.continue())),
+    context.route("**/overlays.js", (route) => (isOff ? route.abort() : route.continue())),
   );
   const toast = page.locator("#toasts .toast.bad");
   await page.locator("#header [aria-haspopup=dialog]").last().click();
@@ -207,6 +207,6 @@ test("where it cannot be had the page says so, goes on, and asks again", async (
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await page.getByRole("menuitem", { name: "Help and keys" }).click();
   await page.locator(".pop-help").waitFor();
-  for (const complaint of complaints) assert.match(complaint, /opened\.js|ERR_FAILED/, complaint);
+  for (const complaint of complaints) assert.match(complaint, /overlays\.js|ERR_FAILED/, complaint);
   await close();
 });

@@ -8,7 +8,7 @@ useBrowser();
 test("every shipped scenario opens and goes to its end without an error", async () => {
   const { page, complaints } = await open(browser, server.address, "", { hasAllFrames: true });
   const ids = await page.evaluate(async () => {
-    const { scenarioList } = await import("./engine.js");
+    const { scenarioList } = await import("./core/engine.js");
     return (await scenarioList()).map(({ id }) => id);
   });
   assert.ok(ids.length > 200, `${ids.length} scenarios`);

@@ -65,7 +65,7 @@ test("quorums are drawn as far apart as they can be, however many there are", as
   const shared = (count, ...sizes) =>
     page.evaluate(
       async ([nodes, all]) => {
-        const { namesOf, quorumSets } = await import("/quorums.js");
+        const { namesOf, quorumSets } = await import("/core/quorums.js");
         const found = quorumSets(
           all.map((size) => ({ name: "q", size })),
           nodes,

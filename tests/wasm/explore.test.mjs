@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { askedBy, linesOf, usual } from "../../www/explore/asked.js";
-import { budgetLine } from "../../www/explore/ladder.js";
+import { askedBy, linesOf, usual } from "../../www/core/search/request.js";
+import { budgetLine } from "../../www/core/search/budgets.js";
 import {
   Explorer,
   Playground,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { finder } from "../../www/forms/finding.js";
+import { finder } from "../../www/features/scenarios/finder.js";
 
 const read = (path) => JSON.parse(readFileSync(new URL(`../../${path}`, import.meta.url), "utf8"));
 const entries = read("pkg/scenarios.json");

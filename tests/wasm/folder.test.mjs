@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { historyIn } from "../../www/judge/folder.js";
+import { historyIn } from "../../www/features/history/folder.js";
 
 /** A folder as browsers hand it over, from what is in it: texts are files. */
 function folder(name, content, path = `/${name}`) {
@@ -54,7 +54,7 @@ test("page and command line know the same files", () => {
     const source = readFileSync(new URL(path, import.meta.url), "utf8");
     return source.match(/WHOLE[^=]*=\s*\[([^\]]*)\]/)[1].match(/[\w.]+(?=")/g);
   };
-  const page = names("../../www/judge/folder.js");
+  const page = names("../../www/features/history/folder.js");
   assert.ok(page.length >= 5);
   assert.deepEqual(page, names("../../crates/consistency/src/history_files/folder.rs"));
 });

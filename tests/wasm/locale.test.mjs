@@ -11,8 +11,8 @@ test("every key that a script spells out has English words", async () => {
   const known = new Set((await Promise.all(tables)).flatMap((table) => Object.keys(table.default)));
   const groups = new Set([...known].map((key) => key.split(".")[0]));
   const asked = scripts
-    // words.js has paths of fields, which look like keys.
-    .filter((file) => !file.startsWith("locale") && file !== "words.js")
+    // messages.js has paths of fields, which look like keys.
+    .filter((file) => !file.startsWith("locale") && file !== "i18n/messages.js")
     .flatMap((file) => [...readFileSync(new URL(file, www), "utf8").matchAll(/"(\w+)(?:\.[\w-]+)+"/g)])
     .filter(([text, group]) => groups.has(group) && !/\.(css|html|js|json|jsonl|txt)"$/.test(text))
     .map(([text]) => JSON.parse(text));

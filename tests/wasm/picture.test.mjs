@@ -7,12 +7,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { pick, translate } from "../../www/i18n.js";
-import { sentenceOf } from "../../www/share/picture.js";
-import { film, stretch } from "../../www/share/replay.js";
-import { SvgPen } from "../../www/share/svg-pen.js";
-import { escapeText, writeSvg } from "../../www/share/svg.js";
-import { ACTIONS, runJson } from "../../www/share/run-json.js";
+import { pick, translate } from "../../www/i18n/i18n.js";
+import { sentenceOf } from "../../www/features/share/picture.js";
+import { film, stretch } from "../../www/features/share/replay.js";
+import { SvgPen } from "../../www/features/share/svg-pen.js";
+import { escapeText, writeSvg } from "../../www/features/share/svg.js";
+import { ACTIONS, runJson } from "../../www/features/share/run-json.js";
 import { coloursOf, goToMoment, measure, openPlayground, picture } from "../../xtask/picture.mjs";
 
 const root = new URL("../../", import.meta.url);

@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
-import { translate } from "../../www/i18n.js";
-import { pictureOf } from "../../www/picture.js";
-import { momentOf, sceneOf } from "../../www/share/picture.js";
-import { SvgPen } from "../../www/share/svg-pen.js";
+import { translate } from "../../www/i18n/i18n.js";
+import { pictureOf } from "../../www/core/frame.js";
+import { momentOf, sceneOf } from "../../www/features/share/picture.js";
+import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { crosses, endpointBox, laneBetween } from "../../www/stage/lanes.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
-import { CLIENT_BASE } from "../../www/types.js";
+import { CLIENT_BASE } from "../../www/core/types.js";
 import { coloursOf, measure, openPlayground } from "../../xtask/picture.mjs";
 
 const SIZES = [

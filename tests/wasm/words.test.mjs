@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { FOR_PEOPLE, Speaker, filled } from "../../www/words.js";
+import { FOR_PEOPLE, Speaker, filled } from "../../www/i18n/messages.js";
 import zh from "../../www/locale/zh.judge.js";
 import {
   Judging,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { Speaker } from "../../www/words.js";
+import { Speaker } from "../../www/i18n/messages.js";
 import {
   coreExports,
   initSync,

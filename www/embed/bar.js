@@ -1,7 +1,7 @@
 // The bar of an embedded run: to the start, step, play, a slider over what has happened, and the speed.
 
-import { fill, h, icon } from "../dom.js";
-import { SPEEDS } from "../play.js";
+import { fill, h, icon } from "../lib/dom.js";
+import { SPEEDS } from "../run/run-playback.js";
 
 /**
  * @param {HTMLElement} host

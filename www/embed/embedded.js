@@ -2,9 +2,9 @@
 // memory, its beginning to play by itself), and with what an embed is asked for beside. A reader who does
 // something in it goes on in a run of their own; the one that is shown can be had again.
 
-import { App, isCoreError } from "../app.js";
-import { isLost } from "../core.js";
-import { engine, fetchMore, loaded } from "../engine.js";
+import { App, isCoreError } from "../run/app.js";
+import { isLost } from "../core/errors.js";
+import { engine, fetchMore, loaded } from "../core/engine.js";
 
 /** @typedef {import("./attributes.js").Asked} Asked */
 
@@ -76,7 +76,7 @@ export class Embedded extends App {
     if (this.playground && at) this.goTo(at);
   }
 
-  /** @param {import("../types.js").Action} action */
+  /** @param {import("../core/types.js").Action} action */
   act(action) {
     const { branch, index, length } = this.frame.cursor;
     if (!super.act(action)) return false;

@@ -1,12 +1,12 @@
 // Begins an embedded run: fetches what all of a page share and what the run needs, all at once, and says of it
 // what is known while the core is on its way. Fetched when the first element of a page comes into view.
 
-import { fetchProtocol, scenarioText, start } from "../engine.js";
-import { addWords, fetchWords } from "../i18n.js";
+import { fetchProtocol, scenarioText, start } from "../core/engine.js";
+import { addWords, fetchWords } from "../i18n/i18n.js";
 import english from "../locale/en.embed.js";
-import { breath } from "../page.js";
+import { breath } from "../run/page.js";
 import { Player } from "./run.js";
-import { sheetText } from "./sheet.js";
+import { embedStyles } from "./styles.js";
 
 /** @typedef {import("./attributes.js").Asked} Asked */
 
@@ -28,7 +28,7 @@ function fetchCore() {
 }
 
 function fetchStyles() {
-  styles ??= sheetText().then((text) => new CSSStyleSheet().replace(text));
+  styles ??= embedStyles().then((text) => new CSSStyleSheet().replace(text));
   styles.catch(() => (styles = null));
   return styles;
 }

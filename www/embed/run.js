@@ -1,17 +1,17 @@
 // The contents of an embedded run's shadow root: title, picture, sentence and bar; and what connects them
 // with the element.
 
-import { nodeName } from "../a11y.js";
-import { isCoreError, isLost } from "../core.js";
-import { fill, h, icon } from "../dom.js";
-import { loaded, isMoreThere } from "../engine.js";
-import { fetchWords, pick, teach, translate } from "../i18n.js";
-import { SITE } from "../root.js";
-import { Stage } from "../stage/index.js";
+import { nodeName } from "../stage/buttons.js";
+import { isCoreError, isLost } from "../core/errors.js";
+import { fill, h, icon } from "../lib/dom.js";
+import { loaded, isMoreThere } from "../core/engine.js";
+import { fetchWords, pick, teach, translate } from "../i18n/i18n.js";
+import { SITE } from "../lib/root.js";
+import { Stage } from "../stage/stage.js";
 import { createBar } from "./bar.js";
 import { Embedded } from "./embedded.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
-import { createReach } from "./reach.js";
+import { createReach } from "./interaction.js";
 
 /** @typedef {import("./attributes.js").Asked} Asked */
 /** @typedef {{index: number, length: number, ms: number, playing: boolean, protocol: string, title: string,
@@ -42,7 +42,7 @@ export class Player {
   #toldMs = 0;
   #namedMs = 0;
   #source = "";
-  /** The sentences that the run has. @type {import("../types.js").Words[]} */
+  /** The sentences that the run has. @type {import("../core/types.js").Words[]} */
   #sentences = [];
   /** Called when there is a run, before anybody else hears of it. */
   whenOpen = () => {};
@@ -505,7 +505,7 @@ export class Player {
  * The header of a scenario's text, read before the core is there.
  * @param {string} text
  * @param {"title"|"about"} keyword
- * @returns {import("../types.js").Words}
+ * @returns {import("../core/types.js").Words}
  */
 function headerWords(text, keyword) {
   const of = (/** @type {string} */ line) => new RegExp(`^${line} (.+)$`, "m").exec(text)?.[1];

@@ -1,7 +1,7 @@
 // Cuts of the network on the stage: a partition is one dashed line between the sides, anything else
 // a mark on each link that is cut. Finding out which, drawing it, and hitting it.
 
-import { CLIENT_BASE } from "../types.js";
+import { CLIENT_BASE } from "../core/types.js";
 import { laneBetween, pointAt, traceLane } from "./lanes.js";
 import { drawIcon, FONT, roundRect, textWidth } from "./pen.js";
 import { rectOf, touches } from "./place.js";
@@ -248,7 +248,7 @@ function sampleCurve(a, control, b) {
  * @param {CanvasRenderingContext2D} context
  * @param {CutShape[]} shapes
  * @param {Layout} layout
- * @param {import("../theme.js").Colours} colours
+ * @param {import("../lib/theme.js").Colours} colours
  * @param {string} caption "cut · click to heal"
  * @param {CutShape | null} hovered
  */
@@ -306,7 +306,7 @@ export function placeCaption(context, shapes, layout, caption) {
  * @param {Point} at
  * @param {import("./lanes.js").Lane} lane
  * @param {boolean} both
- * @param {import("../theme.js").Colours} colours
+ * @param {import("../lib/theme.js").Colours} colours
  */
 function drawMark(context, at, lane, both, colours) {
   context.beginPath();
@@ -362,7 +362,7 @@ function captionPlace(points, layout, w) {
 /**
  * @param {CanvasRenderingContext2D} context
  * @param {import("./place.js").Rect} rect
- * @param {import("../theme.js").Colours} colours
+ * @param {import("../lib/theme.js").Colours} colours
  * @param {string} caption
  */
 function drawCaption(context, rect, colours, caption) {
@@ -413,7 +413,7 @@ export function cutAt(shapes, layout, point, reach) {
  * The actions that heal what a shape shows.
  * @param {CutShape} shape
  * @param {CutShape[]} all
- * @returns {import("../types.js").Action[]}
+ * @returns {import("../core/types.js").Action[]}
  */
 export function healActions(shape, all) {
   if (shape.kind === "link") {

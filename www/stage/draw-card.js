@@ -1,7 +1,7 @@
 // Draws a node's card: its name, what it does, the answers it counts, its term, its timer, and the end of what it
 // holds. Pure: context, node, place, time.
 
-import { colourOfPeriod } from "../theme.js";
+import { colourOfPeriod } from "../lib/theme.js";
 import { drawCells } from "./draw-cells.js";
 import { ROWS } from "./layout.js";
 import { drawIcon, font, roundRect, textWidth, writeFitting } from "./pen.js";
@@ -9,7 +9,7 @@ import { drawIcon, font, roundRect, textWidth, writeFitting } from "./pen.js";
 /**
  * @typedef {import("./pen.js").Context} Context
  * @typedef {import("./pen.js").Colours} Colours
- * @typedef {import("../types.js").NodeState} NodeState
+ * @typedef {import("../core/types.js").NodeState} NodeState
  * @typedef {import("./layout.js").Layout} Layout
  * @typedef {import("./layout.js").NodePlace} NodePlace
  * @typedef {import("./scene.js").Look} Look

@@ -1,13 +1,13 @@
 // Draws the end of a log, or a copy of the data, as cells in the colours of their terms or versions: each with its
 // number, and below it what it says.
 
-import { colourOfPeriod } from "../theme.js";
+import { colourOfPeriod } from "../lib/theme.js";
 import { drawIcon, font, roundRect, textWidth, writeFitting } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
- * @typedef {import("../types.js").Card} Card
- * @typedef {import("../types.js").LogCell} LogCell
+ * @typedef {import("../core/types.js").Card} Card
+ * @typedef {import("../core/types.js").LogCell} LogCell
  * @typedef {{em: number, colours: import("./pen.js").Colours, areNumbers: boolean, isFaint: boolean}} Style
  */
 

@@ -4,7 +4,7 @@ import { fitText, font, textWidth } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
- * @typedef {import("../types.js").ClientState} ClientState
+ * @typedef {import("../core/types.js").ClientState} ClientState
  * @typedef {import("./scene.js").Look["words"]} Words
  */
 

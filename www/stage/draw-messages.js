@@ -1,8 +1,8 @@
 // Draws messages: the way that one has come is a line, the way ahead of it dots with an arrow; its label has the
 // colour of its term. Pure: context, what was placed, layout.
 
-import { colourOfPeriod } from "../theme.js";
-import { KIND_REPLY, KIND_REQUEST } from "../types.js";
+import { colourOfPeriod } from "../lib/theme.js";
+import { KIND_REPLY, KIND_REQUEST } from "../core/types.js";
 import { laneBetween, partOf, pointAt, spanFor, traceLane } from "./lanes.js";
 import { drawIcon, font, roundRect } from "./pen.js";
 import { pillHeight, pillOf, pillWidth, touches } from "./place.js";
@@ -12,7 +12,7 @@ import { pillHeight, pillOf, pillWidth, touches } from "./place.js";
  * @typedef {import("./pen.js").Colours} Colours
  * @typedef {import("./place.js").Placed} Placed
  * @typedef {import("./layout.js").Layout} Layout
- * @typedef {import("../types.js").Sheet} Sheet
+ * @typedef {import("../core/types.js").Sheet} Sheet
  */
 
 /** With more messages than this, their lanes would be a grey wall. */
@@ -26,7 +26,7 @@ const DOT = 6.5;
  * The look of a kind of message in lists.
  * @param {Sheet} sheet
  * @param {number} kind
- * @returns {{tone: import("../types.js").Tone, reply: boolean}}
+ * @returns {{tone: import("../core/types.js").Tone, reply: boolean}}
  */
 export function lookOf(sheet, kind) {
   if (kind === KIND_REQUEST) return { tone: "client", reply: false };

@@ -1,7 +1,7 @@
 // Draws the nodes: cards, or dots in the colour of the newest that each of them has, with a line that says what
 // these colours are. Pure: context, frame, layout, time.
 
-import { colourOfPeriod } from "../theme.js";
+import { colourOfPeriod } from "../lib/theme.js";
 import { drawCard, PAD } from "./draw-card.js";
 import { showsNumbers } from "./draw-cells.js";
 import { KEY_HEIGHT } from "./layout.js";
@@ -10,8 +10,8 @@ import { drawIcon, font, textWidth } from "./pen.js";
 /**
  * @typedef {import("./pen.js").Context} Context
  * @typedef {import("./pen.js").Colours} Colours
- * @typedef {import("../types.js").NodeState} NodeState
- * @typedef {import("../types.js").LogCell} LogCell
+ * @typedef {import("../core/types.js").NodeState} NodeState
+ * @typedef {import("../core/types.js").LogCell} LogCell
  * @typedef {import("./layout.js").Layout} Layout
  * @typedef {import("./scene.js").Look} Look
  */

@@ -9,7 +9,7 @@ const COLOURS = /** @type {const} */ (["accent", "vote", "append", "client"]);
 
 /**
  * @param {import("./pen.js").Context} context
- * @param {import("../quorums.js").QuorumSets | null} quorums
+ * @param {import("../core/quorums.js").QuorumSets | null} quorums
  * @param {import("./layout.js").Layout} layout
  * @param {import("./pen.js").Colours} colours
  */

@@ -1,15 +1,23 @@
 // The two small forms of the stage: what a client asks for, and which nodes a partition cuts off.
 
-import { clientSentence } from "../a11y.js";
-import { changeLine } from "../change.js";
-import { fill, h } from "../dom.js";
-import { lastValue, offeredOperation, partInput, partsOf, partWords, phrase, rememberAsked } from "../operations.js";
-import { readWorkload, workloadLine } from "../panels/setting-lines.js";
-import { workloadChoices } from "../panels/workloads.js";
-import { closePopover, openPanel } from "../popover.js";
+import { clientSentence } from "./buttons.js";
+import { changeLine } from "../run/change-setup.js";
+import { fill, h } from "../lib/dom.js";
+import {
+  lastValue,
+  offeredOperation,
+  partInput,
+  partsOf,
+  partWords,
+  phrase,
+  rememberAsked,
+} from "../run/operations.js";
+import { readWorkload, workloadLine } from "../run/setting-lines.js";
+import { workloadChoices } from "../run/workloads.js";
+import { closePopover, openPanel } from "../ui/popover.js";
 
-/** @typedef {import("../app.js").App} App */
-/** @typedef {import("../popover.js").Anchor} Anchor */
+/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../ui/popover.js").Anchor} Anchor */
 
 /**
  * @param {App} app

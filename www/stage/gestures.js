@@ -1,11 +1,11 @@
 // Pointer gestures on the stage: click, long press, and the two drags that cut the network. Nodes
 // and clients are real buttons over the canvas, so their clicks come from there.
 
-import { closePopover } from "../opening.js";
-import { CLIENT_BASE } from "../types.js";
+import { closePopover } from "../ui/overlay-loader.js";
+import { CLIENT_BASE } from "../core/types.js";
 import { healActions, isInside } from "./cuts.js";
 
-/** @typedef {import("./index.js").Stage} Stage */
+/** @typedef {import("./stage.js").Stage} Stage */
 /** @typedef {{x: number, y: number}} Point */
 
 const LONG_PRESS_MS = 500;
@@ -271,7 +271,7 @@ export class Gestures {
   /**
    * The line that is being dragged.
    * @param {CanvasRenderingContext2D} context
-   * @param {import("../theme.js").Colours} colours
+   * @param {import("../lib/theme.js").Colours} colours
    */
   drawStroke(context, colours) {
     const drag = this.#drag;

@@ -2,15 +2,15 @@
 // a click undelivered messages and armed timers as buttons, the next due first. A click delivers; the menu drops,
 // copies or delays. These are real buttons, so keyboard and screen reader get them for free.
 
-import { endpointName } from "../a11y.js";
-import { activeBeside, fill, h, icon } from "../dom.js";
-import { closePopover, whenOpened } from "../opening.js";
-import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../types.js";
+import { endpointName } from "./buttons.js";
+import { activeBeside, fill, h, icon } from "../lib/dom.js";
+import { closePopover, whenOpened } from "../ui/overlay-loader.js";
+import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 import { lookOf } from "./draw-messages.js";
 import { endpointBox } from "./lanes.js";
 
 /**
- * @typedef {import("../app.js").App} App
+ * @typedef {import("../run/app.js").App} App
  * @typedef {{type: "message", id: number, tone: string, reply: boolean, dead: boolean, dueMs: number, from: number}
  *   | {type: "timer", node: number, timer: number, name: string, dueMs: number}} InboxItem
  */

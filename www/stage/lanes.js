@@ -1,7 +1,7 @@
 // The curved lanes that messages travel on: one per direction, bowed to its own side, so that what goes and what
 // comes back never lie on each other; round the cards in their way, and so that a label has room on each.
 
-import { CLIENT_BASE } from "../types.js";
+import { CLIENT_BASE } from "../core/types.js";
 
 /**
  * A quadratic curve, and the part of it that lies outside both ends' outlines.

@@ -1,16 +1,16 @@
 // The menus of the stage: what can be done to a node or a message, what is impossible now and why.
 
-import { endpointName } from "../a11y.js";
-import { isCoreError } from "../core.js";
-import { h, icon } from "../dom.js";
-import { fetchMore, isMoreThere } from "../engine.js";
-import { closePopover, openMenu } from "../popover.js";
-import { MESSAGE, MESSAGE_STRIDE } from "../types.js";
+import { endpointName } from "./buttons.js";
+import { isCoreError } from "../core/errors.js";
+import { h, icon } from "../lib/dom.js";
+import { fetchMore, isMoreThere } from "../core/engine.js";
+import { closePopover, openMenu } from "../ui/popover.js";
+import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
-/** @typedef {import("../app.js").App} App */
-/** @typedef {import("../types.js").Action} Action */
-/** @typedef {import("../popover.js").Anchor} Anchor */
-/** @typedef {import("../popover.js").MenuItem} MenuItem */
+/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../core/types.js").Action} Action */
+/** @typedef {import("../ui/popover.js").Anchor} Anchor */
+/** @typedef {import("../ui/popover.js").MenuItem} MenuItem */
 
 const DELAY_MS = 50;
 
@@ -20,7 +20,7 @@ const DELAY_MS = 50;
  * @param {string} label
  * @param {string} iconName
  * @param {Action} action
- * @returns {import("../popover.js").MenuRow}
+ * @returns {import("../ui/popover.js").MenuRow}
  */
 function actionRow(app, label, iconName, action) {
   return { label, icon: iconName, reason: app.refusal(action), run: () => app.act(action) };
@@ -45,7 +45,7 @@ export function openMessageMenu(app, id, anchor, onclose) {
     h(
       "tbody",
       null,
-      label.fields.map((/** @type {import("../types.js").Field} */ field) =>
+      label.fields.map((/** @type {import("../core/types.js").Field} */ field) =>
         h("tr", null, h("th", { scope: "row" }, field.name), h("td", null, field.value)),
       ),
     ),

@@ -1,8 +1,8 @@
 // Animation while the clock stands still: messages of a by-hand run glide to a resting place on
 // their lane, and a message that is taken before it was due flies the rest of its way as a ghost.
 
-import { ease } from "../play.js";
-import { MESSAGE, MESSAGE_STRIDE } from "../types.js";
+import { ease } from "../run/run-playback.js";
+import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
 /** @typedef {{from: number, to: number, kind: number, period: number, progress: number, text: string}} Seen */
 /** @typedef {Seen & {id: number, dropped: boolean, bornWallMs: number, spanMs: number}} Ghost */
@@ -29,9 +29,9 @@ export class Motion {
 
   /**
    * A new picture replaced the former one.
-   * @param {import("../app.js").App} app
-   * @param {import("../app.js").ChangeKind} kind
-   * @param {import("../types.js").Frame | null} former
+   * @param {import("../run/app.js").App} app
+   * @param {import("../run/app.js").ChangeKind} kind
+   * @param {import("../core/types.js").Frame | null} former
    * @param {number} wallMs
    */
   pictureChanged(app, kind, former, wallMs) {
@@ -118,8 +118,8 @@ export class Motion {
 
 /**
  * The messages that the actions between two moments lost.
- * @param {import("../types.js").Playground} playground
- * @param {import("../types.js").Cursor} cursor
+ * @param {import("../core/types.js").Playground} playground
+ * @param {import("../core/types.js").Cursor} cursor
  * @param {number} fromIndex
  */
 function droppedBetween(playground, cursor, fromIndex) {

@@ -1,12 +1,12 @@
 // Helpers for every draw function: the fonts, icons as canvas paths, and a few strokes in common.
 
-import { ICON_PATHS } from "../dom.js";
+import { ICON_PATHS } from "../lib/dom.js";
 
 /**
  * A canvas's context, or a pen with the same methods that writes what it is told to draw
  * (share/svg-pen.js); such a one takes an icon's path as it is written.
  * @typedef {CanvasRenderingContext2D & {strokePath?: (path: string) => void}} Context
- * @typedef {import("../theme.js").Colours} Colours
+ * @typedef {import("../lib/theme.js").Colours} Colours
  */
 
 const FAMILY =

@@ -3,7 +3,7 @@
 // is a dot.
 
 import { endpointBox, laneBetween, partOf, pointAt, spanFor } from "./lanes.js";
-import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../types.js";
+import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
 /**
  * @typedef {{id: number, from: number, to: number, kind: number, period: number, x: number, y: number, part: number,

@@ -15,10 +15,10 @@ import { textWidth } from "./pen.js";
  *   nextNode: number, words: ReturnType<typeof stageWords>}} Look
  *
  * @typedef {object} Scene
- * @property {import("../types.js").Frame} frame
+ * @property {import("../core/types.js").Frame} frame
  * @property {number} nowMs
  * @property {import("./layout.js").Layout} layout
- * @property {import("../theme.js").Colours} colours
+ * @property {import("../lib/theme.js").Colours} colours
  * @property {import("./cuts.js").CutShape[]} cuts
  * @property {string} cutWords
  * @property {import("./cuts.js").CutShape | null} hoveredCut
@@ -26,7 +26,7 @@ import { textWidth } from "./pen.js";
  * @property {{hovered: number, selected: number, node: number}} focus
  * @property {ReturnType<import("./motion.js").Motion["liveGhosts"]>} ghosts
  * @property {Look} look
- * @property {import("../quorums.js").QuorumSets | null} quorums
+ * @property {import("../core/quorums.js").QuorumSets | null} quorums
  */
 
 /**
@@ -47,7 +47,7 @@ export function drawScene(pen, scene) {
 /**
  * The layout of a picture of that size.
  * @param {import("./pen.js").Context} pen
- * @param {import("../types.js").Frame} frame
+ * @param {import("../core/types.js").Frame} frame
  * @param {Look["words"]} words
  * @param {number} width
  * @param {number} height
@@ -70,7 +70,7 @@ export function labelWidth(pen, layout) {
 /**
  * The words that stand on nodes and clients.
  * @param {(key: string, values?: Record<string, string | number>) => string} t
- * @param {import("../types.js").Sheet} sheet
+ * @param {import("../core/types.js").Sheet} sheet
  * @param {boolean} [isOpen] whether clients can be asked for something
  */
 export function stageWords(t, sheet, isOpen = false) {

@@ -51,7 +51,7 @@ pub(super) fn page(judged: &[Judged<'_>]) -> String {
     html += &escaped(&title);
     html += "</title>\n<style>\n";
     html += include_str!("style.css");
-    html += include_str!("../../../www/judge/circle.css");
+    html += include_str!("../../../www/features/history/cycle.css");
     html += "</style>\n<body>\n";
     let _ = writeln!(html, "<h1>{}</h1>", escaped(&title));
     html += "<p class=\"key\"><span>operation</span><span class=\"of-point\">takes effect</span>\

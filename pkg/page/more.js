@@ -1,1 +1,0 @@
-import{a}from"./shared-explore-more-protocol.js";import"./shared-explore-forms-more-protocol.js";import"./shared-explore-more-opened-protocol.js";import"./shared-explore-forms-more-opened-protocol.js";import"./shared-course-explore-more-protocol.js";import"./shared-course-explore-forms-more-protocol.js";import"./main.js";import"./shared.js";export{a as panels};

@@ -1,0 +1,1 @@
+import{a}from"./shared-editor-explore-panels.js";import"./shared-editor-explore-forms-panels.js";import"./shared-editor-explore-overlays-panels.js";import"./shared-editor-explore-forms-overlays-panels.js";import"./shared-course-editor-explore-panels.js";import"./shared-course-editor-explore-forms-panels.js";import"./main.js";import"./shared.js";export{a as panels};

@@ -1,0 +1,39 @@
+// One order for the search worker, as a promise: for callers that need the result and show no progress.
+
+import { learn } from "../../i18n/i18n.js";
+import { searchWorker } from "../../lib/workers.js";
+
+/**
+ * @typedef {{view?: import("./search.js").View, story?: import("./search.js").Story | null,
+ *   survey?: import("../../../src/page/types.js").Survey, problem?: string}} Result
+ */
+
+/**
+ * @param {import("./search-worker.js").Job} job
+ * @param {AbortSignal} signal ends the worker
+ * @returns {Promise<Result | null>} null if it was aborted
+ */
+export function runJob(job, signal) {
+  return new Promise((resolve) => {
+    if (signal.aborted) return resolve(null);
+    const worker = searchWorker();
+    /** @type {Result["view"]} */
+    let view;
+    const end = (/** @type {Result | null} */ result) => {
+      worker.terminate();
+      resolve(result);
+    };
+    signal.addEventListener("abort", () => end(null));
+    worker.onerror = (event) => {
+      event.preventDefault();
+      end({ problem: event.message || "the worker has stopped" });
+    };
+    worker.onmessage = ({ data }) => {
+      learn(data);
+      if (data.kind === "progress") view = data.view;
+      else end({ view, story: data.story, survey: data.survey, problem: data.why });
+    };
+    worker.postMessage(job);
+    worker.postMessage({ kind: "caption", caption: { language: "en", title: "", note: "" } });
+  });
+}

@@ -1,0 +1,129 @@
+// One search in a worker of its own: advanced in slices, so that it can be paused between two of them,
+// and told of a few times a second. Bundled alone; the page starts it by its address.
+// Surveys of many seeds run here, too.
+
+import { Explorer, hintRequest, reasonsOf, surveyOf, transcriptOf } from "../../../pkg/consensus_playground.js";
+import { loaded, start } from "../engine.js";
+import { withWordings } from "../worker-templates.js";
+
+/** The length of a slice: short enough that pausing feels like pausing. */
+const SLICE_MS = 40;
+const TELL_EVERY_MS = 200;
+
+/** @typedef {import("./search.js").Caption} Caption */
+/** @typedef {import("./search.js").Story} Story */
+/**
+ * @typedef {{kind: "explore", text: string, request: string} | {kind: "survey", text: string, seeds: number}
+ *   | {kind: "hint", text: string, challenge: import("../../../src/page/types.js").Challenge}} Job
+ */
+/** @typedef {Job | {kind: "pause"} | {kind: "go"} | {kind: "caption", caption: Caption}} Order */
+
+const scope =
+  /** @type {{postMessage(message: unknown): void, onmessage: ((event: MessageEvent<Order>) => void) | null}} */ (
+    /** @type {unknown} */ (self)
+  );
+
+let paused = false;
+/** Goes on after a pause. */
+let goOn = () => {};
+/** Takes the words for what was found. @type {(caption: Caption) => void} */
+let hear = () => {};
+/** Those words: the page knows them as soon as it has been told of a finding. @type {Promise<Caption>} */
+const captioned = new Promise((resolve) => (hear = resolve));
+
+scope.onmessage = ({ data }) => {
+  if ("text" in data) {
+    work(data).catch((error) => scope.postMessage({ kind: "failed", ...reason(error) }));
+    return;
+  }
+  if (data.kind === "caption") {
+    hear(data.caption);
+    return;
+  }
+  paused = data.kind === "pause";
+  if (!paused) goOn();
+};
+
+/** @param {unknown} error */
+function reason(error) {
+  const known = typeof error === "object" && error !== null && !(error instanceof Error) && "message" in error;
+  // An error in the core's words is about the request; anything else is a core that went down.
+  return known ? withWordings({ why: String(error.message), down: false }) : { why: String(error), down: true };
+}
+
+/** @param {Job} job */
+async function work(job) {
+  const { memory } = await start();
+  if (job.kind === "survey") {
+    scope.postMessage({ kind: "done", survey: await loaded(() => surveyOf(job.text, job.seeds)) });
+  } else if (job.kind === "hint") {
+    const { challenge } = job;
+    await explore(
+      job.text,
+      await loaded(() => hintRequest(challenge.start, challenge.solution, challenge.goal)),
+      memory,
+    );
+  } else await explore(job.text, job.request, memory);
+}
+
+/** @param {string} text @param {string} request @param {WebAssembly.Memory} memory */
+async function explore(text, request, memory) {
+  const explorer = await loaded(() => Explorer.fromText(text, request));
+  let word = "running";
+  let states = 64;
+  let searchedMs = 0,
+    toldAt = 0;
+  const tell = () => {
+    toldAt = performance.now();
+    scope.postMessage(
+      withWordings({
+        kind: "progress",
+        view: explorer.view(),
+        isRandomised: explorer.isRandomised(),
+        searchedMs,
+        memoryBytes: memory.buffer.byteLength,
+      }),
+    );
+  };
+  while (word === "running") {
+    if (paused) {
+      tell();
+      await new Promise((resolve) => (goOn = () => resolve(undefined)));
+    }
+    const began = performance.now();
+    word = explorer.advance(states);
+    const tookMs = performance.now() - began;
+    searchedMs += tookMs;
+    const fitting = states * (SLICE_MS / Math.max(tookMs, 0.1));
+    states = Math.max(1, Math.round(Math.min(states * 2, Math.max(states / 2, fitting))));
+    if (performance.now() - toldAt > TELL_EVERY_MS) tell();
+    await breath();
+  }
+  tell();
+  scope.postMessage(withWordings({ kind: "done", story: word === "found" ? await told(explorer, text) : null }));
+}
+
+/**
+ * The run to what was found, with its transcript and reasons where they can be had.
+ * @param {{story(language: string, title: string, note: string): Story | null}} explorer
+ * @param {string} text the scenario that was searched
+ * @returns {Promise<Story | null>}
+ */
+async function told(explorer, text) {
+  const { language, title, note } = await captioned;
+  const story = await loaded(() => explorer.story(language, title, note));
+  if (!story) return null;
+  const transcript = await loaded(() => transcriptOf(story.text)).catch(() => undefined);
+  const reasons = await loaded(() => reasonsOf(text, story.text, story.lines.length)).catch(() => undefined);
+  return { ...story, transcript, reasons };
+}
+
+const { port1, port2 } = new MessageChannel();
+
+/** Lets orders in; a timer would wait four milliseconds each time. */
+function breath() {
+  return new Promise((resolve) => {
+    port1.onmessage = resolve;
+    port2.postMessage(null);
+  });
+}

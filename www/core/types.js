@@ -1,0 +1,93 @@
+// The page's names for what the core hands over. The types are written from the Rust ones (src/page/types.rs); here is
+// only what the page adds to them, and the numbers of messages.
+
+/** Titles that nobody wrote in a language may be missing. @typedef {Partial<import("../../src/page/types.js").LanguageWords>} Words */
+/** @typedef {import("../../src/page/types.js").Field} Field */
+/** @typedef {import("../../src/page/types.js").LogCell} LogCell */
+/** @typedef {import("../../src/page/types.js").LogView} LogView */
+/** @typedef {import("../../src/page/types.js").NodeView} NodeView */
+/** @typedef {import("../../src/page/types.js").Card} Card */
+/** @typedef {import("../../src/page/types.js").NextView} NextAction */
+/** @typedef {import("../../src/page/types.js").TimerFrame} TimerState */
+/** @typedef {import("../../src/page/types.js").NodeFrame} NodeState */
+/** @typedef {import("../../src/page/types.js").ClientFrame} ClientState */
+/** @typedef {import("../../src/page/types.js").CursorView} Cursor */
+/** @typedef {import("../../src/page/types.js").LastView} LastAction */
+/** @typedef {import("../../src/page/types.js").CheckState} Check */
+/** @typedef {import("../../src/page/types.js").RuleState} RuleState */
+/** @typedef {import("../../src/page/types.js").NoteView} Note */
+/** @typedef {import("../../src/page/types.js").LabelView} MessageLabel */
+/** @typedef {import("../../src/page/types.js").Tone} Tone */
+/** @typedef {import("../../src/page/types.js").MessageKind} MessageKind */
+/** @typedef {import("../../src/page/types.js").Quorum} Quorum */
+/** @typedef {import("../../src/page/types.js").Formula} Formula */
+/** @typedef {import("../../src/page/types.js").Meter} Meter */
+/** @typedef {import("../../src/page/types.js").About} About */
+/** @typedef {import("../../src/page/types.js").MetricsView} Metrics */
+/** @typedef {import("../../src/page/types.js").TradeoffView} Tradeoff */
+
+/**
+ * An enum whose variants carry values: an object that has one of their names.
+ * @template T
+ * @typedef {{[Name in T extends unknown ? keyof T : never]?: Extract<T, Record<Name, unknown>>[Name]}} OneOf
+ */
+
+/**
+ * An error, of the core or of the page itself, which knows no line.
+ * @typedef {import("../../src/page/types.js").SessionError} SessionError
+ * @typedef {Omit<SessionError, "line" | "column"> & Partial<SessionError>} CoreError
+ */
+
+/**
+ * @typedef {import("../../src/page/types.js").Setting} SettingOfRust
+ * @typedef {Omit<SettingOfRust, "range"> & {range: OneOf<SettingOfRust["range"]>}} Setting
+ * @typedef {import("../../src/page/types.js").Sheet} SheetOfRust
+ */
+
+/**
+ * In another language than English with the letter of its periods, and with what ids are called.
+ * @typedef {Omit<SheetOfRust, "settings"> & {settings: Setting[], letter?: string, names?: Record<string, string>}} Sheet
+ * @typedef {{id: string, protocol: string, protocolTitle: string, title: Words, about: Words}} ScenarioEntry
+ * @typedef {{type: string, [key: string]: any}} Action
+ */
+
+/**
+ * A run in the core. What the source has and the committed package not yet is taken as it comes.
+ * @typedef {import("../../pkg/consensus_playground.js").Playground & {speaker?: import("../i18n/messages.js").Speaker | null}
+ *   & {[newer: string]: any}} Playground
+ */
+
+/** @typedef {{playground: Playground, sheet: Sheet, about: About, frame: Frame}} Run */
+
+/**
+ * The page's cache of one moment; `app.frame`.
+ * @typedef {{cursor: Cursor, nodes: NodeState[], clients: ClientState[], messages: Int32Array,
+ *   cuts: number[][], last: LastAction, note: Note|null, checks: Check[], rules: RuleState[],
+ *   next: NextAction|null}} Frame
+ */
+
+/**
+ * @typedef {null | {type: "node", node: number} | {type: "message", id: number}
+ *   | {type: "client", client: number}} Selection
+ */
+
+/** Numbers per message in `frame.messages`, and what stands where. */
+export const MESSAGE_STRIDE = 9;
+export const MESSAGE = Object.freeze({
+  id: 0,
+  from: 1,
+  to: 2,
+  kind: 3,
+  sentMs: 4,
+  dueMs: 5,
+  lost: 6,
+  dead: 7,
+  sentIndex: 8,
+});
+
+/** Endpoints from this number on are clients. */
+export const CLIENT_BASE = 1000;
+
+/** Message kinds that every protocol shares: what clients ask and what they are told. */
+export const KIND_REQUEST = 200;
+export const KIND_REPLY = 201;

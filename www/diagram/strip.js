@@ -1,0 +1,430 @@
+// Time as a strip below the stage: the whole branch at one width, its messages as fine lines, marks where
+// something was told or broken, and the present moment to drag. It opens into the diagram.
+
+import { fill, h, icon } from "../lib/dom.js";
+import { whenOpened } from "../ui/overlay-loader.js";
+import { colourOfPeriod, readColours } from "../lib/theme.js";
+import { CLIENT_BASE } from "../core/types.js";
+import { Reigns } from "./leader-spans.js";
+import { A, B, CODE, Code, Rows, SENT } from "./rows.js";
+
+/** @typedef {import("../run/app.js").App} App */
+/** @typedef {{id: number, parent: number|null, at: number, length: number}} Branch */
+
+const PAD = 14;
+/** The bars of who led, and the room below the lines for marks. */
+const BAR = { y: 2.5, height: 15 };
+const TOP = 22;
+const BOTTOM = 13;
+/** Whoever presses so near to what broke means that moment. */
+const NEAR_PX = 10;
+/** A hand that moves so far drags. */
+const DRAG_PX = 8;
+/** The number of lines that show the density; more only cost time. */
+const LINES_MAX = 2500;
+/** A run that goes on gets new room in steps, so that the strip stands still between them. */
+const GROWTH = 1.4;
+const BRANCHES_NAMED = 3;
+
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ */
+export function createStrip(host, app) {
+  const strip = new Strip(host, app);
+  app.on("change", () => strip.ask());
+  app.on("tick", () => strip.follow());
+  app.on("open", () => strip.onOpen());
+  // A verdict is drawn there: which operations cannot be put in an order.
+  app.on("tab", (id) => strip.openFor(id === "consistency"));
+  for (const event of ["theme", "language"]) app.on(event, () => requestAnimationFrame(() => strip.refresh()));
+}
+
+class Strip {
+  #frameAsked = 0;
+  #key = "";
+  /** The end of the strip, in actions. */
+  #extent = 1;
+  #recorded = 0;
+  /** @type {{past: HTMLCanvasElement, future: HTMLCanvasElement}} the lines in both their strengths */
+  #lines = { past: h("canvas"), future: h("canvas") };
+  #waysKey = "";
+  /** @type {{update(): void} | null} */
+  #diagram = null;
+  #isOpen = false;
+  #isDown = false;
+  /** True if a panel has opened it. */
+  #isLent = false;
+
+  /** @param {HTMLElement} host @param {App} app */
+  constructor(host, app) {
+    this.app = app;
+    this.host = host;
+    this.rows = new Rows(app.playground);
+    this.colours = readColours();
+    this.reigns = new Reigns(app, () => this.ask());
+    this.canvas = h("canvas", { "aria-hidden": "true" });
+    this.ways = h("div", { class: "strip-ways", role: "group" });
+    this.slider = h("div", { class: "strip-slider", role: "slider", tabindex: "0", "aria-valuemin": "0" }, this.canvas);
+    this.button = h("button", { type: "button", class: "plain strip-open", "aria-expanded": "false" });
+    this.button.addEventListener("click", () => this.toggle());
+    this.strip = h("div", { class: "strip" }, this.slider, this.ways);
+    fill(host, this.strip, this.button);
+    new ResizeObserver(() => this.ask()).observe(this.slider);
+    this.#listen();
+  }
+
+  // ---- what happens outside
+
+  onOpen() {
+    this.#isDown = false;
+    this.rows = new Rows(this.app.playground);
+    this.#recorded = this.app.frame.cursor.length;
+    this.#extent = Math.max(1, this.#recorded);
+    this.refresh();
+  }
+
+  /** Draws everything anew. */
+  refresh() {
+    this.colours = readColours();
+    this.#key = this.#waysKey = "";
+    this.#name();
+    this.ask();
+  }
+
+  ask() {
+    this.#diagram?.update();
+    if (this.#frameAsked || this.#isOpen) return;
+    this.#frameAsked = requestAnimationFrame(() => {
+      this.#frameAsked = 0;
+      if (this.#isDown) return;
+      try {
+        this.#draw();
+      } catch {
+        // A core that went down is asked no more; that it did is said elsewhere.
+        this.#isDown = true;
+      }
+    });
+  }
+
+  follow() {
+    if (this.app.playing) this.ask();
+  }
+
+  /** Opens the diagram where a panel draws in it, and closes it after that. @param {boolean} isDrawnIn */
+  openFor(isDrawnIn) {
+    const isWide = matchMedia("(min-width: 861px)").matches;
+    if (isWide && isDrawnIn !== this.#isOpen && (isDrawnIn || this.#isLent)) {
+      this.toggle();
+      this.#isLent = isDrawnIn;
+    }
+  }
+
+  /** Opens the diagram in the place of the strip, or closes it. */
+  toggle() {
+    this.#isLent = false;
+    const show = () => {
+      this.#isOpen = !this.#isOpen;
+      this.host.classList.toggle("tall", this.#isOpen);
+      this.strip.hidden = this.#isOpen;
+      this.#name();
+      this.ask();
+    };
+    if (this.#diagram) show();
+    else
+      whenOpened(this.app, ({ createDiagram }) => {
+        const room = h("div", { class: "diagram" });
+        this.host.prepend(room);
+        show();
+        this.#diagram = createDiagram(room, this.app);
+      });
+  }
+
+  #name() {
+    const { app, button, slider } = this;
+    const words = app.t(this.#isOpen ? "strip.close" : "strip.open");
+    fill(button, icon(this.#isOpen ? "down" : "up"), h("span", { class: "wide-only" }, words));
+    button.setAttribute("aria-label", words);
+    button.setAttribute("aria-expanded", String(this.#isOpen));
+    slider.setAttribute("aria-label", app.t("strip.label"));
+  }
+
+  // ---- hands
+
+  #listen() {
+    const { app, slider } = this;
+    let from = -1;
+    let isDragged = false;
+    const go = (/** @type {PointerEvent} */ event, isPress = false) => {
+      const box = slider.getBoundingClientRect();
+      const room = Math.max(1, box.width - 2 * PAD);
+      const at = ((event.clientX - box.left - PAD) / room) * this.#extent;
+      const { branch, index } = app.frame.cursor;
+      const broken = isPress ? this.#brokenNear(at, (NEAR_PX / room) * this.#extent) : undefined;
+      const wanted = broken ?? Math.max(0, Math.min(this.#length(), Math.round(at)));
+      if (wanted !== index) app.seek(branch, wanted);
+    };
+    slider.addEventListener("pointerdown", (event) => {
+      if (event.button !== 0) return;
+      from = event.clientX;
+      isDragged = event.pointerType !== "touch";
+      if (!isDragged) return;
+      slider.setPointerCapture(event.pointerId);
+      go(event, true);
+    });
+    slider.addEventListener("pointermove", (event) => {
+      if (from < 0) return;
+      // A finger that only passes over it scrolls, and changes nothing.
+      isDragged ||= Math.abs(event.clientX - from) > DRAG_PX;
+      if (isDragged) go(event);
+    });
+    slider.addEventListener("pointerup", (event) => {
+      if (from >= 0 && !isDragged) go(event, true);
+      from = -1;
+    });
+    slider.addEventListener("pointercancel", () => (from = -1));
+    slider.addEventListener("keydown", (event) => {
+      const { branch, index } = app.frame.cursor;
+      const to = { PageUp: index + 10, PageDown: index - 10, Home: 0, End: this.#length() }[event.key];
+      const step = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key];
+      if (to === undefined && !step) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (step) app.step(/** @type {1 | -1} */ (step));
+      else app.seek(branch, Math.min(this.#length(), to ?? 0));
+    });
+    this.ways.addEventListener("click", (event) => {
+      const button = /** @type {HTMLElement} */ (event.target).closest("button");
+      if (button) app.seek(Number(button.dataset.branch), app.frame.cursor.index);
+    });
+  }
+
+  /** The visible length of the branch: while a lesson tells it, what comes is to be guessed. */
+  #length() {
+    return Math.min(this.app.frame.cursor.length, this.app.toldUntil);
+  }
+
+  /** The moment at which a promise broke, if one is as near. @param {number} at @param {number} reach */
+  #brokenNear(at, reach) {
+    const { violations } = this.rows.eventful(this.app.frame.cursor.branch, this.#length());
+    return violations
+      .map((action) => action + 1)
+      .filter((moment) => Math.abs(moment - at) <= reach)
+      .sort((one, other) => Math.abs(one - at) - Math.abs(other - at))[0];
+  }
+
+  // ---- drawing
+
+  #draw() {
+    const { app, canvas, slider } = this;
+    if (!app.frame) return;
+    const { branch, index } = app.frame.cursor;
+    const length = this.#length();
+    const width = slider.clientWidth;
+    const height = slider.clientHeight;
+    if (width < 2 * PAD || height < TOP + BOTTOM) return;
+    if (length <= this.#recorded) this.#extent = Math.max(1, this.#recorded);
+    while (length > this.#extent) this.#extent = Math.ceil(this.#extent * GROWTH + 20);
+    const x = (/** @type {number} */ at) => PAD + (at / this.#extent) * (width - 2 * PAD);
+    const bottom = height - BOTTOM;
+    const ratio = Math.min(3, devicePixelRatio || 1);
+    const key = [branch, length, this.#extent, width, height, ratio].join();
+    if (key !== this.#key) {
+      this.#key = key;
+      this.#drawLines(width, height, ratio, x, bottom, length);
+    }
+    const context = sized(canvas, width, height, ratio);
+    const now = x(index);
+    const { past, future } = this.#lines;
+    const cut = Math.round(now * ratio);
+    context.setTransform(1, 0, 0, 1, 0, 0);
+    if (cut > 0) context.drawImage(past, 0, 0, cut, past.height, 0, 0, cut, past.height);
+    if (cut < future.width)
+      context.drawImage(future, cut, 0, future.width - cut, future.height, cut, 0, future.width - cut, future.height);
+    context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    this.#drawReigns(context, x, index, length);
+    this.#drawMarks(context, x, bottom, length);
+    context.fillStyle = this.colours.ink;
+    context.fillRect(now - 1.25, 0, 2.5, bottom + BOTTOM);
+    context.beginPath();
+    context.arc(now, TOP + 1, 5, 0, 2 * Math.PI);
+    context.fill();
+    context.strokeStyle = this.colours.panel;
+    context.lineWidth = 1.5;
+    context.stroke();
+    this.#showWays(branch, x, width);
+    this.#tell(index, length);
+  }
+
+  /**
+   * @param {number} width @param {number} height @param {number} ratio
+   * @param {(index: number) => number} x
+   * @param {number} bottom
+   * @param {number} length
+   */
+  #drawLines(width, height, ratio, x, bottom, length) {
+    const { app, colours } = this;
+    const lanes = app.frame.nodes.length;
+    const top = TOP;
+    const y = (/** @type {number} */ node) => top + (lanes < 2 ? 0.5 : node / (lanes - 1)) * (bottom - top);
+    const every = Math.ceil(length / LINES_MAX);
+    const path = new Path2D();
+    this.rows.each(app.frame.cursor.branch, 0, length, length, (data, offset, index) => {
+      const [from, to] = [data[offset + A], data[offset + B]];
+      if (data[offset + CODE] !== Code.DELIVER || index % every !== 0 || from >= CLIENT_BASE || to >= CLIENT_BASE)
+        return;
+      path.moveTo(x(data[offset + SENT]), y(from));
+      path.lineTo(x(index + 1), y(to));
+    });
+    const rails = new Path2D();
+    for (let node = 0; node < lanes && lanes <= 12; node++) {
+      rails.moveTo(PAD, y(node));
+      rails.lineTo(width - PAD, y(node));
+    }
+    // Many lines that cross are each fainter, or they would come to a dark bar.
+    const share = Math.min(1, Math.max(0.25, ((width - 2 * PAD) / this.#extent / 6) * (5 / Math.max(5, lanes))));
+    for (const [canvas, colour, strength] of /** @type {const} */ ([
+      [this.#lines.past, colours.ink, 0.8 * share],
+      [this.#lines.future, colours.soft, 0.4 * Math.sqrt(share)],
+    ])) {
+      const context = sized(canvas, width, height, ratio);
+      context.lineWidth = 1;
+      context.strokeStyle = colours.line;
+      context.stroke(rails);
+      context.lineWidth = 0.9;
+      context.globalAlpha = strength;
+      context.strokeStyle = colour;
+      context.stroke(path);
+    }
+  }
+
+  /**
+   * The leaders over time, each bar in the colour of its term and with its number.
+   * @param {CanvasRenderingContext2D} context
+   * @param {(index: number) => number} x
+   * @param {number} present
+   * @param {number} length
+   */
+  #drawReigns(context, x, present, length) {
+    const { app, colours } = this;
+    context.font = "12px system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'Noto Sans CJK SC', sans-serif";
+    context.textBaseline = "middle";
+    context.lineWidth = 0.8;
+    for (const { node, role, period, from, to } of this.reigns.upTo(length)) {
+      const left = x(from);
+      const width = Math.max(3, x(to) - left);
+      context.globalAlpha = from > present ? 0.55 : 1;
+      context.beginPath();
+      context.roundRect(left, BAR.y, width, BAR.height, 4);
+      context.fillStyle = colourOfPeriod(colours, period);
+      context.strokeStyle = colours.ink;
+      context.fill();
+      context.stroke();
+      context.globalAlpha = 1;
+      context.fillStyle = colours.ink;
+      const time = period > 0 ? `${app.sheet.period} ${period}` : "";
+      const words = [app.t("strip.reign", { node, role, time }), time, String(period || "")]
+        .map((text) => text.trim())
+        .find((text) => text && context.measureText(text).width < width - 9);
+      if (words) context.fillText(words, left + 5, BAR.y + BAR.height / 2 + 0.5);
+    }
+  }
+
+  /**
+   * Sentences as small flags, what broke as a diamond.
+   * @param {CanvasRenderingContext2D} context
+   * @param {(index: number) => number} x
+   * @param {number} bottom
+   * @param {number} length
+   */
+  #drawMarks(context, x, bottom, length) {
+    const { app, colours } = this;
+    const y = bottom + 7;
+    context.strokeStyle = colours.ink;
+    context.fillStyle = colours.panel;
+    context.lineWidth = 1;
+    const notes = app.toldUntil === Infinity ? app.playground.notes() : [];
+    for (const { index } of notes) {
+      context.beginPath();
+      context.rect(x(index) - 4.5, y - 4, 9, 6);
+      context.fill();
+      context.stroke();
+    }
+    const { violations, complete } = this.rows.eventful(app.frame.cursor.branch, length);
+    if (!complete) this.ask();
+    context.fillStyle = colours.bad;
+    context.strokeStyle = colours.panel;
+    for (const action of violations) {
+      const at = x(action + 1);
+      context.beginPath();
+      context.moveTo(at, y - 7);
+      context.lineTo(at + 5.5, y - 1);
+      context.lineTo(at, y + 5);
+      context.lineTo(at - 5.5, y - 1);
+      context.closePath();
+      context.fill();
+      context.stroke();
+    }
+  }
+
+  /**
+   * The ways to other branches stand where those leave.
+   * @param {number} present
+   * @param {(index: number) => number} x
+   * @param {number} width
+   */
+  #showWays(present, x, width) {
+    const { app } = this;
+    const { branches } = app.frame.cursor;
+    const key = `${present} ${branches} ${this.#extent} ${width} ${app.language}`;
+    if (key === this.#waysKey) return;
+    this.#waysKey = key;
+    /** @type {Branch[]} */
+    const all = branches > 1 ? app.playground.branches() : [];
+    const others = all.filter(({ id }) => id !== present).slice(-BRANCHES_NAMED);
+    const mine = all.find(({ id }) => id === present);
+    const taken = { until: 0 };
+    this.ways.setAttribute("aria-label", app.t("timeline.branches"));
+    fill(
+      this.ways,
+      others
+        .map((branch) => ({ id: branch.id, at: branch.parent === present || !mine?.at ? branch.at : mine.at }))
+        .sort((one, other) => one.at - other.at)
+        .map(({ id, at }) => {
+          const left = Math.max(taken.until, Math.min(x(at), width - 90 * others.length));
+          taken.until = left + 86;
+          return h(
+            "button",
+            {
+              type: "button",
+              data: { branch: id },
+              style: { left: `${left}px` },
+              "aria-label": app.t("timeline.branchGo", { branch: id + 1 }),
+            },
+            app.t("timeline.branch", { branch: id + 1 }),
+          );
+        }),
+    );
+  }
+
+  /** @param {number} index @param {number} length */
+  #tell(index, length) {
+    const { app, slider } = this;
+    slider.setAttribute("aria-valuemax", String(length));
+    slider.setAttribute("aria-valuenow", String(index));
+    if (!app.playing) slider.setAttribute("aria-valuetext", app.t("bar.actionOf", { index, length }));
+  }
+}
+
+/**
+ * An empty canvas of that size, to be drawn on in px.
+ * @param {HTMLCanvasElement} canvas @param {number} width @param {number} height @param {number} ratio
+ */
+function sized(canvas, width, height, ratio) {
+  const [w, high] = [Math.round(width * ratio), Math.round(height * ratio)];
+  if (canvas.width !== w || canvas.height !== high) [canvas.width, canvas.height] = [w, high];
+  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
+  context.setTransform(ratio, 0, 0, ratio, 0, 0);
+  context.clearRect(0, 0, width, height);
+  return context;
+}

@@ -1,0 +1,62 @@
+// The course's chapters, read by the core, and what the person has done of them, kept in the browser.
+
+import { courseChapter } from "../../../pkg/consensus_playground.js";
+import { fetchPart, loaded } from "../../core/engine.js";
+import { textOf } from "../../lib/files.js";
+import { recall, remember } from "../../lib/storage.js";
+
+/** @typedef {import("../../../src/page/types.js").Words} Words */
+/** @typedef {import("../../../src/page/types.js").Choice} Choice */
+/** @typedef {import("../../../src/page/types.js").Question} Question */
+/** @typedef {import("../../../src/page/types.js").Step} Step */
+/** @typedef {import("../../../src/page/types.js").Lesson} Lesson */
+/** @typedef {import("../../../src/page/types.js").Challenge} Challenge */
+/** @typedef {import("../../../src/page/types.js").Item} ItemOfRust */
+/** @typedef {Omit<ItemOfRust, "task"> & {task: import("../../core/types.js").OneOf<ItemOfRust["task"]>}} Item */
+/** @typedef {{id: string, title: Words, items: Item[]}} Chapter */
+
+const PROGRESS = "course";
+
+/** @type {Promise<Chapter[]> | null} */
+let coming = null;
+
+/** All chapters in order. @returns {Promise<Chapter[]>} */
+export function chapters() {
+  coming ??= read();
+  coming.catch(() => (coming = null));
+  return coming;
+}
+
+async function read() {
+  const [order] = await Promise.all([text("ORDER"), fetchPart("course")]);
+  const texts = await Promise.all(
+    order
+      .trim()
+      .split("\n")
+      .map((name) => text(`${name}.txt`)),
+  );
+  return Promise.all(texts.map((source) => loaded(() => courseChapter(source))));
+}
+
+/** @param {string} name */
+async function text(name) {
+  const found = await textOf(`course/${name}`);
+  if (found === null) throw new Error(`there is no course/${name}`);
+  return found;
+}
+
+/** The names of what has been done. @returns {Set<string>} */
+export function done() {
+  try {
+    const kept = JSON.parse(recall(PROGRESS) ?? "[]");
+    return new Set(Array.isArray(kept) ? kept.filter((id) => typeof id === "string") : []);
+  } catch {
+    return new Set();
+  }
+}
+
+/** @param {string} id @returns {boolean} whether it is kept */
+export function keepDone(id) {
+  const all = done();
+  return all.has(id) || remember(PROGRESS, JSON.stringify([...all, id]));
+}

@@ -1,0 +1,183 @@
+// The course: the list of its lessons and challenges, and the one that is open.
+
+import { assignmentOf } from "../../../pkg/consensus_playground.js";
+import { chapters, done } from "./chapters.js";
+import { Guide } from "./guide.js";
+import { fill, h, icon } from "../../lib/dom.js";
+import { loaded } from "../../core/engine.js";
+import { addWords } from "../../i18n/i18n.js";
+import english from "../../locale/en.course.js";
+import { isCoreError } from "../../core/errors.js";
+import { closePopover, opened } from "../../ui/overlay-loader.js";
+import { addStyles } from "../../lib/workers.js";
+import { Quiz } from "./quiz.js";
+import { createStrip } from "./strip.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+/** @typedef {import("./chapters.js").Item} Item */
+/** @typedef {(error: import("../../core/types.js").CoreError) => void} OnTrouble */
+
+addWords(english, () => import("../../locale/zh.course.js"));
+
+// The list is styled, too, before anything of it is opened.
+addStyles("features/course/course.css");
+
+export { chapters };
+
+/** @type {Guide | null} */
+let guide = null;
+/** @type {Quiz | null} */
+let quiz = null;
+/** Everything there is, in order, once it has been read. @type {Item[]} */
+let items = [];
+
+/** @param {App} app */
+function guideOf(app) {
+  if (guide) return guide;
+  const made = new Guide(app);
+  guide = made;
+  const host = /** @type {HTMLElement} */ (document.getElementById("sentence"));
+  const onTrouble = (/** @type {import("../../core/types.js").CoreError} */ error) => app.toast(error.message, "bad");
+  const following = (/** @type {Item} */ item) => {
+    const later = items[items.indexOf(item) + 1];
+    return later ? { title: later.title, open: () => begin(app, later, onTrouble) } : null;
+  };
+  createStrip(host, app, made, (button) => openList(app, button, onTrouble), following);
+  return made;
+}
+
+/** Begins to ask questions about the run that is open. @param {App} app */
+export function openQuiz(app) {
+  quiz?.close();
+  if (guide?.item) guide.close();
+  quiz = new Quiz(/** @type {HTMLElement} */ (document.getElementById("sentence")), app);
+}
+
+/**
+ * A task is led by the editor, everything else by the guide.
+ * @param {App} app
+ * @param {Item} item
+ * @param {number} [step] of a lesson
+ */
+async function open(app, item, step) {
+  quiz?.close();
+  const { exercise } = item.task;
+  if (!exercise) return guideOf(app).open(item, step);
+  const { scenario } = await loaded(() => assignmentOf(assignmentOf(exercise.program).handout ?? exercise.program));
+  if (guide?.item) guide.close();
+  if (!(await app.openText(scenario, false))) return;
+  app.pause();
+  app.showTab("protocol");
+}
+
+/**
+ * Opens another lesson or challenge than the address may name.
+ * @param {App} app
+ * @param {Item} item
+ * @param {OnTrouble} onTrouble
+ */
+async function begin(app, item, onTrouble) {
+  closePopover();
+  try {
+    await open(app, item);
+  } catch (error) {
+    app.again = () => begin(app, item, onTrouble);
+    if (isCoreError(error)) onTrouble(error);
+    else app.onPanic(error);
+  }
+}
+
+/**
+ * @param {App} app
+ * @param {string} id
+ * @param {number} step the place of a lesson's sentence
+ */
+export async function openItem(app, id, step) {
+  items = (await chapters()).flatMap((chapter) => chapter.items);
+  const item = items.find((each) => each.id === id);
+  if (!item) throw { kind: "link", code: "no-such-lesson", message: app.t("course.noLesson", { id }) };
+  const last = (item.task.lesson?.steps.length ?? 1) - 1;
+  await open(app, item, Math.min(step, last));
+}
+
+/**
+ * @param {App} app
+ * @param {HTMLElement} button
+ * @param {OnTrouble} onTrouble
+ */
+export async function openList(app, button, onTrouble) {
+  const [{ openPanel, standBelow }, all] = await Promise.all([opened(app), chapters()]);
+  const finished = done();
+  items = all.flatMap((chapter) => chapter.items);
+  const known = items.filter(({ id }) => finished.has(id)).length;
+  const list = h("div", { class: "course-list" });
+  fill(
+    list,
+    all.map((chapter) =>
+      h(
+        "section",
+        { class: "course-chapter", "aria-label": app.words(chapter.title) },
+        h("h2", null, app.words(chapter.title)),
+        chapter.items.map((item) => entry(app, item, finished.has(item.id), onTrouble)),
+      ),
+    ),
+  );
+  const panel = openPanel(
+    button.getBoundingClientRect(),
+    { title: app.t("course.title"), className: "pop-chooser pop-course" },
+    h("div", { class: "pop-title" }, app.t("course.title")),
+    h("p", { class: "pop-note" }, app.t("course.about"), " ", app.t("course.done", { done: known, all: items.length })),
+    list,
+  );
+  panel.addEventListener("keydown", (event) => walk(event, panel));
+  standBelow(panel, button);
+  const present = panel.querySelector("[aria-current]");
+  if (present instanceof HTMLElement) {
+    present.scrollIntoView({ block: "nearest" });
+    present.focus({ preventScroll: true });
+  }
+}
+
+/**
+ * @param {App} app
+ * @param {Item} item
+ * @param {boolean} isDone
+ * @param {OnTrouble} onTrouble
+ */
+function entry(app, item, isDone, onTrouble) {
+  const name = item.task.challenge ? "challenge" : "task";
+  const kind = item.task.lesson ? null : h("i", { class: "course-kind", "data-kind": name }, app.t(`course.${name}`));
+  return h(
+    "button",
+    {
+      type: "button",
+      class: "scenario-entry",
+      "data-item": item.id,
+      "aria-current": guide?.item === item ? "true" : undefined,
+      onclick: () => void begin(app, item, onTrouble),
+    },
+    h(
+      "b",
+      null,
+      isDone ? icon("check", 14) : null,
+      app.words(item.title),
+      kind,
+      isDone ? h("span", { class: "unseen" }, app.t("course.isDone")) : null,
+    ),
+    h("span", null, app.words(item.about)),
+  );
+}
+
+/**
+ * Arrows walk the list.
+ * @param {KeyboardEvent} event
+ * @param {HTMLElement} panel
+ */
+function walk(event, panel) {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (!step) return;
+  const stops = /** @type {HTMLElement[]} */ ([...panel.querySelectorAll("[data-item]")]);
+  const at = stops.indexOf(/** @type {HTMLElement} */ (document.activeElement));
+  event.preventDefault();
+  stops[Math.max(0, Math.min(stops.length - 1, at + step))]?.focus();
+}

@@ -1,0 +1,147 @@
+// Questions in free play. The run stops before a notable event and asks for a prediction; then it plays on to the
+// answer. The core finds both by playing a copy ahead, so any action by hand brings a new question.
+
+import { fill, h, icon } from "../../lib/dom.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+
+/** While there is no question, the core is asked again after so many actions. */
+const LOOK_EVERY = 100;
+
+export class Quiz {
+  /** @type {import("../../../src/page/types.js").Quiz | null} */
+  #question = null;
+  /** @type {"waiting" | "asked" | "answered"} */
+  #phase = "waiting";
+  /** @type {number | null} */
+  #chosen = null;
+  #score = { right: 0, all: 0 };
+  /** The moment at which the core was last asked. */
+  #looked = 0;
+  /** True while this class moves the run itself. */
+  #isSeeking = false;
+  #status = h("p", { role: "status", tabindex: "-1" });
+  #buttons = h("div", { class: "lesson-ways" });
+  #close = h("button", { type: "button", class: "plain square", onclick: () => this.close() }, icon("cross"));
+  #root = h("section", { class: "quiz" }, h("div", null, this.#status, this.#buttons), this.#close);
+  #offs;
+
+  /** @param {HTMLElement} host @param {App} app */
+  constructor(host, app) {
+    this.app = app;
+    host.prepend(this.#root);
+    this.#offs = [app.on("refresh", ({ kind }) => this.#follow(kind)), app.on("language", () => this.#show())];
+    // A run begins to play right after it is opened.
+    this.#offs.push(app.on("open", () => queueMicrotask(() => this.#phase === "asked" && app.pause())));
+    this.#next();
+    this.#status.focus({ preventScroll: true });
+  }
+
+  close() {
+    if (!this.#root.isConnected) return;
+    for (const off of this.#offs) off();
+    this.#root.remove();
+    this.app.toldUntil = Infinity;
+    this.app.refresh("jump");
+  }
+
+  #look() {
+    this.#question = this.app.playground.quiz();
+    this.#looked = this.app.frame.cursor.index;
+    this.#chosen = null;
+    this.#phase = this.#question?.from === this.#looked ? "asked" : "waiting";
+    if (this.#phase === "asked") this.app.pause();
+  }
+
+  #next() {
+    this.#look();
+    this.#show();
+    if (this.#question && this.#phase === "waiting") this.#playTo(this.#question.from);
+  }
+
+  /** @param {import("../../run/app.js").ChangeKind} kind */
+  #follow(kind) {
+    if (this.#isSeeking) return;
+    const question = this.#question;
+    const { index } = this.app.frame.cursor;
+    if (kind === "act" || kind === "jump" || this.#phase === "answered") this.#look();
+    else if (!question) {
+      if (index >= this.#looked + LOOK_EVERY) this.#look();
+    } else if (this.#phase === "waiting" && index >= question.from) {
+      this.#stopAt(question.from);
+      this.#phase = "asked";
+    } else if (index >= question.at) {
+      this.#stopAt(question.at);
+      this.#phase = "answered";
+      if (this.#chosen !== null) this.#score.all++;
+      if (this.#chosen === question.right) this.#score.right++;
+    }
+    this.#show();
+  }
+
+  /** One frame may play several actions, so the run may have to go back. @param {number} index */
+  #stopAt(index) {
+    this.#isSeeking = true;
+    this.app.goTo({ index });
+    this.#isSeeking = false;
+  }
+
+  /** @param {number} index */
+  #playTo(index) {
+    if (this.app.stillness) this.#skipTo(index);
+    else this.app.play();
+  }
+
+  /** @param {number} index */
+  #skipTo(index) {
+    this.#stopAt(index);
+    this.#follow("step");
+  }
+
+  /** @returns {{words: string, mood?: string, ways: [string, () => void][]}} */
+  #content() {
+    const { app } = this;
+    const question = this.#question;
+    if (!question) return { words: app.t("quiz.none"), ways: [] };
+    const { kind, read, from, at, right } = question;
+    if (this.#phase === "waiting")
+      return { words: app.t("quiz.waiting", { step: from }), ways: [[app.t("quiz.skip"), () => this.#skipTo(from)]] };
+    const choices = question.choices.map((choice) => (choice === "absent" ? app.t("quiz.absent") : choice));
+    const ask = app.t(`quiz.${kind}`, { client: read?.[0] ?? "", key: read?.[1] ?? "" });
+    if (this.#phase === "answered") {
+      const mood = this.#chosen === null ? "unanswered" : this.#chosen === right ? "ok" : "bad";
+      const words = app.t(`quiz.${mood}`, { ask, answer: choices[right], ...this.#score });
+      return { words, mood, ways: [[app.t("quiz.next"), () => this.#next()]] };
+    }
+    if (this.#chosen !== null) {
+      const words = app.t("quiz.chosen", { ask, choice: choices[this.#chosen] });
+      return { words, ways: [[app.t("quiz.skip"), () => this.#skipTo(at)]] };
+    }
+    const choose = (/** @type {number} */ place) => () => {
+      this.#chosen = place;
+      this.#show();
+      this.#playTo(at);
+    };
+    return { words: ask, ways: choices.map((choice, place) => [choice, choose(place)]) };
+  }
+
+  #show() {
+    const { app } = this;
+    // The diagram of a recorded run would give the answer away. A broken promise is told as usual.
+    const isHidden = this.#question && app.frame.last.violated.length === 0;
+    app.toldUntil = isHidden ? app.frame.cursor.index : Infinity;
+    app.changed();
+    const { words, mood = "", ways } = this.#content();
+    const key = JSON.stringify([words, this.#question?.at, this.#question?.choices]);
+    if (this.#root.dataset.shown === key) return;
+    this.#root.dataset.shown = key;
+    this.#root.setAttribute("aria-label", app.t("more.quiz"));
+    this.#close.setAttribute("aria-label", app.t("quiz.close"));
+    Object.assign(this.#status, { textContent: words, className: mood });
+    if (this.#buttons.contains(document.activeElement)) this.#status.focus({ preventScroll: true });
+    fill(
+      this.#buttons,
+      ways.map(([label, onclick]) => h("button", { type: "button", class: "edge", onclick }, label)),
+    );
+  }
+}

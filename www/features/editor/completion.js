@@ -1,0 +1,47 @@
+// Completions while somebody types: the names of the text and of its language, by their kinds.
+
+/** @typedef {import("../../../src/page/types.js").Name} Name */
+/** @typedef {import("@codemirror/autocomplete").CompletionContext} Context */
+
+/**
+ * The kinds of names that fit behind what stands before the cursor, the first that does.
+ * @type {{before: RegExp, kinds: string[]}[]}
+ */
+const PLACES = [
+  { before: /\brule\(["'][\w-]*$/, kinds: ["rule"] },
+  { before: /_timer\(["'][\w-]*$/, kinds: ["timer"] },
+  { before: /["'][\w-]*$/, kinds: [] },
+  { before: /\bmy\.\w*$/, kinds: ["field"] },
+  { before: /\.\w*$/, kinds: ["field", "method"] },
+  { before: /\w*$/, kinds: ["message", "function", "number", "builtin", "word"] },
+];
+
+/**
+ * @param {Context} context
+ * @param {Name[]} names
+ */
+export function offered(context, names) {
+  const word = context.matchBefore(/[\w-]*/);
+  const line = context.state.doc.lineAt(context.pos);
+  const before = line.text.slice(0, context.pos - line.from);
+  const kinds = PLACES.find((place) => place.before.test(before))?.kinds ?? [];
+  // Nothing is offered where nothing has begun, nor in a comment or the name of a new function.
+  const hasBegun = /[\w.]$|\(["']$/.test(before) && !/#|^\s*def /.test(before);
+  if (!word || !(hasBegun || context.explicit)) return null;
+  const fitting = names.filter(({ kind }) => kinds.includes(kind));
+  if (fitting.length === 0) return null;
+  const isName = kinds[0] === "rule" || kinds[0] === "timer";
+  const typed = /[\w-]*$/.exec(before)?.[0];
+  // A word that is whole needs no list with itself alone.
+  if (fitting.some(({ text }) => text === typed) && !context.explicit) return null;
+  const start = isName ? word.from : context.pos - (/\w*$/.exec(before)?.[0].length ?? 0);
+  return {
+    from: start,
+    options: fitting.map(({ text, form, kind }) => ({
+      label: text,
+      detail: form === text || kind === "field" ? undefined : form.slice(text.length),
+      boost: -kinds.indexOf(kind),
+    })),
+    validFor: isName ? /^[\w-]*$/ : /^\w*$/,
+  };
+}

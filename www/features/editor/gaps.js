@@ -1,0 +1,58 @@
+// The gaps of a task in the editor: they are marked, and a student can type only there. This is a convenience; the
+// core checks the rest of the text by its checksum.
+
+import { Decoration, EditorState, EditorView, indentService } from "../../vendor/codemirror.js";
+
+const GAP = /^( *#: (?:answer|solution)\n)([^]*?)\n *#: end$/gm;
+const MARK = Decoration.line({ class: "cm-gap" });
+
+/** @param {string} text */
+export const isTask = (text) => /^#: task /m.test(text);
+/** True for the students' version of a task. @param {string} text */
+export const isHandout = (text) => isTask(text) && /^#: checksum /m.test(text);
+
+/** The ranges between the lines that mark gaps. @param {string} text */
+export function gapsIn(text) {
+  return [...text.matchAll(GAP)].map(({ index, 1: opening, 2: content }) => {
+    const from = index + opening.length;
+    return { from, to: from + content.length };
+  });
+}
+
+export const markedGaps = EditorView.decorations.compute(["doc"], ({ doc }) => {
+  const marks = [];
+  for (const { from, to } of gapsIn(doc.toString()))
+    for (let at = from; at <= to; at = doc.lineAt(at).to + 1) marks.push(MARK.range(at));
+  return Decoration.set(marks);
+});
+
+/** A line after `pass` keeps its indentation. Python's mode would end the block, and with it leave the gap. */
+export const indentAfterPass = indentService.of(({ state, simulatedBreak }, at) =>
+  simulatedBreak === at ? /^( *)pass$/.exec(state.doc.lineAt(at).text)?.[1].length : undefined,
+);
+
+/** Refuses changes outside the gaps. @param {() => void} onRefusal */
+export function onlyInGaps(onRefusal) {
+  return EditorState.transactionFilter.of((transaction) => {
+    const gaps = gapsIn(transaction.startState.doc.toString());
+    let isInside = true;
+    transaction.changes.iterChangedRanges((start, end) => {
+      isInside &&= gaps.some(({ from, to }) => from <= start && end <= to);
+    });
+    if (!isInside) onRefusal();
+    return isInside ? transaction : [];
+  });
+}
+
+/**
+ * The changes that make the selected lines a solution.
+ * @param {EditorState} state
+ */
+export function hiding({ doc, selection: { main } }) {
+  const [first, last] = [doc.lineAt(main.from), doc.lineAt(main.to - 1)];
+  const indent = /^ *(?=\S)/m.exec(doc.sliceString(first.from, last.to))?.[0] ?? "";
+  return [
+    { from: first.from, insert: `${indent}#: solution\n` },
+    { from: last.to, insert: `\n${indent}#: end` },
+  ];
+}

@@ -1,0 +1,60 @@
+// Text for fingers, which have no room to type: it is read, and its numbers are buttons.
+
+import { Decoration, EditorState, EditorView, ViewPlugin, syntaxTree } from "../../vendor/codemirror.js";
+
+/** @typedef {{from: number, value: number, line: number}} Place of a number */
+
+/** True if the page is too narrow for typing, and touched by fingers. */
+export const isForReading = () => matchMedia("(max-width: 860px) and (pointer: coarse)").matches;
+
+/**
+ * A text that is read, with its numbers as buttons.
+ * @param {(place: Place) => void} choose
+ */
+export function readOnly(choose) {
+  const button = Decoration.mark({ class: "cm-figure", attributes: { role: "button", tabindex: "0" } });
+  const numbersIn = (/** @type {EditorView} */ { state, visibleRanges }) => {
+    /** @type {import("@codemirror/state").Range<Decoration>[]} */
+    const marks = [];
+    for (const { from, to } of visibleRanges)
+      syntaxTree(state).iterate({
+        from,
+        to,
+        enter: ({ name, from: start, to: end }) => {
+          if (name === "number") marks.push(button.range(start, end));
+        },
+      });
+    return Decoration.set(marks);
+  };
+  const numbers = ViewPlugin.fromClass(
+    class {
+      /** @param {EditorView} view */
+      constructor(view) {
+        this.decorations = numbersIn(view);
+      }
+
+      /** @param {import("@codemirror/view").ViewUpdate} update */
+      update({ docChanged, viewportChanged, startState, state, view }) {
+        if (docChanged || viewportChanged || syntaxTree(startState) !== syntaxTree(state))
+          this.decorations = numbersIn(view);
+      }
+    },
+    { decorations: ({ decorations }) => decorations },
+  );
+  const press = (/** @type {Event} */ event, /** @type {EditorView} */ view) => {
+    const figure = event.target instanceof Element ? event.target.closest(".cm-figure") : null;
+    if (!figure) return false;
+    const from = view.posAtDOM(figure);
+    choose({ from, value: Number(figure.textContent), line: view.state.doc.lineAt(from).number });
+    return true;
+  };
+  return [
+    EditorState.readOnly.of(true),
+    EditorView.editable.of(false),
+    numbers,
+    EditorView.domEventHandlers({
+      click: press,
+      keydown: (event, view) => (event.key === "Enter" || event.key === " ") && press(event, view),
+    }),
+  ];
+}

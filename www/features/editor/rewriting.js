@@ -1,0 +1,145 @@
+// The run that is shown, with another text for its protocol. It is always made from the run as it was before the text
+// was touched: a word that is half written may make most of it impossible, and the next letter brings it back.
+
+import { fetchMore, fetchProtocol, loaded, now } from "../../core/engine.js";
+import { keepDraft } from "./drafts.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+/** @typedef {import("../../core/types.js").Playground} Playground */
+
+/** After such a rest what was changed is told to others, too, which takes longer than a letter may. */
+const REST_MS = 600;
+/** Numbers of an action in the diagram that say what it is, and how many it has. */
+const TOLD = 5,
+  ROW = 9;
+
+export class Rewriting {
+  /** The run before its text was touched, which nobody sees. @type {Playground | null} */
+  #before = null;
+  /** The run that came of it, and its moments when it was made. */
+  #made = { playground: /** @type {Playground | null} */ (null), moments: "", index: 0 };
+  /** The moment that was looked at, which a shorter run may not have. */
+  #index = 0;
+  /** The change of the text; it stands where the run goes another way. */
+  #deed = { action: { type: "text" }, branch: 0, index: Infinity };
+  #rest = 0;
+
+  /** @param {App} app */
+  constructor(app) {
+    this.app = app;
+  }
+
+  /** Fetches all that a change needs, so that it comes at once. */
+  async prepare() {
+    const { app } = this;
+    await Promise.all([fetchMore(), fetchProtocol(app.about.protocol)]);
+    // Put into the core, too, where nobody waits for it.
+    await loaded(() => app.playground.program());
+  }
+
+  /**
+   * Shows the present run with that text, at the moment that is shown.
+   * @param {string} text
+   * @returns {string} where it goes another way, in words; empty where it does not
+   */
+  rewrite(text) {
+    const { app } = this;
+    const { cursor } = app.frame;
+    const isSame = app.playground === this.#made.playground && momentsOf(cursor) === this.#made.moments;
+    if (!isSame) this.#begin();
+    if (!isSame || cursor.index !== this.#made.index) this.#index = cursor.index;
+    const before = /** @type {Playground} */ (this.#before);
+    before.seek(0, this.#index);
+    /** @type {Playground} */
+    const playground = now(() => before.rewritten(text));
+    playground.speaker = app.playground.speaker;
+    this.#show(playground);
+    const shown = app.frame.cursor;
+    this.#made = { playground, moments: momentsOf(shown), index: shown.index };
+    const way = playground.divergence() ?? "";
+    this.#deed.index = way ? turnOf(before, playground) + 1 : Infinity;
+    clearTimeout(this.#rest);
+    this.#rest = window.setTimeout(() => {
+      if (app.playground !== playground) return;
+      app.emit("deed");
+      app.unsafe = true;
+      app.changed();
+    }, REST_MS);
+    return way;
+  }
+
+  /** Keeps the present run, which the next texts are tried on, and which is come back to. */
+  #begin() {
+    const { app } = this;
+    const { playground, scenarioId, ownWork } = app;
+    this.close();
+    this.#before = now(() => app.engine.Playground.fromText(playground.text()));
+    // It stays as it is, with all its branches, for whoever takes the change back.
+    const free = playground.free;
+    playground.free = () => {};
+    const { last } = app.deeds;
+    const back = app.deeds.take();
+    app.deeds.restore(last);
+    this.#deed = { ...this.#deed, index: Infinity };
+    app.deeds.keep(
+      () => {
+        playground.free = free;
+        // The typed text is taken back with it.
+        keepDraft(app.work, null);
+        app.goOnWith(playground);
+        app.scenarioId = scenarioId;
+        back();
+      },
+      ownWork,
+      this.#deed,
+    );
+  }
+
+  /** @param {Playground} playground */
+  #show(playground) {
+    const { app } = this;
+    const { selection } = app;
+    app.scenarioId = null;
+    app.ownWork = true;
+    // Its link is made, and put into the address, after it has been drawn.
+    app.unsafe = true;
+    const { keepSafe } = app;
+    app.keepSafe = () => true;
+    try {
+      app.goOnWith(playground);
+    } finally {
+      app.keepSafe = keepSafe;
+    }
+    // The first change makes it a work, which is kept at once.
+    app.unsafe = !app.work;
+    const { nodes, clients } = app.frame;
+    const isThere =
+      selection?.type === "node"
+        ? selection.node < nodes.length
+        : selection?.type === "client" && selection.client < clients.length;
+    if (isThere) app.select(selection);
+  }
+
+  close() {
+    clearTimeout(this.#rest);
+    this.#before?.free();
+    this.#before = null;
+  }
+}
+
+/**
+ * The number of actions that two runs have in common.
+ * @param {Playground} one
+ * @param {Playground} other
+ */
+function turnOf(one, other) {
+  const [before, after] = [one, other].map((run) => run.diagram(0, 0, run.cursor().length));
+  let at = 0;
+  while (at < before.length && (at % ROW >= TOLD || before[at] === after[at])) at++;
+  return Math.floor(at / ROW);
+}
+
+/** @param {import("../../core/types.js").Cursor} cursor */
+function momentsOf({ branch, branches, length }) {
+  return `${branch} ${branches} ${length}`;
+}

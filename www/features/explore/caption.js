@@ -1,0 +1,26 @@
+// The words under which a found run is sent to others: a title that says what it shows, and a sentence for its end
+// that says why. The explorer writes both into the run.
+
+import { goalWords } from "./parts.js";
+import { plain } from "../../ui/parts.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+/** @typedef {import("../../core/search/search.js").Caption} Caption */
+
+/**
+ * @param {App} app
+ * @param {{lines: string[], from: import("../../core/search/search.js").From}} asked
+ * @param {import("../../core/search/search.js").View} view
+ * @returns {Caption}
+ */
+export function captionOf(app, { lines, from: { sheet } }, { property, why }) {
+  const invariant = sheet.invariants.find(({ id }) => id === property);
+  const goal = goalWords(app, lines);
+  return {
+    language: app.language,
+    title: invariant
+      ? app.t("explore.title.breaks", { property: plain(invariant.id, sheet) })
+      : app.t("explore.title.reaches", { goal }),
+    note: property && why ? app.say(why) : app.t("explore.reached", { goal }),
+  };
+}

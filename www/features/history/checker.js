@@ -1,0 +1,136 @@
+// Judges one history at a time in slices, for whoever is at the other end of a port. Between two slices
+// messages are read, so that a check can be stopped or another one begun.
+
+import init, { Judging, consistencyModels, coreExports, judgeLoaded } from "../../../pkg/consensus_playground.js";
+import { compiled } from "../../lib/files.js";
+import { withWordings } from "../../core/worker-templates.js";
+
+/**
+ * The questions: a history to judge, by all models; that this ends; a drawing of the present history.
+ * @typedef {{kind: "judge", id: number, text: string, object: string | null, steps: number, memoryBytes: number}
+ *   | {kind: "stop", id: number} | {kind: "picture", id: number, model: string}} Question
+ * @typedef {import("../../../crates/consistency/src/types.js").Facts} Facts
+ * @typedef {import("../../../crates/consistency/src/types.js").Told} Told
+ * @typedef {import("../../../crates/consistency/src/types.js").OrderView} Order
+ * @typedef {import("../../../crates/consistency/src/types.js").VerdictView} Verdict
+ * @typedef {import("../../../crates/consistency/src/types.js").Standing} Standing
+ * @typedef {import("../../../crates/consistency/src/types.js").DrawnBar} Bar
+ * @typedef {import("../../../crates/consistency/src/types.js").PictureView} Picture
+ * @typedef {import("../../../crates/consistency/src/types.js").Models} Models
+ * @typedef {{kind: "ready", models: Models} | {kind: "opened", id: number, facts: Facts}
+ *   | {kind: "standing", id: number, standing: Standing} | {kind: "done" | "stopped", id: number}
+ *   | {kind: "wrong", id: number, message: string, line: number | null}
+ *   | {kind: "picture", id: number, model: string, picture: Picture} | {kind: "failed", id: number, message: string}} Answer
+ * @typedef {{onmessage: ((event: MessageEvent) => void) | null, postMessage(answer: Answer): void}} Port
+ */
+
+const MODULE = "pkg/consensus_playground_bg.wasm";
+const PART = "pkg/part_judge.wasm";
+const STEPS_AT_FIRST = 2000;
+
+async function load() {
+  const part = compiled(PART);
+  await Promise.all([init({ module_or_path: compiled(MODULE) }), part]);
+  new WebAssembly.Instance(await part, { core: /** @type {any} */ (coreExports()) });
+  judgeLoaded();
+}
+
+/**
+ * @param {Port} port
+ * @param {number} sliceMs how long it may take until messages are read again
+ */
+export function serve(port, sliceMs) {
+  /** @type {{id: number, judging: Judging} | null} */
+  let present = null;
+  /** The check that goes on. */
+  let running = 0;
+  /** The last id that was asked for: what came before it is over. */
+  let asked = 0;
+  const loading = load();
+  loading.then(
+    () => port.postMessage({ kind: "ready", models: consistencyModels() }),
+    (error) => port.postMessage({ kind: "failed", id: 0, message: String(error) }),
+  );
+
+  port.onmessage = async ({ data }) => {
+    const question = /** @type {Question} */ (data);
+    const { id } = question;
+    try {
+      if (question.kind === "stop") {
+        if (running === id) running = 0;
+      } else if (question.kind === "picture") {
+        if (present?.id !== id) return;
+        port.postMessage(
+          withWordings({
+            kind: "picture",
+            id,
+            model: question.model,
+            picture: present.judging.picture(question.model),
+          }),
+        );
+      } else {
+        asked = running = id;
+        await loading;
+        if (asked === id) await judge(question);
+      }
+    } catch (error) {
+      answerError(id, error);
+    }
+  };
+
+  /** @param {Question & {kind: "judge"}} question */
+  async function judge({ id, text, object, steps, memoryBytes }) {
+    present?.judging.free();
+    present = null;
+    const judging = Judging.fromText(text, undefined, object ?? undefined, "", steps, memoryBytes);
+    present = { id, judging };
+    port.postMessage({ kind: "opened", id, facts: judging.facts() });
+    let share = STEPS_AT_FIRST,
+      toldAt = 0;
+    for (;;) {
+      const began = performance.now();
+      let now = began;
+      while (now - began < sliceMs) {
+        const standing = /** @type {Standing} */ (judging.advance(share));
+        const passed = performance.now() - now;
+        now += passed;
+        // A quarter of a slice each, whatever a step costs here.
+        share = Math.max(100, Math.min(2e6, share * Math.max(0.25, Math.min(4, sliceMs / 4 / Math.max(0.05, passed)))));
+        if (standing.verdict || now - toldAt > 100) {
+          toldAt = now;
+          port.postMessage(withWordings({ kind: "standing", id, standing }));
+        }
+        if (standing.judged === standing.of) {
+          if (running === id) running = 0;
+          return port.postMessage({ kind: "done", id });
+        }
+      }
+      await breath();
+      if (running !== id || asked !== id) return port.postMessage({ kind: "stopped", id });
+    }
+  }
+
+  /** @param {number} id @param {any} error */
+  function answerError(id, error) {
+    if (running === id) running = 0;
+    // An error in the core's words; anything else is a defect or a want of memory.
+    if (!(error instanceof Error) && typeof error?.message === "string") {
+      port.postMessage(withWordings({ kind: "wrong", id, message: error.message, line: error.line ?? null }));
+    } else {
+      port.postMessage({ kind: "failed", id, message: String(error) });
+    }
+  }
+}
+
+const channel = new MessageChannel();
+/** @type {(() => void)[]} */
+const waiting = [];
+channel.port1.onmessage = () => waiting.shift()?.();
+
+/** Lets others have their turn; a timer would wait longer. */
+function breath() {
+  return new Promise((resolve) => {
+    waiting.push(() => resolve(undefined));
+    channel.port2.postMessage(0);
+  });
+}

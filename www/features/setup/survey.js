@@ -1,0 +1,78 @@
+// Latency and staleness of the present settings over a thousand seeds. Earlier measurements stay in the chart, so
+// that settings and protocols can be compared.
+
+import { fill, h } from "../../lib/dom.js";
+import { runJob } from "../../core/search/job.js";
+import { plain } from "../../ui/parts.js";
+import { addStyles } from "../../lib/workers.js";
+import { SERIES_MAX, latencyBars, stalenessChart } from "./survey-charts.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+/** @typedef {{facts: Record<string, string>, survey: import("../../../src/page/types.js").Survey}} Measurement */
+
+const SEEDS = 1000;
+/** Lines of a scenario's header that a survey depends on, beside the protocol and its settings. */
+const CONDITIONS = /^(?:link|waiting|start-clock|without) .*/gm;
+
+/** The conditions of a measurement in words, by name. @param {App} app @param {string} text the scenario */
+function factsOf({ sheet, about }, text) {
+  return {
+    protocol: sheet.title,
+    nodes: `nodes ${about.nodes}`,
+    ...Object.fromEntries(about.settings.map(({ id, value }) => [`set ${id}`, `${plain(id, sheet)} ${value}`])),
+    network: about.network,
+    others: text.match(CONDITIONS)?.join(", ") ?? "",
+  };
+}
+
+/** Names a measurement by its differences from the others. @param {Measurement} own @param {Measurement[]} all */
+function labelOf({ facts }, all) {
+  const alike = all.filter((other) => other.facts.protocol === facts.protocol);
+  const differing = Object.entries(facts).filter(
+    ([name, words]) => words && (name.startsWith("set ") ? alike : all).some((other) => other.facts[name] !== words),
+  );
+  return differing.map(([, words]) => words).join(" · ") || facts.protocol;
+}
+
+/** @param {App} app */
+export function createSurvey(app) {
+  const summary = h("summary");
+  const about = h("p", { class: "quiet" });
+  const button = h("button", { type: "button", class: "edge", onclick: () => (running ? running.abort() : measure()) });
+  const status = h("p", { role: "status", class: "quiet" });
+  const charts = h("div");
+  const ontoggle = () => addStyles("features/explore/explore.css");
+  const root = h("details", { class: "survey", ontoggle }, summary, about, button, status, charts);
+  /** @type {Measurement[]} */
+  let measurements = [];
+  /** @type {AbortController | null} */
+  let running = null;
+  let problem = "";
+
+  async function measure() {
+    const text = app.playground.text();
+    const facts = factsOf(app, text);
+    [running, problem] = [new AbortController(), ""];
+    show();
+    const result = await runJob({ kind: "survey", text, seeds: SEEDS }, running.signal);
+    [running, problem] = [null, result?.problem ?? ""];
+    if (result?.survey) {
+      const made = { facts, survey: result.survey };
+      const others = measurements.filter((other) => JSON.stringify(other) !== JSON.stringify(made));
+      measurements = [...others, made].slice(-SERIES_MAX);
+    }
+    show();
+  }
+
+  function show() {
+    root.hidden = !app.about.workloads.some(({ id }) => id === "register");
+    summary.textContent = app.t("survey.title");
+    about.textContent = app.t("survey.about");
+    button.textContent = app.t(running ? "survey.stop" : "survey.measure");
+    const series = measurements.map((one) => ({ label: labelOf(one, measurements), ...one.survey }));
+    const advice = series.length > 0 ? app.t("survey.again") : "";
+    status.textContent = running ? app.t("survey.running") : app.say(problem) || advice;
+    fill(charts, series.length > 0 && [stalenessChart(app, series), ...latencyBars(app, series, SEEDS)]);
+  }
+  return { root, show };
+}

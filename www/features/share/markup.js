@@ -1,0 +1,68 @@
+// Snippets to paste into documents: links, pictures and embedded runs, with everything that came
+// from a scenario escaped for the language it is pasted into.
+
+import { SITE } from "../../lib/root.js";
+import { escapeText } from "./svg.js";
+
+/** The default height of an embedded run. */
+const HEIGHT = 440;
+
+/**
+ * The shared run, as an embed names it: a shipped scenario at a moment, or the link that holds everything.
+ * @typedef {{scenario: string, at: number | null}} Source
+ */
+
+/** The folder that others reach the playground in; documents cannot name one that nobody else can open. */
+function site() {
+  return SITE?.href ?? "";
+}
+
+/**
+ * A text that is one in every dialect of Markdown, HTML in it included: what any of them takes for more than a
+ * letter is written as its number, which none reads as notation. What turns the direction of writing would turn the
+ * document's, too, and is left out.
+ * @param {string} text
+ */
+function inMarkdown(text) {
+  const numbered = (/** @type {string} */ character) => `&#${character.codePointAt(0)};`;
+  return text
+    .replace(/[&<>"'`*_~^=|$@\\[\]{}]|:(?=\/\/)|(?<=www)\./gi, numbered)
+    .replace(/[\u202a-\u202e\u2066-\u2069]/g, "");
+}
+
+/** An address between brackets. @param {string} url */
+const inBrackets = (url) => url.replace(/[()]/g, (bracket) => (bracket === "(" ? "%28" : "%29"));
+
+/** @param {string} title @param {string} url */
+export function markdownLink(title, url) {
+  return `[${inMarkdown(title)}](${inBrackets(url)})`;
+}
+
+/** @param {string} title @param {string} file the picture's, beside the document @param {string} url */
+export function markdownPicture(title, file, url) {
+  return `[![${inMarkdown(title)}](${file})](${inBrackets(url)})`;
+}
+
+/**
+ * The custom element and the script that makes it one. Generators of documentation leave a `<div>` alone.
+ * @param {Source} source
+ */
+export function elementMarkup({ scenario, at }) {
+  const moment = at === null ? "" : ` at="${at}"`;
+  return (
+    `<script type="module" src="${escapeText(site())}pkg/embed/auto.js"></script>\n` +
+    `<div><consensus-playground scenario="${escapeText(scenario)}"${moment} height="${HEIGHT}"></consensus-playground></div>`
+  );
+}
+
+/**
+ * @param {Source} source
+ * @param {string} title
+ */
+export function frameMarkup({ scenario, at }, title) {
+  const place = /^v\d+\./.test(scenario) ? `#${scenario}` : `?scenario=${scenario}${at === null ? "" : `&at=${at}`}`;
+  return (
+    `<iframe src="${escapeText(`${site()}embed/${place}`)}" title="${escapeText(title)}" width="100%" height="${HEIGHT}"` +
+    ' loading="lazy" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>'
+  );
+}

@@ -1,0 +1,14 @@
+// Where the page's files are, and where its links lead. A bundle lies elsewhere than the sources, so it replaces this
+// module (xtask/bundle.mjs).
+
+/** The folder that holds pkg/, scenarios/, course/ and words/. */
+export const ROOT = new URL("../../", import.meta.url);
+
+/** The address of a worker or a style sheet that is loaded later. @param {string} path below www/ */
+export const assetAddress = (path) => new URL(`../${path}`, import.meta.url);
+
+/** The playground that others can open. @type {URL | null} */
+export const SITE = ROOT;
+
+/** The beginning of links to this page; empty where nobody else can open it. */
+export const pageAddress = () => location.origin + location.pathname;

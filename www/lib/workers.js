@@ -1,0 +1,48 @@
+// Starts workers and adds style sheets, from files of their own. The single HTML file replaces this module
+// (www/single-file/).
+
+import { assetAddress } from "./root.js";
+
+const HISTORY_WORKER = "features/history/history-worker.js";
+
+/**
+ * A page that a sandboxed frame has opened has no origin, and may start a worker from a text of its own alone. That
+ * one fetches what it is, and is told then what was said to it meanwhile.
+ * @param {URL} address
+ */
+function worker(address) {
+  if (globalThis.origin !== "null") return new Worker(address, { type: "module" });
+  const text = `const said = []; onmessage = (event) => said.push(event);
+import(${JSON.stringify(address.href)}).then(() => said.forEach((event) => onmessage(event)), (error) => setTimeout(() => { throw error; }));`;
+  return new Worker(URL.createObjectURL(new Blob([text], { type: "text/javascript" })));
+}
+
+/** A worker that checks histories. */
+export function historyWorker() {
+  return worker(assetAddress(HISTORY_WORKER));
+}
+
+/** The history worker's module, for a browser that starts no worker. @returns {Promise<any>} */
+export function historyWorkerModule() {
+  return import(assetAddress(HISTORY_WORKER).href);
+}
+
+/** A worker that searches. */
+export function searchWorker() {
+  return worker(assetAddress("core/search/search-worker.js"));
+}
+
+/**
+ * Adds the style sheet of a lazily loaded feature, once.
+ * @param {string} path below www/
+ */
+export function addStyles(path) {
+  const { href } = assetAddress(path);
+  if (document.querySelector(`link[href="${href}"]`)) return;
+  const link = document.createElement("link");
+  link.rel = "stylesheet";
+  // Pictures have the colours of the page's sheets, which a page without an origin could not read else.
+  link.crossOrigin = "anonymous";
+  link.href = href;
+  document.head.append(link);
+}

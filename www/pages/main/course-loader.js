@@ -1,0 +1,64 @@
+// The way to the course, which is fetched when somebody asks for it.
+
+import { isCoreError, isLost, whyOf } from "../../core/errors.js";
+import { fetchWords } from "../../i18n/i18n.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+
+/**
+ * The course and its chapters; where they cannot be had, that is said.
+ * @param {App} app
+ */
+async function course(app) {
+  try {
+    const module = await import("../../features/course/course.js");
+    // English stands in if only the words cannot be fetched.
+    await Promise.all([module.chapters(), fetchWords(app.language).catch(() => {})]);
+    return module;
+  } catch (error) {
+    // The page tells of a lost connection, and asks again.
+    if (isCoreError(error) || isLost(error)) throw error;
+    throw { kind: "link", code: "not-fetched", message: app.t("page.notFetched", { why: whyOf(app, error) }) };
+  }
+}
+
+/**
+ * Opens the list of lessons below a button.
+ * @param {App} app
+ * @param {HTMLElement} button
+ * @param {(error: import("../../core/types.js").CoreError) => void} onTrouble
+ */
+export async function openCourse(app, button, onTrouble) {
+  try {
+    await (await course(app)).openList(app, button, onTrouble);
+  } catch (error) {
+    app.again = () => openCourse(app, button, onTrouble);
+    if (isCoreError(error)) app.toast(error.message, "bad");
+    else app.onPanic(error);
+  }
+}
+
+/** Begins the questions in free play. @param {App} app */
+export async function openQuiz(app) {
+  try {
+    if (app.playground) (await course(app)).openQuiz(app);
+  } catch (error) {
+    app.again = () => openQuiz(app);
+    app.complain(error);
+  }
+}
+
+/**
+ * Opens a lesson or challenge.
+ * @param {App} app
+ * @param {string} id
+ * @param {number} [step] the place of its sentence
+ */
+export async function openLesson(app, id, step = 0) {
+  try {
+    await (await course(app)).openItem(app, id, step);
+  } catch (error) {
+    app.again = () => openLesson(app, id, step);
+    throw error;
+  }
+}

@@ -1,0 +1,61 @@
+// The header: a new run, the course, the share panel, and what is asked for rarely behind one button.
+
+import { fill, h, icon } from "../../lib/dom.js";
+import { whenOpened } from "../../ui/overlay-loader.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ * @param {(error: import("../../core/types.js").CoreError) => void} onTrouble
+ * @returns {{more: HTMLElement}} the button that the help opens at
+ */
+export function createHeader(host, app, onTrouble) {
+  const about = h("span", { class: "header-about wide-only" });
+  const newRun = h("button", {
+    type: "button",
+    id: "new-run",
+    class: "edge with-icon",
+    "aria-haspopup": "dialog",
+    onclick: () => whenOpened(app, ({ forms }) => void forms(app).then(({ openNewRun }) => openNewRun(app, onTrouble))),
+  });
+  const course = h("button", { type: "button", class: "plain wide-only", "aria-haspopup": "dialog" });
+  course.addEventListener("click", () => whenOpened(app, ({ openCourse }) => openCourse(app, course, onTrouble)));
+  const share = h("button", {
+    type: "button",
+    id: "share",
+    class: "plain with-icon",
+    onclick: () => app.showTab("share"),
+  });
+  const language = h("button", {
+    type: "button",
+    class: "plain wide-only",
+    onclick: () => app.setLanguage(app.language === "zh" ? "en" : "zh"),
+  });
+  const more = h("button", { type: "button", class: "plain square", "aria-haspopup": "dialog" }, icon("more"));
+  more.addEventListener("click", () => whenOpened(app, ({ openMore }) => openMore(app, more, onTrouble)));
+  fill(
+    host,
+    h("h1", null, "Consensus Playground"),
+    about,
+    h("nav", { class: "header-end" }, newRun, course, share, language, more),
+  );
+
+  const relabel = () => {
+    about.textContent = app.t("header.about");
+    fill(newRun, icon("plus", 15), h("span", { class: "wide-only" }, app.t("header.new")));
+    newRun.setAttribute("aria-label", app.t("header.new"));
+    fill(share, icon("share", 15), h("span", { class: "wide-only" }, app.t("header.share")));
+    share.setAttribute("aria-label", app.t("header.share"));
+    course.textContent = app.t("header.course");
+    language.textContent = app.language === "zh" ? "English" : "中文";
+    language.lang = app.language === "zh" ? "en" : "zh-Hans";
+    language.title = app.t("header.language");
+    more.setAttribute("aria-label", app.t("header.more"));
+    more.title = app.t("header.more");
+  };
+  relabel();
+  app.on("language", relabel);
+  return { more };
+}

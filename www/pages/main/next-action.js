@@ -1,0 +1,61 @@
+// The next action, in a few words: the recorded action, or else what is due first by itself.
+
+import { endpointName } from "../../stage/buttons.js";
+import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+
+/** The columns of a row of `Playground.diagram`, and the words for what becomes of a message, by codes of actions. */
+const CODE = 1,
+  MESSAGE_ID = 5;
+const FATES = new Map([
+  [1, "bar.arrives"],
+  [2, "bar.isLost"],
+]);
+
+/** @param {App} app @returns {string} nothing where nothing is left to happen */
+export function nextWords(app) {
+  const { branch, index, length } = app.frame.cursor;
+  // While a lesson tells a run, what comes is to be guessed.
+  if (app.toldUntil <= index) return "";
+  if (index < length) {
+    const row = app.playground.diagram(branch, index, index + 1);
+    const fate = FATES.get(row[CODE]);
+    return (fate && flight(app, MESSAGE.id, row[MESSAGE_ID], fate)) || app.playground.describe(branch, index);
+  }
+  const due = app.playground.nextMs();
+  return due === undefined ? "" : flight(app, MESSAGE.dueMs, due) || timeout(app, due);
+}
+
+/**
+ * The message in flight that has such a number, and what becomes of it.
+ * @param {App} app
+ * @param {number} column
+ * @param {number} wanted
+ * @param {string} [fate]
+ */
+function flight(app, column, wanted, fate) {
+  const { messages } = app.frame;
+  for (let at = 0; at < messages.length; at += MESSAGE_STRIDE) {
+    if (messages[at + column] !== wanted) continue;
+    const words = {
+      from: endpointName(app, messages[at + MESSAGE.from]),
+      to: endpointName(app, messages[at + MESSAGE.to]),
+      what: app.playground.label(messages[at + MESSAGE.id])?.short ?? "",
+    };
+    return app.t(fate ?? (messages[at + MESSAGE.lost] ? "bar.isLost" : "bar.arrives"), words);
+  }
+  return "";
+}
+
+/**
+ * @param {App} app
+ * @param {number} due
+ */
+function timeout(app, due) {
+  for (const { name, timers } of app.frame.nodes) {
+    const timer = timers.find(({ dueMs }) => dueMs === due);
+    if (timer) return app.t("bar.runsOut", { node: name, timer: timer.name });
+  }
+  return "";
+}

@@ -1,0 +1,99 @@
+// Rare commands, behind one button of the header: comparing, the run's settings and text, a history
+// to be judged, keys, colours and language.
+
+import { tellNotFetched } from "../../core/errors.js";
+import { openCourse, openQuiz } from "./course-loader.js";
+import { h, icon } from "../../lib/dom.js";
+import { fetchMore, isMoreThere } from "../../core/engine.js";
+import { openHelp } from "./help.js";
+import { openPace } from "./speed-menu.js";
+import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
+import { keepSettings } from "../../run/saved-runs.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+
+/**
+ * @param {App} app
+ * @param {HTMLElement} button
+ * @param {(error: import("../../core/types.js").CoreError) => void} onTrouble
+ */
+export function openMore(app, button, onTrouble) {
+  const panel = openMenu(button.getBoundingClientRect(), { title: app.t("header.more") }, [
+    { content: compareRow(app) },
+    {
+      label: app.t("header.course"),
+      icon: "steps",
+      hint: app.t("header.courseHint"),
+      run: () => void openCourse(app, button, onTrouble),
+    },
+    {
+      label: app.t("more.history"),
+      icon: "check",
+      hint: app.t("more.historyHint"),
+      run: () => app.showTab("consistency"),
+    },
+    { heading: app.t("more.run") },
+    { label: app.t("more.nodes"), icon: "inbox", run: () => app.showTab("inspector") },
+    { label: app.t("tabs.settings"), icon: "timer", run: () => app.showTab("settings") },
+    { label: app.t("more.text"), icon: "command", run: () => app.showTab("scenario") },
+    { label: app.t("more.protocol"), icon: "pen", run: () => app.showTab("protocol") },
+    { label: app.t("more.quiz"), icon: "help", run: () => void openQuiz(app) },
+    { label: app.t("bar.speed"), icon: "step-forward", run: () => openPace(app, button) },
+    { heading: app.t("more.page") },
+    { label: app.t("header.help"), icon: "help", hint: "?", run: () => openHelp(app, button) },
+    ...["auto", "light", "dark"].map((theme) => ({
+      label: app.t("header.theme", { theme: app.t(`theme.${theme}`) }),
+      icon: { auto: "auto", light: "sun", dark: "moon" }[theme],
+      checked: app.theme === theme,
+      run: () => app.setTheme(/** @type {App["theme"]} */ (theme)),
+    })),
+    ...[
+      { language: /** @type {const} */ ("en"), label: "English" },
+      { language: /** @type {const} */ ("zh"), label: "中文" },
+    ].map(({ language, label }) => ({
+      label,
+      checked: app.language === language,
+      run: () => void app.setLanguage(language),
+    })),
+  ]);
+  standBelow(panel, button);
+}
+
+/**
+ * A link, which can be opened beside the page, too.
+ * @param {App} app
+ */
+function compareRow(app) {
+  const row = h(
+    "a",
+    { class: "menu-row", role: "menuitem", tabindex: "-1", href: "compare.html" },
+    icon("columns"),
+    h("span", { class: "menu-words" }, app.t("header.compare"), h("small", null, app.t("header.compareHint"))),
+  );
+  const setHref = () => {
+    try {
+      row.href = `compare.html${keepSettings()}#${app.playground.link(true).replace(/^#/, "")}`;
+    } catch {
+      // A run beyond what a link holds: the comparison opens with its own.
+      row.href = `compare.html${keepSettings()}`;
+    }
+  };
+  if (isMoreThere()) setHref();
+  else fetchMore().then(setHref, () => {});
+  row.addEventListener("click", (event) => {
+    setTimeout(closePopover);
+    if (isMoreThere()) return;
+    // The address does not hold the run yet.
+    event.preventDefault();
+    const isBeside = event.ctrlKey || event.metaKey || event.shiftKey;
+    fetchMore().then(
+      () => {
+        // The fetch above may have failed, and left the address as it was.
+        setHref();
+        window.open(row.href, isBeside ? "_blank" : "_self");
+      },
+      (error) => tellNotFetched(app, error),
+    );
+  });
+  return row;
+}

@@ -1,0 +1,157 @@
+// The row below the picture: step back, play, step on, speed, the moment and what happens next; and what people do:
+// ask as a client, cut the network, look at the rules.
+
+import { fill, h, icon } from "../../lib/dom.js";
+import { nextWords } from "./next-action.js";
+import { whenOpened } from "../../ui/overlay-loader.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+
+/** While it plays, what happens next is told this often at most. */
+const TOLD_EVERY_MS = 200;
+/** The words for each pace. @type {Record<string, string>} */
+const PACE_KEYS = { "by-hand": "bar.byHand", "at-random": "bar.atRandom" };
+
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ * @param {import("../../stage/stage.js").Stage} stage
+ */
+export function createTransport(host, app, stage) {
+  const step = (/** @type {string} */ name, /** @type {() => void} */ onclick) =>
+    h("button", { type: "button", class: "edge square", onclick }, icon(name));
+  const back = step("step-back", () => app.step(-1));
+  const forward = step("step-forward", () => app.step(1));
+  const playIcon = h("span", { class: "play-icon" });
+  const playWords = h("span", { class: "wide-only" });
+  const play = h(
+    "button",
+    { type: "button", class: "play", onclick: () => (app.playing ? app.pause() : app.play()) },
+    playIcon,
+    playWords,
+  );
+  const pace = h("button", { type: "button", class: "plain with-icon wide-only", "aria-haspopup": "dialog" });
+  pace.addEventListener("click", () => whenOpened(app, ({ openPace }) => openPace(app, pace)));
+  const moment = h("span", { class: "position" });
+  const next = h("span");
+  const now = h("span", { class: "now wide-only" }, moment, next);
+  const opens = (/** @type {string} */ name, /** @type {string} */ id) => {
+    const words = h("span");
+    const button = h(
+      "button",
+      { type: "button", id, class: "edge with-icon", "aria-haspopup": "dialog" },
+      h("span", { class: "wide-only" }, icon(name)),
+      words,
+    );
+    return { button, words };
+  };
+  const ask = opens("person", "ask");
+  const cut = opens("cut", "cut");
+  const rules = opens("rule", "rules");
+  const off = h("span", { class: "off-count" });
+  rules.button.append(off);
+  ask.button.addEventListener("click", () => askAsClient(app, stage));
+  cut.button.addEventListener("click", () => {
+    whenOpened(app, ({ anchorOf, openPartitionForm, standBelow }) => {
+      standBelow(
+        openPartitionForm(app, anchorOf(cut.button), () => stage.gestures.setCutting(true)),
+        cut.button,
+      );
+    });
+  });
+  rules.button.addEventListener("click", () => app.showTab("rules"));
+  fill(host, back, play, forward, pace, now, ask.button, cut.button, rules.button);
+
+  const relabel = () => {
+    for (const [element, key] of /** @type {const} */ ([
+      [back, "bar.back"],
+      [forward, "bar.forward"],
+    ])) {
+      element.setAttribute("aria-label", app.t(key));
+      element.title = app.t(key);
+    }
+    ask.words.textContent = app.t("bar.ask");
+    cut.words.textContent = app.t("bar.cut");
+    rules.words.textContent = app.t("tabs.rules");
+    ask.button.hidden = app.about.clients === 0 || app.sheet.operations.length === 0;
+    cut.button.hidden = app.about.nodes < 2;
+    told = "";
+    showPlaying();
+    show();
+  };
+  const showPlaying = () => {
+    fill(playIcon, icon(app.playing ? "pause" : "play", 15));
+    playWords.textContent = app.t(app.playing ? "bar.pause" : "bar.play");
+    play.classList.toggle("playing", app.playing);
+    // Somebody has sent this moment, and nobody has touched it yet.
+    if (app.playing || app.ownWork) app.isSent = false;
+    play.classList.toggle("invites", app.isSent);
+    // At the end of the recording, playing starts again.
+    if (app.isSent && (!app.byHand || app.frame.cursor.index < app.frame.cursor.length))
+      playWords.textContent = app.t("bar.playSent");
+    play.setAttribute("aria-label", playWords.textContent);
+    play.title = app.t("bar.playHint");
+    const key = PACE_KEYS[app.about?.pace];
+    const speed = app.t("bar.times", { speed: SPEED_WORDS[app.loop.speed] ?? app.loop.speed });
+    fill(pace, key ? `${app.t(key)} · ${speed}` : speed, icon("down", 14));
+    pace.title = app.t("bar.speed");
+  };
+  let told = "";
+  let toldAt = 0;
+  const show = () => {
+    const { index, length, branch } = app.frame.cursor;
+    const words = app.byHand
+      ? app.t(index < length ? "bar.actionOf" : "bar.action", { index, length })
+      : app.t("bar.ms", { ms: Math.floor(app.nowMs).toLocaleString("en") });
+    if (moment.textContent !== words) moment.textContent = words;
+    back.disabled = index === 0;
+    const key = `${branch} ${index} ${length}`;
+    if (key === told || (app.playing && performance.now() - toldAt < TOLD_EVERY_MS)) return;
+    told = key;
+    toldAt = performance.now();
+    const ahead = wordsAhead(app);
+    fill(next, ahead ? [app.t("bar.next"), h("b", null, ahead)] : []);
+  };
+  const countRules = () => {
+    const count = app.frame.rules.filter(({ on }) => !on).length;
+    const words = count > 0 ? app.t("tabs.off", { count }) : "";
+    if (off.title === words) return;
+    off.title = words;
+    fill(off, count > 0 ? [h("span", { class: "wide-only" }, words), h("span", { class: "narrow-only" }, count)] : []);
+  };
+  for (const event of ["open", "pace", "language"]) app.on(event, relabel);
+  app.on("play", showPlaying);
+  app.on("tick", show);
+  app.on("change", countRules);
+}
+
+/**
+ * A core that went down tells nothing any more; that it did is said elsewhere.
+ * @param {App} app
+ */
+function wordsAhead(app) {
+  try {
+    return nextWords(app);
+  } catch {
+    return "";
+  }
+}
+
+/** @type {Record<number, string>} */
+export const SPEED_WORDS = { 0.25: "¼", 0.5: "½" };
+
+/**
+ * Opens the form of the client that can ask: the selected one, else the first that waits for nothing.
+ * @param {App} app
+ * @param {import("../../stage/stage.js").Stage} stage
+ */
+export function askAsClient(app, stage) {
+  const { clients } = app.frame;
+  if (clients.length === 0) {
+    app.toast(app.t("client.none"));
+    return;
+  }
+  const selected = app.selection?.type === "client" ? app.selection.client : -1;
+  const free = clients.findIndex(({ open }) => !open);
+  stage.openClient(selected >= 0 ? selected : Math.max(0, free));
+}

@@ -1,0 +1,101 @@
+// Recorded runs as files: opening ours and those of other programs, and saving.
+
+import { h } from "../../lib/dom.js";
+import { ROOT } from "../../lib/root.js";
+import { saveFile } from "../../lib/save.js";
+import { textOf } from "../../lib/handover.js";
+import { Recording, WrongLine } from "./recording.js";
+
+/**
+ * @typedef {import("./run.js").OwnRun} OwnRun
+ * @typedef {{convert(text: string, expression?: string): string, mermaid(text: string, fromMs: number): string}} Traces
+ *   the functions of crates/traces/src/wasm.rs, which throw the text of an error
+ */
+
+/** A recording that is larger than this fills the page's memory. */
+const BYTES_MAX = 500 * 2 ** 20;
+const EXPRESSION = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`;
+
+/** Fetches the module that reads other formats; ours needs none. @returns {Promise<Traces>} */
+async function traces() {
+  const glue = await import(new URL("pkg/programs/traces.js", ROOT).href);
+  await glue.default();
+  return glue;
+}
+
+/** @param {OwnRun} run */
+export function chooseFile(run) {
+  const input = h("input", { type: "file" });
+  input.addEventListener("change", () => input.files?.[0] && void openFile(run, input.files[0]));
+  input.click();
+}
+
+/**
+ * Opens a recording; a wrong one leaves what is shown as it is.
+ * @param {OwnRun} run
+ * @param {File} file
+ * @param {string} [expression] for a ShiViz log
+ */
+export async function openFile(run, file, expression) {
+  const { name } = file;
+  if (run.isLive) return run.toast(run.t("programs.isLive"), "bad");
+  if (file.size > BYTES_MAX) return run.toast(run.t("programs.tooLarge", { name, most: BYTES_MAX >> 20 }), "bad");
+  const recording = new Recording();
+  try {
+    const text = await textOf(file);
+    if (!/\S/.test(text)) return run.toast(run.t("programs.empty", { name }), "bad");
+    recording.read(/^\s*\{\s*"trace":\s*\d/.test(text) ? text : (await traces()).convert(text, expression));
+  } catch (error) {
+    if (typeof error === "string") return askForExpression(run, file, error, expression);
+    if (!(error instanceof WrongLine)) return run.toast(`${run.t("programs.unread", { name })}: ${error}`, "bad");
+    return run.toast(run.t("programs.wrong", { name, line: error.line, found: error.found }), "bad");
+  }
+  run.open(recording);
+}
+
+/**
+ * Says why a file was not read, and offers to read it as a ShiViz log.
+ * @param {OwnRun} run
+ * @param {File} file
+ * @param {string} why
+ */
+function askForExpression(run, file, why, expression = EXPRESSION) {
+  const input = h("input", { spellcheck: "false", autocapitalize: "off", value: expression });
+  const title = run.t("programs.unread", { name: file.name });
+  const dialog = h("dialog", { class: "unread", "aria-label": title, onclose: () => dialog.remove() });
+  const read = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    dialog.close();
+    void openFile(run, file, input.value);
+  };
+  dialog.append(
+    h(
+      "form",
+      { class: "asking", onsubmit: read },
+      h("h2", null, title),
+      h("pre", { class: "bad", lang: "en" }, why),
+      h("label", null, run.t("programs.expression"), input),
+      h(
+        "div",
+        { class: "ways" },
+        h("button", { type: "submit", class: "primary" }, run.t("programs.read")),
+        h("button", { type: "button", class: "edge", onclick: () => dialog.close() }, run.t("programs.cancel")),
+      ),
+    ),
+  );
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
+/** @param {string} name @param {string} text */
+export const saveText = (name, text) => saveFile(name, new Blob([text], { type: "text/plain" }));
+
+/** Saves a sequence diagram from the moment shown; from the beginning if the end is shown. @param {OwnRun} run */
+export async function saveMermaid(run) {
+  const fromMs = run.index < run.recording.events.length ? run.state.nowMs : 0;
+  try {
+    saveText("run.mmd", (await traces()).mermaid(run.recording.text, fromMs));
+  } catch (error) {
+    run.toast(run.t("programs.noDiagram", { why: String(error) }), "bad");
+  }
+}

@@ -1,0 +1,379 @@
+// The run that is shown: what the stage draws of it, at its end or at a moment before, and what one can ask of it.
+
+import { Page } from "../../run/page.js";
+import { wantsStillness } from "../../lib/theme.js";
+import { CLIENT_BASE } from "../../core/types.js";
+import { Flights, row } from "./flights.js";
+import { isClient, Recording, take } from "./recording.js";
+
+/**
+ * @typedef {import("./recording.js").Body} Body
+ * @typedef {import("./recording.js").State} State
+ * @typedef {import("./recording.js").Event} Event
+ * @typedef {import("../../core/types.js").Frame} Frame
+ */
+
+/** Milliseconds of a recording that pass in one of whoever watches. */
+const PACE = 0.04;
+/** Quiet times pass so many times faster. */
+const QUIET = 10;
+/** Shorter texts than this are read at a glance. */
+const BRIEF = 26;
+
+/** A value in a few letters. @param {unknown} value */
+export const brief = (value) => {
+  const text = typeof value === "string" ? value : (JSON.stringify(value) ?? "");
+  return text.length > BRIEF ? `${text.slice(0, BRIEF - 1)}…` : text;
+};
+
+/**
+ * A request or an answer in a few words: its kind, and its values.
+ * @param {Body | null | undefined} body
+ */
+export function inShort(body) {
+  if (!body) return "";
+  const { type, msg_id: _, in_reply_to: __, ...fields } = body;
+  return brief([type, ...Object.values(fields).map((value) => brief(value))].filter(Boolean).join(" "));
+}
+
+/** An answer in a few words, to stand beside its request. @param {Body | null | undefined} body */
+export function outcome(body) {
+  if (!body?.type?.endsWith("_ok")) return inShort(body);
+  return inShort({ ...body, type: undefined }).trim() || "ok";
+}
+
+export class OwnRun extends Page {
+  recording = new Recording();
+  /** @type {import("./connection.js").Connection | null} */
+  connection = null;
+  /** After how many events it is shown; null while it follows what happens. @type {number | null} */
+  moment = null;
+  playing = false;
+  /** The state that is shown. @type {State} */
+  state = this.recording.now;
+  /** True while the command that runs the programs answers. */
+  isLive = false;
+  /** The run before the last replay. @type {Recording | null} */
+  earlier = null;
+
+  // The stage asks for these: it draws this run as it draws all others.
+  /** @type {any} */
+  selection = null;
+  byHand = false;
+  loop = { beat: null };
+  nowMs = 0;
+  toldUntil = Infinity;
+  /** @type {Frame} */
+  frame = /** @type {any} */ (null);
+  sheet = /** @type {any} */ ({ title: "", period: "", messages: [] });
+  playground = /** @type {any} */ ({ label: (/** @type {number} */ id) => this.#label(id) });
+
+  #flights = new Flights();
+  /** The time of the recording, while it is played. */
+  #playedMs = 0;
+
+  get isEmpty() {
+    return !this.frame;
+  }
+
+  get stillness() {
+    return wantsStillness();
+  }
+
+  /** The number of events before the moment that is shown. */
+  get index() {
+    return this.moment ?? this.recording.events.length;
+  }
+
+  /** True while the picture shows the programs as they are, so that orders act on what is seen. */
+  get isPresent() {
+    return this.isLive && this.moment === null && !this.recording.isReplaying;
+  }
+
+  /** The sentence of an event, translated if it has a phrase. @param {Event} event */
+  sentence({ text = "", phrase }) {
+    const key = `reason.trace.${phrase?.key}`;
+    const said = this.t(key, phrase?.values);
+    return said === key ? text : said;
+  }
+
+  /** Messages that were too many to be seen. */
+  get skipped() {
+    return this.#flights.skipped;
+  }
+
+  /** Shows a recording where it breaks a property, or else when its nodes have started. @param {Recording} recording */
+  open(recording) {
+    Object.assign(this, { recording, selection: null, connection: null, isLive: false, playing: false, earlier: null });
+    const { events } = recording;
+    this.seek(
+      events.findIndex(({ holds }) => holds === false) + 1 || events.findIndex((event) => event.do !== "start"),
+    );
+    this.emit("replaced");
+    this.emit("open");
+    this.emit("play");
+  }
+
+  /** Takes what the command tells. @param {string} text whole lines */
+  hear(text) {
+    // A replay is a new recording, with a first line of its own.
+    for (const part of text.split(/(?<=\n)(?=\{"trace":)/)) {
+      if (this.recording.header && part.startsWith('{"trace":')) {
+        Object.assign(this, { earlier: this.recording, recording: new Recording(), moment: null, playing: false });
+        this.#flights.clear();
+        this.emit("replaced");
+      }
+      this.#read(part);
+    }
+  }
+
+  /** @param {string} text whole lines of one recording */
+  #read(text) {
+    const isFirst = !this.recording.header;
+    const events = this.recording.read(text);
+    if (this.moment === null) {
+      this.state = this.recording.now;
+      if (events.some((event) => event.do === "replayed" || event.do === "hold")) this.follow();
+      else if (!this.recording.isReplaying) for (const event of events) this.#see(event);
+    }
+    this.#draw();
+    if (isFirst) this.emit("open");
+    this.emit("heard");
+    if (events.some((event) => event.do === "replayed")) this.emit("replayed");
+  }
+
+  // ---- moments
+
+  /** Shows the run as it was after so many events. @param {number} index */
+  seek(index) {
+    const { events } = this.recording;
+    this.moment = Math.max(0, Math.min(index, events.length));
+    if (this.isLive && this.moment === events.length) return this.follow();
+    this.state = this.recording.after(this.moment);
+    this.#playedMs = this.state.nowMs;
+    this.#flights.clear();
+    this.#draw();
+    this.emit("moment");
+  }
+
+  /** Shows what happens as it happens. */
+  follow() {
+    this.moment = null;
+    this.playing = false;
+    this.state = this.recording.now;
+    this.#flights.clear();
+    const now = performance.now();
+    for (const { id, from, to, body } of this.state.flights.values()) this.#send(id, from, to, body, null, now);
+    this.#draw();
+    this.emit("moment");
+    this.emit("play");
+  }
+
+  /** Plays what was recorded, from the moment that is shown. */
+  play() {
+    if (this.moment === null) return;
+    if (this.moment === this.recording.events.length) this.seek(0);
+    this.playing = true;
+    this.emit("play");
+    this.invalidate();
+  }
+
+  pause() {
+    this.playing = false;
+    this.emit("play");
+  }
+
+  /** @param {number} passedMs */
+  tick(passedMs) {
+    const { events } = this.recording;
+    if (!this.playing || this.moment === null) return false;
+    const next = events[this.moment];
+    if (!next) {
+      if (this.isLive) this.follow();
+      else this.pause();
+      return false;
+    }
+    const isQuiet = this.frame.messages.length === 0;
+    this.#playedMs += passedMs * PACE * (isQuiet ? Math.max(QUIET, (next.at - this.#playedMs) / 12) : 1);
+    let at = this.moment;
+    for (; at < events.length && events[at].at <= this.#playedMs; at++) {
+      take(this.state, events[at]);
+      this.#see(events[at]);
+    }
+    if (at > this.moment) {
+      this.moment = at;
+      this.#draw();
+      this.emit("moment");
+    }
+    return true;
+  }
+
+  // ---- orders
+
+  /**
+   * Asks the command for something; why it is not done is told.
+   * @param {import("./connection.js").Order} order
+   */
+  async order(order) {
+    const why = await this.connection?.order(order);
+    if (typeof why === "string") this.toast(why || this.t("programs.gone"), "bad");
+    return why === null;
+  }
+
+  /** @param {string} text a step, in the words of `--play` */
+  step(text) {
+    return this.order({ do: "step", text });
+  }
+
+  // ---- the picture
+
+  /** @param {string} name */
+  #place(name) {
+    if (!isClient(name)) return this.recording.nodes.indexOf(name);
+    return CLIENT_BASE + [...this.recording.now.clients.keys()].indexOf(name);
+  }
+
+  /**
+   * @param {number} id
+   * @param {string} from
+   * @param {string} to
+   * @param {Body} body
+   * @param {number | null} spanMs
+   * @param {number} nowMs
+   */
+  #send(id, from, to, body, spanMs, nowMs) {
+    this.#flights.send({ id, from: this.#place(from), to: this.#place(to), period: periodOf(body) }, spanMs, nowMs);
+  }
+
+  /** Lets an event be seen. @param {Event} event */
+  #see(event) {
+    if (this.stillness) return;
+    const now = performance.now();
+    const { msg = 0 } = event;
+    if (event.do === "say" || event.do === "copy") {
+      const flight = this.state.flights.get(msg) ?? this.#said(msg);
+      if (!flight) return;
+      const pace = this.moment === null ? (this.state.pace ?? 1) : PACE;
+      const span =
+        event.due === undefined || (pace === 0 && event.due > event.at)
+          ? null
+          : (event.due - event.at) / Math.max(0.001, pace);
+      // A lost message has no time at which it would arrive, and is held by nobody.
+      this.#send(msg, flight.from, flight.to, flight.body, span ?? (this.state.holds || pace === 0 ? null : 0), now);
+    } else if (event.do === "arrive" || event.do === "lost") this.#flights.end(msg, event.do === "lost", now);
+  }
+
+  /** The content of a message that may have ended. @param {number} id @returns {{from: string, to: string, body: Body} | null} */
+  #said(id) {
+    const way = this.recording.ways.get(id);
+    const event = way && this.recording.events[way.sent - 1];
+    if (!event) return null;
+    if (event.do === "copy") return this.#said(event.of ?? 0);
+    const { node = "?", to = "?", body = {} } = event;
+    return [node, to].includes("c0") || [node, to].includes("clock") ? null : { from: node, to, body };
+  }
+
+  /** A message, wherever it is. @param {number} id */
+  bodyOf(id) {
+    return this.state.flights.get(id) ?? this.#said(id);
+  }
+
+  /** @param {number} id */
+  #label(id) {
+    const body = this.bodyOf(id)?.body;
+    return { short: brief(body?.type ?? ""), period: body ? periodOf(body) : 0 };
+  }
+
+  /** Makes the frame anew, and has it drawn. */
+  #draw() {
+    const { recording, state } = this;
+    if (!recording.header) return;
+    const { nodes } = recording;
+    const cards = nodes.map((name) => this.#card(name));
+    const period = cards.some((card) => card.view.period > 0) ? this.t("programs.term") : "";
+    const isRenamed = period !== this.sheet.period;
+    this.sheet = { ...this.sheet, title: recording.header.workload ?? "", period };
+    this.frame = /** @type {any} */ ({
+      cursor: { branch: 0, index: this.index, length: recording.events.length, nowMs: state.nowMs, branches: 1 },
+      nodes: cards,
+      clients: [...recording.now.clients.keys()].map((name) => {
+        const { open, last } = state.clients.get(name) ?? { open: null, last: null };
+        return {
+          name,
+          contact: 0,
+          open: open && { id: open.of, text: inShort(open.body), brief: inShort(open.body) },
+          last: last && {
+            text: inShort(last.body),
+            brief: inShort(last.body),
+            outcome: last.told && outcome(last.told),
+          },
+        };
+      }),
+      messages: this.#rows().rows,
+      cuts: nodes.map((from) => nodes.flatMap((to, place) => (state.cuts.has(`${from} ${to}`) ? [place] : []))),
+      last: {
+        text: state.told ? this.sentence(state.told) : "",
+        touched: null,
+        violated: [],
+        applied: [],
+        missed: [],
+        sent: [],
+      },
+      note: null,
+      checks: [],
+      rules: [],
+      next: null,
+    });
+    // The stage keeps what its words are until something opens.
+    if (isRenamed) this.emit("open");
+    this.emit("refresh", { kind: "jump", former: null });
+    this.changed();
+  }
+
+  /** The messages that are seen now. */
+  #rows() {
+    const { state } = this;
+    const isStill = this.stillness || (this.moment !== null && !this.playing);
+    if (!isStill) return this.#flights.rows(performance.now());
+    const rows = [...state.flights.values()].flatMap(({ id, from, to, sentMs, dueMs }) => {
+      const part = dueMs === null ? 0.5 : (state.nowMs - sentMs) / Math.max(1, dueMs - sentMs);
+      return row({ id, from: this.#place(from), to: this.#place(to) }, Math.min(0.85, Math.max(0.3, part)), false);
+    });
+    return { rows: Int32Array.from(rows), moves: false };
+  }
+
+  /** Lets messages fly on. @returns {boolean} whether something still moves */
+  fly() {
+    const { rows, moves } = this.#rows();
+    this.frame.messages = rows;
+    return moves;
+  }
+
+  /** @param {string} name */
+  #card(name) {
+    const { status, view, lines, said } = this.state.nodes.get(name) ?? {
+      status: "down",
+      view: null,
+      lines: [],
+      said: "",
+    };
+    const { role = "", term, ...rest } = view ?? {};
+    const facts = Object.entries(rest).map(([fact, value]) => `${fact} ${brief(value)}`);
+    const activity = view ? [String(role), ...facts].filter(Boolean).join(", ") : (lines.at(-1) ?? said);
+    const shape = { leader: "double", candidate: "dashed" }[String(role)] ?? "plain";
+    const period = Number.isInteger(term) ? term : 0;
+    return {
+      name,
+      status,
+      diskHeld: false,
+      clockMs: 0,
+      clockRate: 1000,
+      timers: [],
+      view: { role: String(role), shape, period, badges: [], durable: [], volatile: [], logs: [], data: [] },
+      card: { activity, tally: null, cells: [], skipped: 0 },
+    };
+  }
+}
+
+/** The colour of a message is that of its term, where it names one. @param {Body} body */
+const periodOf = (body) => (Number.isInteger(body.term) ? body.term : 0);
