@@ -1,42 +1,54 @@
 // Boot and wiring: loads the core, makes the parts of the page, opens what the address asks for.
 
-import { createButtons, createEventLog } from "./stage/buttons.js";
-import { addressState, followAddress } from "./run/url.js";
-import { App } from "./run/app.js";
-import { takeDrops } from "./lib/drop.js";
 import { engine, fetchProtocol, start } from "./core/engine.js";
+import { applyLanguage, attachTranslator, fetchWords } from "./i18n/i18n.js";
+import { takeDrops } from "./lib/drop.js";
+import { applyTheme, watchSystemTheme } from "./lib/theme.js";
+import { createCaption } from "./pages/main/caption.js";
+import { createErrorDialog } from "./pages/main/error-dialog.js";
+import { createEventLog } from "./pages/main/event-log.js";
 import { createHeader } from "./pages/main/header.js";
-import { applyLanguage, fetchWords, teach } from "./i18n/i18n.js";
 import { createKeys } from "./pages/main/keys.js";
 import { createMeters } from "./pages/main/meters.js";
-import { fetchAtFirstSign, openedIfThere } from "./ui/overlay-loader.js";
-import { breath } from "./run/page.js";
-import { createName } from "./pages/main/run-name.js";
-import { watchPromises } from "./pages/main/violation-watch.js";
-import { createSentence } from "./pages/main/caption.js";
-import { keepSession, likelyProtocol, openFromAddress, restoreSession, savedSession } from "./run/saved-runs.js";
-import { Stage } from "./stage/stage.js";
+import { createRunName } from "./pages/main/run-name.js";
 import { prepareSide } from "./pages/main/side.js";
-import { applyTheme, watchSystemTheme } from "./lib/theme.js";
 import { createStrip } from "./diagram/strip.js";
-import { createToasts } from "./ui/toast.js";
 import { createTransport } from "./pages/main/transport.js";
-import { createTrouble } from "./pages/main/error-dialog.js";
+import { followAddress, likelyProtocol } from "./pages/main/url.js";
+import { watchViolations } from "./pages/main/violation-watch.js";
+import { App } from "./run/app.js";
+import { yieldToBrowser } from "./run/page.js";
+import { StageControls } from "./stage/controls.js";
+import { Stage } from "./stage/stage.js";
+import { OverlayLoader } from "./ui/overlay-loader.js";
+import { createToasts } from "./ui/toast.js";
+
+/** The events at which the overlays are fetched, so that they are there when the user asks for one. */
+const FIRST_SIGNS = ["pointermove", "pointerdown", "keydown", "focusin"];
 
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 const app = new App(engine);
+const overlays = new OverlayLoader(
+  app,
+  () => import("./pages/main/overlays.js"),
+  ({ createEditButton }) => createEditButton(app),
+);
 applyTheme(app.theme);
-boot();
+const booted = boot();
+// A recorded history can be dropped anywhere and at any time; whatever it is, the run stays.
+takeDrops((dropped, { dataTransfer }) => {
+  const entry = dataTransfer?.items[0]?.webkitGetAsEntry?.();
+  const file = entry?.isDirectory ? /** @type {FileSystemDirectoryEntry} */ (entry) : dropped;
+  void booted.then(() => app.panels.show("consistency", { file }));
+});
 
 async function boot() {
-  takeFiles();
-  const toasts = createToasts(part("toasts"), app);
-  app.toast = toasts.show;
-  const trouble = createTrouble(part("trouble"), app);
+  createToasts(part("toasts"), app);
+  const errorDialog = createErrorDialog(part("trouble"), app);
   // English stands in if they cannot be fetched.
-  const words = Promise.all([fetchWords(app.language).catch(() => {}), teach(app, app)]).then(() =>
+  const words = Promise.all([fetchWords(app.language).catch(() => {}), attachTranslator(app, app)]).then(() =>
     applyLanguage(app.language),
   );
   try {
@@ -45,49 +57,46 @@ async function boot() {
     if (likely && /^\w+$/.test(likely)) {
       fetchProtocol(likely).catch(() => {});
       // Its words come along, for whoever will say them.
-      void teach(app, {}, likely);
+      void attachTranslator(app, {}, likely);
     }
     // Errors are told in the person's language, too.
     await start().finally(() => words);
   } catch (error) {
-    trouble.showPanic(error);
+    errorDialog.showPanic(error);
     return;
   }
   // A debugging handle, for the console and for tests; nothing of the page depends on it.
   Object.assign(globalThis, { consensusPlayground: app });
-  app.onPanic = (error) => {
+  app.on("failure", (error) => {
     console.error(error);
-    app.loop.playing = false;
-    app.emit("play");
-    trouble.showPanic(error);
-  };
+    app.playback.pause();
+    errorDialog.showPanic(error);
+  });
 
-  await breath();
-  const { more } = createHeader(part("header"), app, trouble.showRefusal);
-  createName(part("name"), app, trouble.showRefusal);
-  const stage = new Stage(part("stage"), app);
-  app.draw = (wallMs) => stage.draw(wallMs);
-  createButtons(stage, app);
+  await yieldToBrowser();
+  const { more } = createHeader(part("header"), app, overlays, errorDialog.showRefusal);
+  createRunName(part("name"), app, overlays, errorDialog.showRefusal);
+  const controls = new StageControls(new Stage(part("stage"), app, app.run), app, overlays);
   createEventLog(part("log"), app);
-  createSentence(part("sentence"), app);
+  createCaption(part("sentence"), app, overlays);
   createMeters(part("name"), app);
-  createTransport(part("bar"), app, stage);
-  prepareSide(part("side"), app);
-  watchPromises(part("card"), app);
-  createKeys(app, stage, more);
-  if (app.dropped) app.showTab("consistency");
-  createStrip(part("time"), app);
+  createTransport(part("bar"), app, overlays, controls);
+  prepareSide(part("side"), app, overlays);
+  watchViolations(part("card"), app, overlays);
+  createKeys(app, controls, overlays, more);
+  createStrip(part("time"), app, overlays);
   // Whoever is sent a run that was changed is told so.
-  app.on("deed", () => openedIfThere()?.tellerOf(app));
-  keepSession(app);
-  fetchAtFirstSign(app);
+  app.on("undo", () => overlays.module?.tellerOf(app));
+  document.addEventListener("visibilitychange", () => document.hidden && app.savedRuns.save());
+  announceFirstBranch();
+  loadOverlaysAtFirstSign();
   // The first run leaves a corner free for a hint; another run or a panel may need it.
   part("hint").hidden = Boolean(location.search + location.hash);
   for (const event of ["pointerdown", "keydown", "popstate"])
     addEventListener(event, () => (part("hint").hidden = true), true);
 
   app.on("open", () => {
-    trouble.hide();
+    errorDialog.hide();
     document.body.classList.add("ready");
   });
   app.on("language", () => applyLanguage(app.language));
@@ -97,29 +106,25 @@ async function boot() {
     event.preventDefault();
     part("bar").focus();
   });
-  await breath();
-  void followAddress(app, async () => {
-    offerSession();
-    await openFromAddress(app, (error) => trouble.showRefusal(/** @type {any} */ (error))).catch(app.onPanic);
-    // The link of a task is about its text.
-    if (app.safeText.includes("\n#: task ")) app.showTab("protocol");
-  });
-
-  /** A link must not cost anybody the work they had. */
-  function offerSession() {
-    if (!location.hash.startsWith("#v") || !savedSession() || addressState().work) return;
-    toasts.show(app.t("toast.ownWorkKept"), "info", {
-      words: app.t("header.lastSession"),
-      run: () => void restoreSession(app).catch(app.onPanic),
-    });
-  }
+  await yieldToBrowser();
+  followAddress(app, overlays, errorDialog.showRefusal);
 }
 
-/** A recorded history can be dropped anywhere and at any time; whatever it is, the run stays. */
-function takeFiles() {
-  takeDrops((file, { dataTransfer }) => {
-    const entry = dataTransfer?.items[0]?.webkitGetAsEntry?.();
-    app.dropped = entry?.isDirectory ? /** @type {FileSystemDirectoryEntry} */ (entry) : file;
-    app.showTab("consistency");
+/** Once is enough: the time strip shows every branch. */
+function announceFirstBranch() {
+  const off = app.on("act", (before) => {
+    const { branches, branch } = app.run.frame.cursor;
+    if (branches <= before.branches) return;
+    off();
+    app.toast(app.t("toast.newBranch", { branch: branch + 1 }));
   });
+}
+
+function loadOverlaysAtFirstSign() {
+  const load = () => {
+    for (const sign of FIRST_SIGNS) document.removeEventListener(sign, load, true);
+    // A failure is reported when an overlay is asked for.
+    overlays.load().catch(() => {});
+  };
+  for (const sign of FIRST_SIGNS) document.addEventListener(sign, load, { capture: true, passive: true });
 }

@@ -27,7 +27,6 @@ const replace = replacing({
     export const SITE = new URL(/\\/version-\\w+\\/$/.test(ROOT.pathname) ? "../" : "./", ROOT);
     export const pageAddress = () => location.origin + location.pathname;`,
   ...(isEmbed && EMBEDDED),
-  ...(isPrograms && { "www/pages/main/overlays.js": () => "export {};" }),
 });
 
 /**

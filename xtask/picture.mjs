@@ -15,7 +15,7 @@ import { parseArgs } from "node:util";
 import * as core from "../pkg/consensus_playground.js";
 import { addWords, fetchWords, pick, translate } from "../www/i18n/i18n.js";
 import pictureWords from "../www/locale/en.share.js";
-import { pictureOf } from "../www/core/frame.js";
+import { frameOf } from "../www/core/frame.js";
 import { coloursIn } from "../www/features/share/colours.js";
 import { drawPicture, momentOf, momentWords, sentenceOf, titleOf } from "../www/features/share/picture.js";
 import { SvgPen } from "../www/features/share/svg-pen.js";
@@ -177,7 +177,7 @@ export async function picture(
   await fetchWords(lang);
   const words = (/** @type {any} */ said) => pick(lang, said);
   const t = (/** @type {string} */ key, /** @type {any} */ values) => translate(lang, key, values);
-  const [about, sheet, frame] = [playground.about(), playground.sheet(), pictureOf(playground)];
+  const [about, sheet, frame] = [playground.about(), playground.sheet(), frameOf(playground)];
   if (told) [about.title, frame.note] = [told.title, told.say];
   const moment = momentOf(playground, frame, { about, sheet, nowMs });
   const pen = new SvgPen(measure);

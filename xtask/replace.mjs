@@ -60,7 +60,6 @@ async function sheetOf(path, name) {
 export const EMBEDDED = {
   "www/embed/styles.js": () => sheetOf("www/embed/styles.css", "embedStyles"),
   "www/embed/overlay-styles.js": () => sheetOf("www/embed/overlay-styles.css", "overlayStyles"),
-  "www/pages/main/overlays.js": "www/stage/menus-and-forms.js",
 };
 
 /**

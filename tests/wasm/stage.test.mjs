@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
 import { translate } from "../../www/i18n/i18n.js";
-import { pictureOf } from "../../www/core/frame.js";
+import { frameOf } from "../../www/core/frame.js";
 import { momentOf, sceneOf } from "../../www/features/share/picture.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { crosses, endpointBox, laneBetween } from "../../www/stage/lanes.js";
@@ -87,7 +87,7 @@ test("nothing on the stage covers anything else, in any scenario", () => {
     const [about, sheet] = [playground.about(), playground.sheet()];
     for (const [turn, part] of MOMENTS.entries()) {
       playground.seek(0, Math.round(length * part));
-      const frame = pictureOf(playground);
+      const frame = frameOf(playground);
       const nowMs = frame.cursor.nowMs + ((playground.nextMs() ?? frame.cursor.nowMs) - frame.cursor.nowMs) * part;
       const moment = momentOf(playground, frame, { about, sheet, nowMs });
       const sizes = turn === 0 ? SIZES : [SIZES[(place + turn) % SIZES.length]];

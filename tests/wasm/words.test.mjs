@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { FOR_PEOPLE, Speaker, filled } from "../../www/i18n/messages.js";
+import { FOR_PEOPLE, Translator, filled } from "../../www/i18n/messages.js";
 import zh from "../../www/locale/zh.judge.js";
 import {
   Judging,
@@ -40,7 +40,7 @@ const NUMBERS_OF_A_MESSAGE = 9;
 
 const table = (name) => JSON.parse(read(`words/zh/${name}.json`));
 const tables = new Map([...protocols, COMMON].map((name) => [name, table(name)]));
-const speakerOf = (protocol) => new Speaker(wordingOf, tables.get(protocol), tables.get(COMMON));
+const translatorOf = (protocol) => new Translator(wordingOf, tables.get(protocol), tables.get(COMMON));
 /** The sentences of the scenarios. @type {Set<string>} */
 const heard = new Set();
 const none = (wrong) => assert.ok(wrong.size === 0, `\n${[...wrong].sort().join("\n")}`);
@@ -199,7 +199,7 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
   const wrong = new Map();
   for (const { protocol, name, text } of scenarios) {
     const playground = Playground.fromText(text);
-    const speaker = speakerOf(protocol);
+    const translator = translatorOf(protocol);
     const allowed = notation(playground, text);
     const seen = new Set();
     const hear = (method, answer) => {
@@ -207,11 +207,11 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
         if (seen.has(words)) continue;
         seen.add(words);
         if (words in tables.get(protocol).words || words in tables.get(COMMON).words) continue;
-        const rest = isCitation(words) ? [] : left(speaker.say(words), allowed);
+        const rest = isCitation(words) ? [] : left(translator.say(words), allowed);
         if (rest.length === 0 || wrong.has(`${protocol} ${words}`)) continue;
         wrong.set(
           `${protocol} ${words}`,
-          `${protocol}/${name}: “${words}” leaves ${rest.join(" ")}: ${speaker.say(words)}`,
+          `${protocol}/${name}: “${words}” leaves ${rest.join(" ")}: ${translator.say(words)}`,
         );
       }
     };
@@ -237,15 +237,15 @@ test("every verdict on every scenario's history is said in Chinese", () => {
   for (const { protocol, name, text } of scenarios) {
     const playground = Playground.fromText(text);
     playground.seek(0, 1e9);
-    const speaker = speakerOf(protocol);
+    const translator = translatorOf(protocol);
     const allowed = new Set([...notation(playground, text), ...PAGE_REASONS]);
     for (const { verdict } of verdicts(playground)) {
       if (!verdict?.why || PAGE_REASONS.has(verdict.why)) continue;
       judged++;
       heard.add(verdict.why);
-      const rest = left(speaker.say(verdict.why), allowed);
+      const rest = left(translator.say(verdict.why), allowed);
       if (rest.length > 0)
-        wrong.add(`${protocol}/${name}: “${verdict.why}” leaves ${rest.join(" ")}: ${speaker.say(verdict.why)}`);
+        wrong.add(`${protocol}/${name}: “${verdict.why}” leaves ${rest.join(" ")}: ${translator.say(verdict.why)}`);
     }
     playground.free();
   }
@@ -306,7 +306,7 @@ test("what stands in a hole is said in turn, and what nobody knows stays as it i
     "term 2": ["{0} {1}", "term", "2"],
     "granted yes": ["{0} {1}", "granted", "yes"],
   };
-  const speaker = new Speaker((text) => wordings[text] ?? [], {
+  const translator = new Translator((text) => wordings[text] ?? [], {
     names: {},
     words: {
       term: "任期",
@@ -318,18 +318,21 @@ test("what stands in a hole is said in turn, and what nobody knows stays as it i
       "deliver {0} ({1})": "送达 {0}（{1}）",
     },
   });
-  assert.equal(speaker.say("“T1 blank” at 7"), "7 处“T1 空”");
-  assert.equal(speaker.say("“T1 blank” at noon"), "“T1 blank” at noon");
-  assert.equal(speaker.say("deliver Vote (term 2 · granted yes)"), "送达 Vote（任期 2 · 同意：是）");
-  assert.equal(speaker.say("“blank” at 7"), "7 处“空”");
-  assert.equal(speaker.say("term blank"), "任期空");
-  assert.equal(speaker.say("T1 blank, put x blank"), "T1 空，put x blank");
-  assert.equal(speaker.say("Gray, Lamport & Reuter, 1993"), "Gray, Lamport & Reuter, 1993");
-  assert.deepEqual(speaker.dub("last", { text: "term", applied: ["term"] }), { text: "任期", applied: ["term"] });
+  assert.equal(translator.say("“T1 blank” at 7"), "7 处“T1 空”");
+  assert.equal(translator.say("“T1 blank” at noon"), "“T1 blank” at noon");
+  assert.equal(translator.say("deliver Vote (term 2 · granted yes)"), "送达 Vote（任期 2 · 同意：是）");
+  assert.equal(translator.say("“blank” at 7"), "7 处“空”");
+  assert.equal(translator.say("term blank"), "任期空");
+  assert.equal(translator.say("T1 blank, put x blank"), "T1 空，put x blank");
+  assert.equal(translator.say("Gray, Lamport & Reuter, 1993"), "Gray, Lamport & Reuter, 1993");
+  assert.deepEqual(translator.translateResult("last", { text: "term", applied: ["term"] }), {
+    text: "任期",
+    applied: ["term"],
+  });
 });
 
 test("a sentence with its template is said by it, and what stands in its holes in turn", () => {
-  const speaker = new Speaker(
+  const translator = new Translator(
     (text) => (text === "n1 holds x, not 3." ? ["{0} holds {1}, not {2}.", "n1", "x", "3"] : []),
     {
       names: {},
@@ -345,10 +348,10 @@ test("a sentence with its template is said by it, and what stands in its holes i
     values: ["n1 holds x, not 3.", { template: "tag {0}", values: ["2.n1"] }, "7"],
   };
   // The first value looks like a sentence of its own, and is one.
-  assert.equal(speaker.phrase(said), "n1 持有 x，而不是 3。持有标签 2.n1，而不是 7。");
-  assert.equal(speaker.phrase("nobody"), "无");
-  assert.equal(speaker.phrase({ template: "{0} is new.", values: ["nobody"] }), "无 is new.");
-  const [told, held] = speaker.dub("checks", [
+  assert.equal(translator.phrase(said), "n1 持有 x，而不是 3。持有标签 2.n1，而不是 7。");
+  assert.equal(translator.phrase("nobody"), "无");
+  assert.equal(translator.phrase({ template: "{0} is new.", values: ["nobody"] }), "无 is new.");
+  const [told, held] = translator.translateResult("checks", [
     { id: "one", violated: { index: 1, atMs: 2, why: "in English", said } },
     { id: "other", violated: null },
   ]);
@@ -374,8 +377,8 @@ test("what clients wrote is left as it is, whatever word it is; what they were t
     "protocol raft\nnodes 3\nclients 2\nrun 400\ninvoke A put x leader\nrun 200\ninvoke B get x\nrun 200\n",
   );
   playground.seek(0, 1e9);
-  const speaker = speakerOf("raft");
-  const clients = speaker.dub("clients", playground.clients());
+  const translator = translatorOf("raft");
+  const clients = translator.translateResult("clients", playground.clients());
   assert.deepEqual(
     clients.map(({ last }) => [last.text, last.outcome]),
     [
@@ -384,26 +387,32 @@ test("what clients wrote is left as it is, whatever word it is; what they were t
     ],
   );
   assert.deepEqual(
-    speaker.dub("operations", playground.operations(0)).map(({ outcome }) => outcome),
+    translator.translateResult("operations", playground.operations(0)).map(({ outcome }) => outcome),
     ["成功", "leader"],
   );
-  assert.equal(speaker.dub("nodes", playground.nodes())[0].view.data[0].value, "leader");
+  assert.equal(translator.translateResult("nodes", playground.nodes())[0].view.data[0].value, "leader");
   const reply = { kind: "Reply", short: "leader", fields: [{ name: "answer", value: "leader" }] };
-  assert.deepEqual(speaker.dub("label", reply), { ...reply, fields: [{ name: "答复", value: "leader" }] });
+  assert.deepEqual(translator.translateResult("label", reply), {
+    ...reply,
+    fields: [{ name: "答复", value: "leader" }],
+  });
   playground.free();
 
   // A key may be a word that is known; what the protocol adds to the keys has a blank in it.
   const wording = (text) => (text === "lock a" ? ["lock {0}", "a"] : []);
-  const [{ view }] = new Speaker(wording, tables.get("two_phase_commit"), tables.get(COMMON)).dub("nodes", [
-    {
-      view: {
-        data: [
-          { name: "vote", value: "no" },
-          { name: "lock a", value: "T1" },
-        ],
+  const [{ view }] = new Translator(wording, tables.get("two_phase_commit"), tables.get(COMMON)).translateResult(
+    "nodes",
+    [
+      {
+        view: {
+          data: [
+            { name: "vote", value: "no" },
+            { name: "lock a", value: "T1" },
+          ],
+        },
       },
-    },
-  ]);
+    ],
+  );
   assert.deepEqual(view.data, [
     { name: "vote", value: "no" },
     { name: "锁 a", value: "T1" },

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { Speaker } from "../../www/i18n/messages.js";
+import { Translator } from "../../www/i18n/messages.js";
 import {
   coreExports,
   initSync,
@@ -17,7 +17,7 @@ initSync({ module: read("pkg/consensus_playground_bg.wasm") });
 for (const name of ["part_more", "protocol_written"])
   new WebAssembly.Instance(new WebAssembly.Module(read(`pkg/${name}.wasm`)), { core: coreExports() });
 protocolLoaded("written");
-const speaker = new Speaker(
+const translator = new Translator(
   wordingOf,
   ...["written", "common"].map((name) => JSON.parse(read(`words/zh/${name}.json`))),
 );
@@ -61,7 +61,7 @@ test("every mistake has its sentence in Chinese", () => {
     const { problem } = protocolText(election.replace(right, typed));
     if (!problem) return [`“${typed}” is no mistake`];
     told.add(problem.message);
-    const said = speaker.say(problem.message);
+    const said = translator.say(problem.message);
     return /[A-Za-z]{2}/.test(said.replace(NOTATION, "")) ? [`${problem.message} → ${said}`] : [];
   });
   assert.deepEqual(wrong, []);

@@ -50,7 +50,7 @@ for (const methods of [Playground, Playground.prototype]) {
       /** @param {...unknown} values */
       value(...values) {
         const answer = now(() => value.apply(this, values));
-        return this.speaker ? this.speaker.dub(name, answer) : answer;
+        return this.translator ? this.translator.translateResult(name, answer) : answer;
       },
     });
   }

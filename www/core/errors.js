@@ -1,7 +1,8 @@
-// The core's exceptions: its own are plain objects that say in words what is
-// wrong; anything else is a defect.
+// Errors. The core's own are plain objects with a message for the user; anything else is a network failure or an
+// internal error.
 
 /** @typedef {import("./types.js").CoreError} CoreError */
+/** @typedef {{t: (key: string, values?: Record<string, string | number>) => string, say: (text: string) => string}} Translating */
 
 /**
  * The exports of the wasm module.
@@ -11,7 +12,7 @@
  */
 
 /**
- * True if an exception is one of the core's own, said in words, rather than a defect.
+ * True if an exception is one of the core's own, said in words, rather than an internal error.
  * @param {unknown} error
  * @returns {error is CoreError}
  */
@@ -26,7 +27,7 @@ const LOST =
   /: 404$|Failed to fetch|NetworkError|network error|Load failed|error loading dynamically imported|Importing a module script/i;
 
 /**
- * True if the network failed, which is no defect.
+ * True if the network failed, which is no internal error.
  * @param {unknown} error
  */
 export function isLost(error) {
@@ -40,7 +41,7 @@ function messageOf(error) {
 
 /**
  * Why something failed, in the page's language where it has words for that.
- * @param {import("../run/page.js").Page} page
+ * @param {Translating} page
  * @param {unknown} error
  */
 export function whyOf(page, error) {
@@ -50,7 +51,7 @@ export function whyOf(page, error) {
 /**
  * A reason in the page's language where its code has words there; the core's own sentence, which
  * names things, otherwise, in that language where it is known there.
- * @param {import("../run/page.js").Page} page
+ * @param {Translating} page
  * @param {{code: string, message: string}} reason
  */
 export function reasonWords(page, { code, message }) {
@@ -59,11 +60,24 @@ export function reasonWords(page, { code, message }) {
   return words === key ? page.say(message) : words;
 }
 
+/** @type {WeakMap<object, () => unknown>} */
+const retries = new WeakMap();
+
 /**
- * Says that a part of the page could not be fetched.
- * @param {import("../run/app.js").App} app
+ * Attaches to an error the way to try again. An outer caller's way replaces an inner one's.
  * @param {unknown} error
+ * @param {() => unknown} retry
  */
-export function tellNotFetched(app, error) {
-  app.toast(app.t("page.notFetched", { why: whyOf(app, error) }), "bad");
+export function withRetry(error, retry) {
+  if (error instanceof Object) retries.set(error, retry);
+  return error;
+}
+
+/** Tries again what failed with this error; if nobody knows how, reloads the page. @param {unknown} error */
+export async function retry(error) {
+  const known = retries.get(/** @type {object} */ (error));
+  if (known) return known();
+  // Without a connection a reload would leave the browser's error page.
+  await fetch(location.href);
+  location.reload();
 }

@@ -4,7 +4,7 @@
  * @param {import("./types.js").Playground} playground
  * @returns {import("./types.js").Frame}
  */
-export function pictureOf(playground) {
+export function frameOf(playground) {
   return {
     cursor: playground.cursor(),
     nodes: playground.nodes(),

@@ -4,9 +4,10 @@ import { textOf } from "../lib/files.js";
 
 /**
  * @typedef {{en: string, zh: string}} Few
+ * @typedef {{said: string[], shown: string[]}} Term
  * @typedef {{title: Few, runs: string[]}} Subject runs that are listed together, whatever their protocols
  * @typedef {{protocols: Record<string, Few>, texts: Record<string, Record<string, Few>>, subjects: Subject[],
- *   terms: import("../features/scenarios/finder.js").Term[]}} Terms `texts` are those that a protocol is best begun with, by their names
+ *   terms: Term[]}} Terms `texts` are those that a protocol is best begun with, by their names
  */
 
 /** @type {Promise<Terms> | null} */

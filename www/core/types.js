@@ -53,14 +53,14 @@
 
 /**
  * A run in the core. What the source has and the committed package not yet is taken as it comes.
- * @typedef {import("../../pkg/consensus_playground.js").Playground & {speaker?: import("../i18n/messages.js").Speaker | null}
+ * @typedef {import("../../pkg/consensus_playground.js").Playground & {translator?: import("../i18n/messages.js").Translator | null}
  *   & {[newer: string]: any}} Playground
  */
 
 /** @typedef {{playground: Playground, sheet: Sheet, about: About, frame: Frame}} Run */
 
 /**
- * The page's cache of one moment; `app.frame`.
+ * The page's cache of one moment; `app.run.frame`.
  * @typedef {{cursor: Cursor, nodes: NodeState[], clients: ClientState[], messages: Int32Array,
  *   cuts: number[][], last: LastAction, note: Note|null, checks: Check[], rules: RuleState[],
  *   next: NextAction|null}} Frame

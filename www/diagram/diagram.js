@@ -1,16 +1,13 @@
 // The space-time diagram under the stage: a lane per node, messages as lines between them, and the
 // present moment as a handle to drag. Only what the window shows is asked of the core.
 
-import { endpointName } from "../stage/buttons.js";
-import { isCoreError } from "../run/app.js";
+import { endpointName } from "../stage/names.js";
+import { isCoreError } from "../core/errors.js";
 import { h } from "../lib/dom.js";
-import { isMoreThere } from "../core/engine.js";
-import { hasText } from "../pages/main/edit-button.js";
-import { readColours } from "../lib/theme.js";
+import { readColours, prefersReducedMotion } from "../lib/theme.js";
 import { draw } from "./draw.js";
 import { formatMs } from "./labels.js";
 import { layoutOf } from "./layout.js";
-import { MessageWords } from "./message-labels.js";
 import { Names } from "./names.js";
 import { Overview } from "./overview.js";
 import { FOLLOW_AT, playheadIn, shiftIntoSight, shiftWhilePlaying } from "./playhead.js";
@@ -19,24 +16,31 @@ import { Rows } from "./rows.js";
 import { hit, sceneOf } from "./scene.js";
 import { EDGE, ZOOM_MAX, momentAt, stepWidth, windowOf, xOf, zoomAround } from "./time-scale.js";
 
-/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../run/page.js").Page} Page */
+/** @typedef {import("../core/types.js").Playground} Playground */
+/**
+ * @typedef {object} DiagramSource the run that a diagram draws
+ * @property {Pick<import("../stage/stage.js").StageSource, "frame" | "sheet" | "selection" | "byHand"> & {hasSource?: boolean}} run its present step
+ * @property {() => Pick<Playground, "diagram" | "statuses" | "operations" | "notes" | "branches" | "describe">} records
+ *   its actions; rows.js has their format
+ * @property {() => number} nowMs the time of the playhead
+ * @property {(line: import("./scene.js").Line) => import("../core/types.js").MessageLabel | null | undefined} label
+ *   of a message; undefined while it is not known
+ * @property {(selection: import("../core/types.js").Selection) => void} select
+ * @property {(branch: number, index: number) => void} seek
+ * @property {(direction: 1 | -1) => void} step
+ * @property {() => number} [revealedUntil] the last step that may be shown
+ * @property {() => number[]} [snapshotCut] the step at which each node recorded its state
+ * @property {() => import("../run/panels.js").DiagramOverlay | null} [overlay]
+ * @property {(ids: string[]) => string} [named] the names of invariants
+ */
 
 /** Room for one action at least, in pixels at zoom 1; by hand no time passes and more room is better. */
 const STEP_MIN = 7;
 const STEP_MIN_BY_HAND = 16;
 const MARGIN = 420;
 
-/**
- * @param {HTMLElement} host
- * @param {App} app
- * @returns {{ update(): void, destroy(): void }}
- */
-export function create(host, app) {
-  const timeline = new Timeline(host, app);
-  return { update: () => timeline.update(), destroy: () => timeline.destroy() };
-}
-
-class Timeline {
+export class Diagram {
   /** @type {import("./time-scale.js").View} */
   view = { branch: 0, anchor: 0, anchorX: EDGE, zoom: 1 };
   /** @type {import("./time-scale.js").Window | null} */
@@ -63,16 +67,17 @@ class Timeline {
   memo = { key: "", at: 0, cost: 0, operations: [], notes: [], snapshot: [] };
   broken = false;
 
-  /** @param {HTMLElement} host @param {App} app */
-  constructor(host, app) {
-    this.app = app;
-    this.rows = new Rows(app.playground);
+  /** @param {HTMLElement} host @param {Page} page @param {DiagramSource} source */
+  constructor(host, page, source) {
+    this.page = page;
+    this.source = source;
+    this.rows = new Rows(source.records());
     this.status = h("p", { class: "timeline-status" });
     this.tools = h("div", { class: "timeline-tools" });
     this.canvas = h("canvas", { "aria-hidden": "true" });
     this.plot = h("div", { class: "timeline-plot", role: "slider", tabindex: "0", "aria-valuemin": "0" }, this.canvas);
     const names = h("div", { class: "timeline-names" });
-    this.labels = new Names(names, this.tools, app);
+    this.labels = new Names(names, this.tools, page, source);
     this.scroller = h("div", { class: "timeline-scroll" }, this.plot, names);
     this.root = h(
       "div",
@@ -81,25 +86,20 @@ class Timeline {
       this.scroller,
     );
     host.append(this.root);
-    this.overview = new Overview(this.root, app, { seek: (branch, index) => this.seekSoon(branch, index) });
-    this.said = new MessageWords(app, () => this.ask());
+    this.overview = new Overview(this.root, page, source.run, {
+      seek: (branch, index) => this.seekSoon(branch, index),
+    });
     this.colours = readColours();
     this.context = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d"));
 
-    this.observer = new ResizeObserver(() => this.ask());
-    this.observer.observe(this.scroller);
-    this.offs = [
-      app.on("open", () => this.onOpen()),
-      app.on("theme", () => this.onTheme()),
-      app.on("language", () => this.ask()),
-      app.on("play", () => (this.following = true)),
-      app.on("tick", () => {
-        if (app.playing || this.playheadMoves()) this.paint();
-      }),
-    ];
-    this.scheme = matchMedia("(prefers-color-scheme: dark)");
-    this.onScheme = () => this.onTheme();
-    this.scheme.addEventListener("change", this.onScheme);
+    new ResizeObserver(() => this.ask()).observe(this.scroller);
+    page.on("open", () => this.onOpen());
+    page.on("theme", () => this.onTheme());
+    page.on("language", () => this.ask());
+    page.on("play", () => (this.following = true));
+    page.on("tick", () => {
+      if (page.playback.playing || this.playheadMoves()) this.paint();
+    });
     this.plot.addEventListener("keydown", (event) => this.onKey(event));
     this.plot.addEventListener("focus", () => this.ask());
     this.plot.addEventListener("blur", () => this.ask());
@@ -120,23 +120,14 @@ class Timeline {
       },
       canScrollDown: () => this.scroller.scrollHeight > this.scroller.clientHeight + 1,
     });
-    if (app.playground && app.frame) this.onOpen();
-  }
-
-  destroy() {
-    for (const off of this.offs) off();
-    this.scheme.removeEventListener("change", this.onScheme);
-    this.observer.disconnect();
-    cancelAnimationFrame(this.frameAsked);
-    this.said.end();
-    this.root.remove();
+    if (source.run.frame) this.onOpen();
   }
 
   // ---- what happens outside
 
   onOpen() {
     this.broken = false;
-    this.rows = new Rows(this.app.playground);
+    this.rows = new Rows(this.source.records());
     this.view = { branch: 0, anchor: 0, anchorX: EDGE, zoom: 1 };
     this.memo.key = "";
     this.seenIndex = this.seenBranch = -1;
@@ -155,16 +146,16 @@ class Timeline {
 
   /** A run of a few actions, made by hand, is spread over the width instead of huddling at the left. */
   fitShortRun() {
-    const { length } = this.app.frame.cursor;
-    if (!this.app.byHand || length === 0) return;
+    const { length } = this.source.run.frame.cursor;
+    if (!this.source.run.byHand || length === 0) return;
     const width = Math.max(200, this.scroller.clientWidth - 60);
     // The cut of a snapshot needs room between the labels of messages.
-    const most = this.snapshotCut().length > 0 ? ZOOM_MAX : 2.4;
+    const most = this.source.snapshotCut?.().length ? ZOOM_MAX : 2.4;
     this.view.zoom = Math.min(most, Math.max(1, (width * 0.92) / (length * STEP_MIN_BY_HAND)));
   }
 
   update() {
-    if (!this.app.frame) return;
+    if (!this.source.run.frame) return;
     this.ask();
   }
 
@@ -174,7 +165,7 @@ class Timeline {
       this.frameAsked = 0;
       const { wanted } = this;
       this.wanted = null;
-      if (wanted) this.app.seek(wanted.branch, wanted.index);
+      if (wanted) this.source.seek(wanted.branch, wanted.index);
       this.paint();
     });
   }
@@ -183,7 +174,7 @@ class Timeline {
     return this.window !== null && Math.abs(this.findPlayhead(this.window) - this.playheadX) > 0.2;
   }
 
-  // ---- what hands do
+  // ---- input
 
   /** Seeks at the next frame; only the last of several wishes counts. @param {number} branch @param {number} index */
   seekSoon(branch, index) {
@@ -195,7 +186,7 @@ class Timeline {
   scrubTo(x) {
     if (!this.window) return;
     this.scrubbing = true;
-    const { branch, index } = this.app.frame.cursor;
+    const { branch, index } = this.source.run.frame.cursor;
     const moment = momentAt(this.window, x);
     if (moment !== index || this.wanted) this.seekSoon(branch, moment);
   }
@@ -204,7 +195,7 @@ class Timeline {
   scroll(pixels) {
     if (!this.window || pixels === 0) return false;
     const { xs, first, last } = this.window;
-    const { length } = this.app.frame.cursor;
+    const { length } = this.source.run.frame.cursor;
     const width = this.layout?.plotWidth ?? 0;
     if (pixels > 0 && last === length && xs[xs.length - 1] <= width - EDGE) return false;
     if (pixels < 0 && first === 0 && xs[0] >= EDGE) return false;
@@ -232,14 +223,14 @@ class Timeline {
   /** @param {KeyboardEvent} event */
   onKey(event) {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const { branch, index, length } = this.app.frame.cursor;
-    const seek = (/** @type {number} */ to) => this.app.seek(branch, Math.max(0, Math.min(length, to)));
+    const { branch, index, length } = this.source.run.frame.cursor;
+    const seek = (/** @type {number} */ to) => this.source.seek(branch, Math.max(0, Math.min(length, to)));
     /** @type {Record<string, () => void>} */
     const keys = {
-      ArrowLeft: () => this.app.step(-1),
-      ArrowRight: () => this.app.step(1),
-      ArrowDown: () => this.app.step(-1),
-      ArrowUp: () => this.app.step(1),
+      ArrowLeft: () => this.source.step(-1),
+      ArrowRight: () => this.source.step(1),
+      ArrowDown: () => this.source.step(-1),
+      ArrowUp: () => this.source.step(1),
       PageUp: () => seek(index + 10),
       PageDown: () => seek(index - 10),
       Home: () => seek(0),
@@ -259,27 +250,27 @@ class Timeline {
   // ---- drawing
 
   get stepMin() {
-    return this.app.byHand ? STEP_MIN_BY_HAND : STEP_MIN;
+    return this.source.run.byHand ? STEP_MIN_BY_HAND : STEP_MIN;
   }
 
   paint() {
-    if (!this.app.frame || !this.root.isConnected || this.broken) return;
+    if (!this.source.run.frame || !this.root.isConnected || this.broken) return;
     try {
       this.paintNow();
     } catch (error) {
       // A core that went down stays down: no more questions until something is opened anew.
       this.broken = true;
-      if (!isCoreError(error)) this.app.onPanic(error);
+      if (!isCoreError(error)) this.page.fail(error);
     }
   }
 
   paintNow() {
-    const { app, view, canvas } = this;
+    const { page, source, view, canvas } = this;
     const width = this.scroller.clientWidth,
       room = this.scroller.clientHeight;
     if (width < 60 || room < 20) return;
-    const { nodes, clients } = app.frame;
-    const cursor = this.told();
+    const { nodes, clients } = source.run.frame;
+    const cursor = this.cursor();
     view.branch = cursor.branch;
     const layout = (this.layout = layoutOf(width, room, nodes.length, clients.length));
     this.resize(layout);
@@ -312,7 +303,7 @@ class Timeline {
 
     const { faults, violations, complete } = this.rows.eventful(cursor.branch, cursor.length);
     if (!complete) this.ask();
-    const notes = app.toldUntil === Infinity ? this.memo.notes : [];
+    const notes = (source.revealedUntil?.() ?? Infinity) === Infinity ? this.memo.notes : [];
     this.scene = sceneOf({
       window,
       layout,
@@ -320,17 +311,16 @@ class Timeline {
       faults,
       violations,
       cursor,
-      statuses: Array.from(app.playground.statuses(cursor.branch, window.first)),
+      statuses: Array.from(source.records().statuses(cursor.branch, window.first)),
       operations: this.memo.operations,
       snapshot: this.memo.snapshot,
       notes,
-      checks: app.frame.checks,
-      flying: app.frame.messages,
+      checks: source.run.frame.checks,
+      flying: source.run.frame.messages,
       playheadX: this.playheadX,
-      words: (words) => app.words(words),
-      named: (ids) => app.named(ids),
+      words: (words) => page.words(words),
+      named: (ids) => source.named?.(ids) ?? "",
     });
-    this.said.begin();
     const status = this.findHover(window);
     draw(this.context, this.scene, layout, {
       colours: this.colours,
@@ -342,14 +332,14 @@ class Timeline {
       hoverMoment: status.moment,
       hoverX: status.moment >= 0 ? xOf(window, status.moment) : 0,
       window,
-      actionName: (index) => app.t("timeline.action", { index }),
+      actionName: (index) => page.t("timeline.action", { index }),
       next: cursor.index < cursor.length ? cursor.index : -2,
-      labelOf: (line) => this.said.of(line),
-      timerName: (timer) => app.sheet.timers[timer]?.name ?? "",
-      word: (key) => app.t(`timeline.${key}`),
-      colon: app.t("page.colon"),
+      labelOf: (line) => source.label(line),
+      timerName: (timer) => source.run.sheet.timers[timer]?.name ?? "",
+      word: (key) => page.t(`timeline.${key}`),
+      colon: page.t("page.colon"),
     });
-    app.overlay?.draw({
+    source.overlay?.()?.draw({
       context: this.context,
       scene: this.scene,
       layout,
@@ -360,7 +350,7 @@ class Timeline {
     });
     this.say(status.text);
     this.overview.draw({
-      branches: app.playground.branches(),
+      branches: source.records().branches(),
       faults,
       violations: violations.filter((action) => action < cursor.length),
       notes,
@@ -385,44 +375,40 @@ class Timeline {
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
   }
 
-  /** The present moment, of a run that ends where a lesson has told it to: what comes is to be guessed. */
-  told() {
-    const { cursor } = this.app.frame;
-    return { ...cursor, length: Math.min(cursor.length, this.app.toldUntil) };
+  /** The cursor, in a run that ends where a lesson has explained it to: what follows is to be guessed. */
+  cursor() {
+    const { cursor } = this.source.run.frame;
+    return { ...cursor, length: Math.min(cursor.length, this.source.revealedUntil?.() ?? Infinity) };
   }
 
   /** @param {import("./time-scale.js").Window} window */
   findPlayhead(window) {
-    const { index, length } = this.told();
-    return playheadIn(window, { index, length, nowMs: this.app.nowMs, zoom: this.view.zoom });
+    const { index, length } = this.cursor();
+    return playheadIn(window, { index, length, nowMs: this.source.nowMs(), zoom: this.view.zoom });
   }
 
   /** The scroll distance that brings the present moment into sight. @param {number} width */
   followShift(width) {
-    const { index, branch } = this.app.frame.cursor;
+    const { index, branch } = this.source.run.frame.cursor;
     const moved = index !== this.seenIndex || branch !== this.seenBranch;
     this.seenIndex = index;
     this.seenBranch = branch;
-    if (this.app.playing && this.following) return shiftWhilePlaying(this.playheadX, width, this.app.stillness);
+    if (this.page.playback.playing && this.following)
+      return shiftWhilePlaying(this.playheadX, width, prefersReducedMotion());
     return moved && !this.scrubbing ? shiftIntoSight(this.playheadX, width) : 0;
   }
 
-  /** @returns {number[]} */
-  snapshotCut() {
-    return hasText(this.app) ? [...this.app.playground.snapshotCut()] : [];
-  }
-
   refreshMemo() {
-    const { cursor } = this.app.frame;
-    const key = `${cursor.branch} ${cursor.length} ${this.app.language} ${isMoreThere()}`;
+    const { cursor } = this.source.run.frame;
+    const key = `${cursor.branch} ${cursor.length} ${this.page.language} ${this.source.run.hasSource}`;
     const now = performance.now();
     if (key === this.memo.key || now - this.memo.at < this.memo.cost * 20) {
       if (key !== this.memo.key) setTimeout(() => this.ask(), this.memo.cost * 20);
       return;
     }
-    const operations = this.app.playground.operations(cursor.branch);
-    const notes = this.app.playground.notes();
-    const snapshot = this.snapshotCut();
+    const operations = this.source.records().operations(cursor.branch);
+    const notes = this.source.records().notes();
+    const snapshot = this.source.snapshotCut?.() ?? [];
     this.memo = { key, at: now, cost: performance.now() - now, operations, notes, snapshot };
   }
 
@@ -432,8 +418,8 @@ class Timeline {
    * @returns {{ text: string, moment: number }}
    */
   findHover(window) {
-    const { app, pointer, scene } = this;
-    const { branch, index, length } = app.frame.cursor;
+    const { page, source, pointer, scene } = this;
+    const { branch, index, length } = source.run.frame.cursor;
     this.hoverAction = -1;
     this.hoverBar = null;
     if (pointer && scene && pointer.x >= 0 && !this.scrubbing) {
@@ -444,7 +430,7 @@ class Timeline {
       }
       if (found && "bar" in found) {
         this.hoverBar = found.bar;
-        return { text: found.bar.text + (app.overlay?.tell(found.bar.place) ?? ""), moment: -1 };
+        return { text: found.bar.text + (source.overlay?.()?.tell(found.bar.place) ?? ""), moment: -1 };
       }
       const action = found ? found.action : momentAt(window, pointer.x) - 1;
       if (action >= 0 && action < length) {
@@ -452,12 +438,12 @@ class Timeline {
         return { text: this.describe(branch, action), moment: action + 1 };
       }
     }
-    return { text: index > 0 ? this.describe(branch, index - 1) : app.t("timeline.beginning"), moment: -1 };
+    return { text: index > 0 ? this.describe(branch, index - 1) : page.t("timeline.beginning"), moment: -1 };
   }
 
   /** @param {number} branch @param {number} action */
   describe(branch, action) {
-    const ms = formatMs(this.rows.atMs(branch, action, this.app.frame.cursor.length));
+    const ms = formatMs(this.rows.atMs(branch, action, this.source.run.frame.cursor.length));
     return `${ms} · ${action + 1} · ${this.tell(branch, action)}`;
   }
 
@@ -466,13 +452,13 @@ class Timeline {
    * @param {number} branch @param {number} action
    */
   tell(branch, action) {
-    const { app } = this;
+    const { page, source } = this;
     const line = this.scene?.lines.find((one) => one.action === action);
-    const label = line && this.said.of(line);
-    if (!label) return app.playground.describe(branch, action);
-    const fate = app.t(line.state === "lost" ? "bar.isLost" : "bar.arrives", {
-      from: endpointName(app, line.from),
-      to: endpointName(app, line.to),
+    const label = line && source.label(line);
+    if (!label) return source.records().describe(branch, action);
+    const fate = page.t(line.state === "lost" ? "bar.isLost" : "bar.arrives", {
+      from: endpointName(source.run, line.from),
+      to: endpointName(source.run, line.to),
       what: label.short,
     });
     const fields = label.fields.map(({ name, value }) => `${name} ${value}`.trim()).join(" · ");
@@ -481,20 +467,20 @@ class Timeline {
 
   /** @param {string} text */
   say(text) {
-    const { app, plot, status } = this;
-    const { index, length, nowMs, branch } = app.frame.cursor;
+    const { page, source, plot, status } = this;
+    const { index, length, nowMs, branch } = source.run.frame.cursor;
     if (status.textContent !== text) {
       status.textContent = text;
       status.title = text;
     }
-    const present = index > 0 ? this.tell(branch, index - 1) : app.t("timeline.beginning");
-    plot.setAttribute("aria-label", app.t("timeline.label"));
+    const present = index > 0 ? this.tell(branch, index - 1) : page.t("timeline.beginning");
+    plot.setAttribute("aria-label", page.t("timeline.label"));
     plot.setAttribute("aria-valuemax", String(length));
     plot.setAttribute("aria-valuenow", String(index));
-    if (!app.playing) {
+    if (!page.playback.playing) {
       plot.setAttribute(
         "aria-valuetext",
-        app.t("timeline.value", { ms: formatMs(nowMs), index, length, text: present }),
+        page.t("timeline.value", { ms: formatMs(nowMs), index, length, text: present }),
       );
     }
   }

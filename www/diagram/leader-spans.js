@@ -1,7 +1,7 @@
 // The leaders over time, along the present branch: what the strip of time tells in bars. A copy of the run is stepped through
 // in small portions, so that it is known of what is still to come, too; what is played on is noted as it is seen.
 
-/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /**
  * @typedef {{node: string, role: string, period: number, from: number, to: number}} Reign `role` is what the node does
  *   ("leads") where that is the same all along, else what it is ("coordinator")
@@ -22,7 +22,7 @@ export class Reigns {
   /** @type {any} */
   #copy = null;
 
-  /** @param {App} app @param {() => void} onNews */
+  /** @param {RunPage} app @param {() => void} onNews */
   constructor(app, onNews) {
     this.app = app;
     this.onNews = onNews;
@@ -52,7 +52,7 @@ export class Reigns {
   }
 
   #note() {
-    const { cursor, nodes } = this.app.frame;
+    const { cursor, nodes } = this.app.run.frame;
     if (cursor.branch !== this.#branch) this.#begin();
     this.#seen[cursor.index] = leaderOf(nodes);
   }
@@ -66,7 +66,7 @@ export class Reigns {
     }
     this.#copy = null;
     this.#seen = [];
-    const { cursor, nodes } = this.app.frame;
+    const { cursor, nodes } = this.app.run.frame;
     this.#branch = cursor.branch;
     if (cursor.length === 0 || cursor.length > SCANNED_MAX || nodes.length > NODES_MAX) return;
     this.#timer = window.setTimeout(() => this.#scan(), BEGINS_MS);
@@ -76,9 +76,9 @@ export class Reigns {
     const { app } = this;
     try {
       if (!this.#copy) {
-        const isShipped = app.scenarioId !== null && !app.ownWork && app.frame.cursor.branch === 0;
-        this.#copy = app.engine.Playground.fromText(isShipped ? app.scenarioText : app.playground.text());
-        this.#copy.speaker = app.playground.speaker;
+        const isShipped = app.run.scenarioId !== null && !app.run.isModified && app.run.frame.cursor.branch === 0;
+        this.#copy = app.engine.Playground.fromText(isShipped ? app.run.scenarioText : app.run.playground.text());
+        this.#copy.translator = app.run.playground.translator;
         this.#copy.seek(0, 0);
       }
       const end = performance.now() + PORTION_MS;

@@ -4,7 +4,7 @@
 
 import { fetchMore } from "../core/engine.js";
 
-/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/types.js").MessageLabel} Label */
 
 /** Longer runs are not copied: their messages are named as they are seen in flight. */
@@ -13,7 +13,7 @@ const PORTION_MS = 8;
 /** A copy is made anew after many times what the last one took. */
 const COST_FACTOR = 20;
 
-export class MessageWords {
+export class MessageLabels {
   /** By the number of the message; null for what has none. @type {Map<number, Label | null>} */
   #labels = new Map();
   /** When a message that was asked for is taken or lost. @type {Map<number, number>} */
@@ -29,23 +29,23 @@ export class MessageWords {
   #copiedAt = 0;
   #cost = 0;
 
-  /** @param {App} app @param {() => void} onNews */
+  /** @param {RunPage} app @param {() => void} onNews */
   constructor(app, onNews) {
     this.app = app;
     this.onNews = onNews;
   }
 
   /** Forgets what belongs to another run, branch or language. */
-  begin() {
+  #follow() {
     const { app } = this;
-    const key = `${app.frame.cursor.branch} ${app.language}`;
-    if (key === this.#key && app.playground === this.#playground) return;
-    this.end();
+    const key = `${app.run.frame.cursor.branch} ${app.language}`;
+    if (key === this.#key && app.run.playground === this.#playground) return;
+    this.#clear();
     this.#key = key;
-    this.#playground = app.playground;
+    this.#playground = app.run.playground;
   }
 
-  end() {
+  #clear() {
     clearTimeout(this.#timer);
     this.#timer = 0;
     this.#key = "";
@@ -61,11 +61,12 @@ export class MessageWords {
    * @returns {Label | null | undefined}
    */
   of({ message, sent, action }) {
+    this.#follow();
     const known = this.#labels.get(message);
     if (known !== undefined) return known;
-    const { index } = this.app.frame.cursor;
+    const { index } = this.app.run.frame.cursor;
     const isInFlight = sent <= index && (action < 0 || action >= index);
-    const label = isInFlight ? /** @type {Label | undefined} */ (this.app.playground.label(message)) : undefined;
+    const label = isInFlight ? /** @type {Label | undefined} */ (this.app.run.playground.label(message)) : undefined;
     if (label) this.#labels.set(message, label);
     else if (action >= 0) this.#want(message, action);
     return label;
@@ -73,7 +74,7 @@ export class MessageWords {
 
   /** @param {number} message @param {number} action */
   #want(message, action) {
-    if (this.app.frame.cursor.length > COPIED_MAX) return;
+    if (this.app.run.frame.cursor.length > COPIED_MAX) return;
     this.#wanted.set(message, action);
     this.#timer ||= window.setTimeout(() => this.#read());
   }
@@ -112,18 +113,18 @@ export class MessageWords {
   async #renew(isOver) {
     if (this.#copiedAt > 0 && performance.now() < this.#copiedAt + this.#cost * COST_FACTOR) return;
     const { app } = this;
-    const isShipped = app.scenarioId !== null && !app.ownWork && app.frame.cursor.branch === 0;
+    const isShipped = app.run.scenarioId !== null && !app.run.isModified && app.run.frame.cursor.branch === 0;
     // The printer of runs is a part of the core that many never need.
     if (!isShipped) await fetchMore();
     if (isOver()) return;
     const began = performance.now();
     this.#drop();
-    this.#copy = app.engine.Playground.fromText(isShipped ? app.scenarioText : app.playground.text());
-    this.#copy.speaker = app.playground.speaker;
+    this.#copy = app.engine.Playground.fromText(isShipped ? app.run.scenarioText : app.run.playground.text());
+    this.#copy.translator = app.run.playground.translator;
     this.#length = this.#copy.cursor().length;
     // A shipped run may have been played on beyond its end: so it goes on by itself.
     this.#copy.seek(0, this.#length);
-    while (isShipped && this.#length < app.frame.cursor.length && this.#copy.forward()) this.#length++;
+    while (isShipped && this.#length < app.run.frame.cursor.length && this.#copy.forward()) this.#length++;
     this.#copiedAt = performance.now();
     this.#cost = this.#copiedAt - began;
   }

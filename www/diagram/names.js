@@ -4,17 +4,17 @@
 import { fill, h } from "../lib/dom.js";
 import { clientY, laneY } from "./layout.js";
 
-/** @typedef {import("../run/app.js").App} App */
-
 /** Below this, the names of neighbouring lanes would touch. */
 const NAME_HEIGHT = 13;
 
 export class Names {
-  /** @param {HTMLElement} names @param {HTMLElement} tools @param {App} app */
-  constructor(names, tools, app) {
+  /** @param {HTMLElement} names @param {HTMLElement} tools
+   * @param {import("../run/page.js").Page} page @param {import("./diagram.js").DiagramSource} source */
+  constructor(names, tools, page, source) {
     this.names = names;
     this.tools = tools;
-    this.app = app;
+    this.page = page;
+    this.source = source;
     this.key = "";
     this.language = "";
     names.addEventListener("click", (event) => this.select(event));
@@ -25,7 +25,7 @@ export class Names {
     const button = /** @type {HTMLElement} */ (event.target).closest("button");
     if (!button) return;
     const { node, client } = button.dataset;
-    this.app.select(
+    this.source.select(
       node !== undefined ? { type: "node", node: Number(node) } : { type: "client", client: Number(client) },
     );
   }
@@ -37,27 +37,27 @@ export class Names {
   }
 
   nameTools() {
-    const { app } = this;
-    if (this.language === app.language) return;
-    this.language = app.language;
+    const { page } = this;
+    if (this.language === page.language) return;
+    this.language = page.language;
     fill(
       this.tools,
       [
         ["out", "−", "timeline.zoomOut"],
         ["in", "+", "timeline.zoomIn"],
       ].map(([tool, sign, words]) =>
-        h("button", { type: "button", data: { tool }, "aria-label": app.t(words), title: app.t(words) }, sign),
+        h("button", { type: "button", data: { tool }, "aria-label": page.t(words), title: page.t(words) }, sign),
       ),
     );
   }
 
   /** The names of the lanes, as buttons that select. @param {import("./layout.js").Layout} layout */
   nameRows(layout) {
-    const { app, names } = this;
-    const { nodes, clients } = app.frame;
-    const { selection } = app;
+    const { page, source, names } = this;
+    const { nodes, clients } = source.run.frame;
+    const { selection } = source.run;
     const key = [
-      app.language,
+      page.language,
       layout.laneStep,
       layout.clientStep,
       layout.gutter,
@@ -84,7 +84,7 @@ export class Names {
           tabindex: "-1",
           data,
           "aria-pressed": String(selected),
-          "aria-label": app.t("timeline.select", { name }),
+          "aria-label": page.t("timeline.select", { name }),
           style: { top: `${y - height / 2}px`, height: `${height}px`, width: `${layout.gutter - 4}px` },
         },
         name,

@@ -3,7 +3,6 @@
 import { fill, h } from "../lib/dom.js";
 
 /** @typedef {{ id: number, parent: number|null, at: number, length: number, endMs: number }} Branch */
-/** @typedef {import("../run/app.js").App} App */
 
 const PAD = 8;
 
@@ -49,11 +48,13 @@ export function pathOf(branches, branch) {
 
 export class Overview {
   /**
-   * @param {HTMLElement} host @param {App} app
+   * @param {HTMLElement} host @param {import("../run/page.js").Page} page
+   * @param {import("./diagram.js").DiagramSource["run"]} run
    * @param {{ seek: (branch: number, index: number) => void }} actions
    */
-  constructor(host, app, actions) {
-    this.app = app;
+  constructor(host, page, run, actions) {
+    this.page = page;
+    this.run = run;
     this.actions = actions;
     this.canvas = h("canvas", { "aria-hidden": "true" });
     this.names = h("div", { class: "timeline-branches", role: "group" });
@@ -76,7 +77,7 @@ export class Overview {
         ((event.clientX - box.left - this.left) / Math.max(1, this.right - this.left)) * this.longest,
       );
       const row = this.order[Math.floor((event.clientY - box.top - 3) / this.row)];
-      const { branch } = this.app.frame.cursor;
+      const { branch } = this.run.frame.cursor;
       // A press on another branch's line goes there; a drag stays on the branch that it began on.
       const other =
         mayChangeBranch && row && row.id !== branch && index >= (row.parent === null ? 0 : row.at) ? row : null;
@@ -98,7 +99,7 @@ export class Overview {
     this.names.addEventListener("click", (event) => {
       const button = /** @type {HTMLElement} */ (event.target).closest("button");
       const branch = this.order.find(({ id }) => String(id) === button?.dataset.branch);
-      if (branch) this.actions.seek(branch.id, Math.min(this.app.frame.cursor.index, branch.length));
+      if (branch) this.actions.seek(branch.id, Math.min(this.run.frame.cursor.index, branch.length));
     });
   }
 
@@ -125,8 +126,8 @@ export class Overview {
    *   window: import("./time-scale.js").Window, plotWidth: number, colours: import("../lib/theme.js").Colours }} given
    */
   draw({ branches, faults, violations, notes, window, plotWidth, colours }) {
-    const { app, canvas } = this;
-    const { cursor } = app.frame;
+    const { canvas } = this;
+    const { cursor } = this.run.frame;
     this.order = inTreeOrder(branches);
     this.nameBranches();
     this.width = this.root.clientWidth;
@@ -247,12 +248,12 @@ export class Overview {
   }
 
   nameBranches() {
-    const { app } = this;
-    const present = app.frame.cursor.branch;
-    const key = `${app.language} ${present} ${this.order.map(({ id }) => id).join()}`;
+    const { page } = this;
+    const present = this.run.frame.cursor.branch;
+    const key = `${page.language} ${present} ${this.order.map(({ id }) => id).join()}`;
     if (key === this.namesKey) return;
     this.namesKey = key;
-    this.names.setAttribute("aria-label", app.t("timeline.branches"));
+    this.names.setAttribute("aria-label", page.t("timeline.branches"));
     const focused = this.names.contains(document.activeElement)
       ? /** @type {HTMLElement} */ (document.activeElement).dataset.branch
       : null;
@@ -268,11 +269,11 @@ export class Overview {
                 data: { branch: id },
                 "aria-current": id === present ? "true" : null,
                 style: { top: `${3 + row * this.row}px`, height: `${this.row}px` },
-                "aria-label": app.t(id === present ? "timeline.branchPresent" : "timeline.branchGo", {
+                "aria-label": page.t(id === present ? "timeline.branchPresent" : "timeline.branchGo", {
                   branch: id + 1,
                 }),
               },
-              app.t("timeline.branch", { branch: id + 1 }),
+              page.t("timeline.branch", { branch: id + 1 }),
             ),
           ),
     );

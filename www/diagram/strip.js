@@ -2,13 +2,13 @@
 // something was told or broken, and the present moment to drag. It opens into the diagram.
 
 import { fill, h, icon } from "../lib/dom.js";
-import { whenOpened } from "../ui/overlay-loader.js";
 import { colourOfPeriod, readColours } from "../lib/theme.js";
 import { CLIENT_BASE } from "../core/types.js";
 import { Reigns } from "./leader-spans.js";
 import { A, B, CODE, Code, Rows, SENT } from "./rows.js";
 
-/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../run/run-page.js").RunPage} RunPage */
+/** @typedef {{open(show: (module: typeof import("./run-source.js")) => void): void}} DiagramLoader */
 /** @typedef {{id: number, parent: number|null, at: number, length: number}} Branch */
 
 const PAD = 14;
@@ -28,16 +28,17 @@ const BRANCHES_NAMED = 3;
 
 /**
  * @param {HTMLElement} host
- * @param {App} app
+ * @param {RunPage} app
+ * @param {DiagramLoader} loader
  */
-export function createStrip(host, app) {
-  const strip = new Strip(host, app);
+export function createStrip(host, app, loader) {
+  const strip = new Strip(host, app, loader);
   app.on("change", () => strip.ask());
   app.on("tick", () => strip.follow());
   app.on("open", () => strip.onOpen());
   // A verdict is drawn there: which operations cannot be put in an order.
-  app.on("tab", (id) => strip.openFor(id === "consistency"));
-  for (const event of ["theme", "language"]) app.on(event, () => requestAnimationFrame(() => strip.refresh()));
+  app.on("panel", (id) => strip.openFor(id === "consistency"));
+  app.on(["theme", "language"], () => requestAnimationFrame(() => strip.refresh()));
 }
 
 class Strip {
@@ -56,11 +57,12 @@ class Strip {
   /** True if a panel has opened it. */
   #isLent = false;
 
-  /** @param {HTMLElement} host @param {App} app */
-  constructor(host, app) {
+  /** @param {HTMLElement} host @param {RunPage} app @param {DiagramLoader} loader */
+  constructor(host, app, loader) {
+    this.loader = loader;
     this.app = app;
     this.host = host;
-    this.rows = new Rows(app.playground);
+    this.rows = new Rows(app.run.playground);
     this.colours = readColours();
     this.reigns = new Reigns(app, () => this.ask());
     this.canvas = h("canvas", { "aria-hidden": "true" });
@@ -78,8 +80,8 @@ class Strip {
 
   onOpen() {
     this.#isDown = false;
-    this.rows = new Rows(this.app.playground);
-    this.#recorded = this.app.frame.cursor.length;
+    this.rows = new Rows(this.app.run.playground);
+    this.#recorded = this.app.run.frame.cursor.length;
     this.#extent = Math.max(1, this.#recorded);
     this.refresh();
   }
@@ -108,7 +110,7 @@ class Strip {
   }
 
   follow() {
-    if (this.app.playing) this.ask();
+    if (this.app.playback.playing) this.ask();
   }
 
   /** Opens the diagram where a panel draws in it, and closes it after that. @param {boolean} isDrawnIn */
@@ -132,11 +134,11 @@ class Strip {
     };
     if (this.#diagram) show();
     else
-      whenOpened(this.app, ({ createDiagram }) => {
+      this.loader.open(({ createRunDiagram }) => {
         const room = h("div", { class: "diagram" });
         this.host.prepend(room);
         show();
-        this.#diagram = createDiagram(room, this.app);
+        this.#diagram = createRunDiagram(room, this.app);
       });
   }
 
@@ -159,10 +161,10 @@ class Strip {
       const box = slider.getBoundingClientRect();
       const room = Math.max(1, box.width - 2 * PAD);
       const at = ((event.clientX - box.left - PAD) / room) * this.#extent;
-      const { branch, index } = app.frame.cursor;
+      const { branch, index } = app.run.frame.cursor;
       const broken = isPress ? this.#brokenNear(at, (NEAR_PX / room) * this.#extent) : undefined;
       const wanted = broken ?? Math.max(0, Math.min(this.#length(), Math.round(at)));
-      if (wanted !== index) app.seek(branch, wanted);
+      if (wanted !== index) app.playback.seek(branch, wanted);
     };
     slider.addEventListener("pointerdown", (event) => {
       if (event.button !== 0) return;
@@ -184,29 +186,29 @@ class Strip {
     });
     slider.addEventListener("pointercancel", () => (from = -1));
     slider.addEventListener("keydown", (event) => {
-      const { branch, index } = app.frame.cursor;
+      const { branch, index } = app.run.frame.cursor;
       const to = { PageUp: index + 10, PageDown: index - 10, Home: 0, End: this.#length() }[event.key];
       const step = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key];
       if (to === undefined && !step) return;
       event.preventDefault();
       event.stopPropagation();
-      if (step) app.step(/** @type {1 | -1} */ (step));
-      else app.seek(branch, Math.min(this.#length(), to ?? 0));
+      if (step) app.playback.step(/** @type {1 | -1} */ (step));
+      else app.playback.seek(branch, Math.min(this.#length(), to ?? 0));
     });
     this.ways.addEventListener("click", (event) => {
       const button = /** @type {HTMLElement} */ (event.target).closest("button");
-      if (button) app.seek(Number(button.dataset.branch), app.frame.cursor.index);
+      if (button) app.playback.seek(Number(button.dataset.branch), app.run.frame.cursor.index);
     });
   }
 
   /** The visible length of the branch: while a lesson tells it, what comes is to be guessed. */
   #length() {
-    return Math.min(this.app.frame.cursor.length, this.app.toldUntil);
+    return Math.min(this.app.run.frame.cursor.length, this.app.lesson.revealedUntil);
   }
 
   /** The moment at which a promise broke, if one is as near. @param {number} at @param {number} reach */
   #brokenNear(at, reach) {
-    const { violations } = this.rows.eventful(this.app.frame.cursor.branch, this.#length());
+    const { violations } = this.rows.eventful(this.app.run.frame.cursor.branch, this.#length());
     return violations
       .map((action) => action + 1)
       .filter((moment) => Math.abs(moment - at) <= reach)
@@ -217,8 +219,8 @@ class Strip {
 
   #draw() {
     const { app, canvas, slider } = this;
-    if (!app.frame) return;
-    const { branch, index } = app.frame.cursor;
+    if (!app.run.frame) return;
+    const { branch, index } = app.run.frame.cursor;
     const length = this.#length();
     const width = slider.clientWidth;
     const height = slider.clientHeight;
@@ -264,12 +266,12 @@ class Strip {
    */
   #drawLines(width, height, ratio, x, bottom, length) {
     const { app, colours } = this;
-    const lanes = app.frame.nodes.length;
+    const lanes = app.run.frame.nodes.length;
     const top = TOP;
     const y = (/** @type {number} */ node) => top + (lanes < 2 ? 0.5 : node / (lanes - 1)) * (bottom - top);
     const every = Math.ceil(length / LINES_MAX);
     const path = new Path2D();
-    this.rows.each(app.frame.cursor.branch, 0, length, length, (data, offset, index) => {
+    this.rows.each(app.run.frame.cursor.branch, 0, length, length, (data, offset, index) => {
       const [from, to] = [data[offset + A], data[offset + B]];
       if (data[offset + CODE] !== Code.DELIVER || index % every !== 0 || from >= CLIENT_BASE || to >= CLIENT_BASE)
         return;
@@ -322,7 +324,7 @@ class Strip {
       context.stroke();
       context.globalAlpha = 1;
       context.fillStyle = colours.ink;
-      const time = period > 0 ? `${app.sheet.period} ${period}` : "";
+      const time = period > 0 ? `${app.run.sheet.period} ${period}` : "";
       const words = [app.t("strip.reign", { node, role, time }), time, String(period || "")]
         .map((text) => text.trim())
         .find((text) => text && context.measureText(text).width < width - 9);
@@ -343,14 +345,14 @@ class Strip {
     context.strokeStyle = colours.ink;
     context.fillStyle = colours.panel;
     context.lineWidth = 1;
-    const notes = app.toldUntil === Infinity ? app.playground.notes() : [];
+    const notes = app.lesson.revealedUntil === Infinity ? app.run.playground.notes() : [];
     for (const { index } of notes) {
       context.beginPath();
       context.rect(x(index) - 4.5, y - 4, 9, 6);
       context.fill();
       context.stroke();
     }
-    const { violations, complete } = this.rows.eventful(app.frame.cursor.branch, length);
+    const { violations, complete } = this.rows.eventful(app.run.frame.cursor.branch, length);
     if (!complete) this.ask();
     context.fillStyle = colours.bad;
     context.strokeStyle = colours.panel;
@@ -375,12 +377,12 @@ class Strip {
    */
   #showWays(present, x, width) {
     const { app } = this;
-    const { branches } = app.frame.cursor;
+    const { branches } = app.run.frame.cursor;
     const key = `${present} ${branches} ${this.#extent} ${width} ${app.language}`;
     if (key === this.#waysKey) return;
     this.#waysKey = key;
     /** @type {Branch[]} */
-    const all = branches > 1 ? app.playground.branches() : [];
+    const all = branches > 1 ? app.run.playground.branches() : [];
     const others = all.filter(({ id }) => id !== present).slice(-BRANCHES_NAMED);
     const mine = all.find(({ id }) => id === present);
     const taken = { until: 0 };
@@ -412,7 +414,7 @@ class Strip {
     const { app, slider } = this;
     slider.setAttribute("aria-valuemax", String(length));
     slider.setAttribute("aria-valuenow", String(index));
-    if (!app.playing) slider.setAttribute("aria-valuetext", app.t("bar.actionOf", { index, length }));
+    if (!app.playback.playing) slider.setAttribute("aria-valuetext", app.t("bar.actionOf", { index, length }));
   }
 }
 

@@ -9,14 +9,14 @@ import { SPEEDS } from "../run/run-playback.js";
  */
 export function createBar(host, app) {
   const ready = (/** @type {() => void} */ run) => () => {
-    if (app.playground) run();
+    if (app.run.playground) run();
   };
   const button = (/** @type {string} */ name, /** @type {() => void} */ run) =>
     h("button", { type: "button", class: name, part: "button", disabled: true, onclick: ready(run) }, icon(name));
-  const start = button("start", () => app.seek(app.frame.cursor.branch, 0));
-  const back = button("step-back", () => app.step(-1));
-  const play = button("play", () => (app.playing ? app.pause() : app.play()));
-  const forward = button("step-forward", () => app.step(1));
+  const start = button("start", () => app.playback.seek(app.run.frame.cursor.branch, 0));
+  const back = button("step-back", () => app.playback.step(-1));
+  const play = button("play", () => app.playback.toggle());
+  const forward = button("step-forward", () => app.playback.step(1));
   const scrub = h("input", {
     type: "range",
     class: "scrub",
@@ -28,33 +28,33 @@ export function createBar(host, app) {
   });
   scrub.addEventListener(
     "input",
-    ready(() => app.seek(app.frame.cursor.branch, Number(scrub.value))),
+    ready(() => app.playback.seek(app.run.frame.cursor.branch, Number(scrub.value))),
   );
   const position = h("span", { class: "position", part: "position" });
-  const speed = h("select", { part: "speed", onchange: () => app.loop.setSpeed(Number(speed.value)) });
+  const speed = h("select", { part: "speed", onchange: () => app.playback.setSpeed(Number(speed.value)) });
   fill(host, start, back, play, forward, scrub, position, speed);
 
   const showSpeed = () => {
     // An attribute may ask for one between the usual ones.
-    const speeds = [...new Set([...SPEEDS, app.loop.speed])].sort((a, b) => a - b);
+    const speeds = [...new Set([...SPEEDS, app.playback.speed])].sort((a, b) => a - b);
     if (speed.options.length !== speeds.length)
       fill(
         speed,
         speeds.map((one) => h("option", { value: String(one) }, `${one}×`)),
       );
-    speed.value = String(app.loop.speed);
+    speed.value = String(app.playback.speed);
   };
   const showPlaying = () => {
-    fill(play, icon(app.playing ? "pause" : "play"));
-    play.setAttribute("aria-label", app.t(app.playing ? "bar.pause" : "bar.play"));
+    fill(play, icon(app.playback.playing ? "pause" : "play"));
+    play.setAttribute("aria-label", app.t(app.playback.playing ? "bar.pause" : "bar.play"));
     showSpeed();
   };
   const showPosition = () => {
-    const { index, length } = app.frame.cursor;
+    const { index, length } = app.run.frame.cursor;
     const max = String(Math.max(index, length));
     if (scrub.max !== max) scrub.max = max;
     if (scrub.value !== String(index)) scrub.value = String(index);
-    const words = `${app.t("bar.ms", { ms: Math.floor(app.nowMs).toLocaleString("en") })} · ${index}/${max}`;
+    const words = `${app.t("bar.ms", { ms: Math.floor(app.playback.viewMs).toLocaleString("en") })} · ${index}/${max}`;
     if (position.textContent === words) return;
     position.textContent = words;
     scrub.setAttribute("aria-valuetext", words);

@@ -2,9 +2,10 @@
 // memory, its beginning to play by itself), and with what an embed is asked for beside. A reader who does
 // something in it goes on in a run of their own; the one that is shown can be had again.
 
-import { App, isCoreError } from "../run/app.js";
-import { isLost } from "../core/errors.js";
+import { prefersReducedMotion } from "../lib/theme.js";
 import { engine, fetchMore, loaded } from "../core/engine.js";
+import { isLost } from "../core/errors.js";
+import { RunPage } from "../run/run-page.js";
 
 /** @typedef {import("./attributes.js").Asked} Asked */
 
@@ -12,44 +13,42 @@ import { engine, fetchMore, loaded } from "../core/engine.js";
 const END_MS = 2500;
 /** A run that nobody recorded ends for a loop after so much simulated time. */
 const UNRECORDED_MS = 4000;
-/** More defects than this within a while are one that comes again and again. */
-const DEFECTS_MAX = 3;
-const DEFECTS_WITHIN_MS = 10_000;
+/** More failures than this within a while are one that comes again and again. */
+const FAILURES_MAX = 3;
+const FAILURES_WITHIN_MS = 10_000;
 
-export class Embedded extends App {
+export class Embedded extends RunPage {
   loops = false;
   closed = false;
   /** The number of recorded actions when it was opened. */
   recorded = 0;
   /** True if the reader goes on in a run of their own. */
   taken = false;
-  hasPanels = false;
   /** The last toast. @type {{text: string, bad: boolean} | null} */
   said = null;
-  /** @type {(error: unknown) => void} shows that it cannot go on; set by run.js */
-  onTrouble = () => {};
 
   /** The shown run, and where the reader left it. @type {Pick<Asked, "source"|"at">} */
   #shown = { source: null, at: null };
-  #opening = false;
   #endTimer = 0;
   /** @type {number[]} */
-  #defects = [];
+  #failures = [];
 
-  constructor() {
+  /** @param {(error: unknown) => void} onError shows that it cannot go on */
+  constructor(onError) {
     super(engine);
-    this.toast = (/** @type {string} */ text, /** @type {string | undefined} */ kind) => {
+    this.onError = onError;
+    this.on("toast", ({ text, kind }) => {
       this.said = { text, bad: kind === "bad" };
       this.changed();
-    };
-    this.onPanic = (/** @type {unknown} */ error) => this.#panicked(error);
+    });
+    this.on("failure", (error) => this.#panicked(error));
+    this.on("act", (before) => this.#noticeAct(before));
     this.on("refresh", () => {
       this.said = null;
     });
-    this.on("change", () => this.#noticeEnd());
-    this.on("play", () => this.#noticeEnd());
+    this.on(["change", "play"], () => this.#noticeEnd());
     this.on("open", () => {
-      this.recorded = this.frame.cursor.length;
+      this.recorded = this.run.frame.cursor.length;
       // Closed while it was being opened.
       if (this.closed) this.close();
     });
@@ -62,110 +61,107 @@ export class Embedded extends App {
   async openAsked({ source, at }) {
     if (!source) return;
     this.#shown = { source, at };
-    this.#opening = true;
+    // A run plays by itself when it opens; an embedded one must not.
+    const release = this.playback.hold();
     try {
-      if (source.kind === "preset") await this.openScenario(source.id);
-      else if (source.kind === "text") await this.openText(source.text);
-      else await this.openLink(`#${source.link}`);
+      if (source.kind === "preset") await this.run.openScenario(source.id);
+      else if (source.kind === "text") await this.run.openText(source.text);
+      else await this.run.openLink(`#${source.link}`);
     } finally {
-      this.#opening = false;
+      this.playback.pause();
+      release();
     }
     this.taken = false;
-    // Their text belongs to the page, and is nobody's work in this one.
-    this.ownWork = source.kind === "text";
-    if (this.playground && at) this.goTo(at);
+    if (this.run.playground && at) this.playback.goTo(at);
   }
 
-  /** @param {import("../core/types.js").Action} action */
-  act(action) {
-    const { branch, index, length } = this.frame.cursor;
-    if (!super.act(action)) return false;
-    const { cursor } = this.frame;
+  /** @param {import("../core/types.js").Cursor} before */
+  #noticeAct({ branch, index, length }) {
+    const { cursor } = this.run.frame;
     // A recorded action may be done by hand, too.
     if (!this.taken && (cursor.branch !== branch || cursor.length > length)) {
       this.taken = true;
       this.#shown.at = { index };
     }
     fetchMore().then(
-      () => this.unsafe && this.playground && this.keepSafe(true),
+      () => this.run.isDirty && this.run.playground && this.run.saveRecoveryPoint(true),
       () => {},
     );
-    return true;
   }
 
   /** True if this moment is one of the reader's own run, which nobody tells. */
   get isOwn() {
     const { at } = this.#shown;
-    return this.taken && at !== null && "index" in at && this.frame.cursor.index > at.index;
+    return this.taken && at !== null && "index" in at && this.run.frame.cursor.index > at.index;
   }
-
-  /** There are no branches to choose from here. */
-  tellBranch() {}
 
   /** Goes back to the run that is shown, to where the reader left it. */
   async goBack() {
     if (this.taken) await this.openAsked(this.#shown);
   }
 
-  play() {
-    if (!this.#opening && this.playground) super.play();
-  }
-
   /** A link to the present moment. */
   async momentLink() {
     await fetchMore();
-    return this.playground ? String(await loaded(() => this.playground.link(true))).replace(/^#/, "") : null;
+    return this.run.playground ? String(await loaded(() => this.run.playground.link(true))).replace(/^#/, "") : null;
+  }
+
+  /** @param {import("./attributes.js").Asked} asked */
+  configure({ loop, speed, theme }) {
+    this.loops = loop;
+    this.theme = theme;
+    this.playback.setSpeed(speed);
+  }
+
+  /** @param {"en" | "zh"} language */
+  async useLanguage(language) {
+    if (this.run.playground) await super.useLanguage(language);
+    else this.language = language;
   }
 
   /** Gives everything back. */
   close() {
     this.closed = true;
     window.clearTimeout(this.#endTimer);
-    this.loop.playing = false;
-    const { playground } = this;
-    if (playground) this.emit("closing");
-    this.playground = /** @type {any} */ (null);
-    try {
-      playground?.free();
-    } catch {
-      // One that went down with a panic cannot be freed any more.
-    }
+    this.playback.pause();
+    if (this.run.playground) this.emit("closing");
+    this.run.adopt(null);
   }
 
   /** Begins anew at the end, where that is wished. */
   #noticeEnd() {
     window.clearTimeout(this.#endTimer);
-    if (!this.loops || !this.playground || this.taken) return;
-    const { index, nowMs } = this.frame.cursor;
+    if (!this.loops || !this.run.playground || this.taken) return;
+    const { index, nowMs } = this.run.frame.cursor;
     const isOver = this.recorded > 0 ? index >= this.recorded : nowMs > UNRECORDED_MS;
-    if (!isOver || this.stillness || (!this.playing && this.playground.nextMs() !== undefined)) return;
+    if (!isOver || prefersReducedMotion() || (!this.playback.playing && this.run.playground.nextMs() !== undefined))
+      return;
     this.#endTimer = window.setTimeout(() => {
-      if (!this.playground) return;
-      this.seek(this.frame.cursor.branch, Math.min(this.about.openAt, this.recorded));
-      this.play();
+      if (!this.run.playground) return;
+      this.playback.seek(this.run.frame.cursor.branch, Math.min(this.run.about.openAt, this.recorded));
+      this.playback.play();
     }, END_MS);
   }
 
   /**
-   * A defect, of this run or of another one on the page that had the same core: the run is built anew, up to
+   * A failure, of this run or of another one on the page that had the same core: the run is built anew, up to
    * the moment that is shown.
    * @param {unknown} error
    */
   #panicked(error) {
     if (this.closed) return;
-    if (isLost(error)) return this.onTrouble(error);
-    const wasPlaying = this.playing;
-    this.loop.playing = false;
+    if (isLost(error)) return this.onError(error);
+    const wasPlaying = this.playback.playing;
+    this.playback.pause();
     const now = performance.now();
-    this.#defects = [...this.#defects.filter((at) => now - at < DEFECTS_WITHIN_MS), now];
+    this.#failures = [...this.#failures.filter((at) => now - at < FAILURES_WITHIN_MS), now];
     try {
-      if (this.#defects.length > DEFECTS_MAX || !this.frame) throw error;
-      this.goOnWith(this.recover());
-      if (wasPlaying) this.play();
+      if (this.#failures.length > FAILURES_MAX || !this.run.frame) throw error;
+      this.run.resume(this.run.recover());
+      if (wasPlaying) this.playback.play();
     } catch (again) {
       console.error(again);
-      this.emit("play");
-      this.onTrouble(again);
+      this.onError(again);
     }
   }
 }

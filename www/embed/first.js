@@ -4,17 +4,17 @@
 /** A bundle names beside these what they are made of (xtask/bundle.mjs). */
 const AHEAD = ["frame.js", "player.js"];
 
-const { documentElement: page, head } = document;
+const { documentElement: html, head } = document;
 const query = new URLSearchParams(location.search);
 const beside = /** @type {HTMLScriptElement} */ (document.currentScript).src;
 const theme = query.get("theme") ?? "";
-if (theme === "light" || theme === "dark") page.style.colorScheme = theme;
+if (theme === "light" || theme === "dark") html.style.colorScheme = theme;
 const spoken = [query.get("lang") ?? "", ...navigator.languages]
   .map((tag) => tag.slice(0, 2).toLowerCase())
   .find((short) => short === "en" || short === "zh");
-page.lang = spoken === "zh" ? "zh-Hans" : "en";
+html.lang = spoken === "zh" ? "zh-Hans" : "en";
 // Something else is offered there first.
-if (query.has("poster") || query.get("loading") === "click") page.dataset.offers = "";
+if (query.has("poster") || query.get("loading") === "click") html.dataset.offers = "";
 else {
   for (const name of AHEAD) ahead("modulepreload", new URL(name, beside));
   // The root is above this file's folder; a bundle has it one higher.

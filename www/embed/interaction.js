@@ -3,20 +3,17 @@
 // comes there, so that watching costs nothing more. From then on those who stand still are shown what waits
 // at each node.
 
-import { createButtons } from "../stage/buttons.js";
+import { StageControls } from "../stage/controls.js";
+import { OverlayLoader } from "../ui/overlay-loader.js";
 import { activeBeside } from "../lib/dom.js";
-import { closePopover, opened } from "../ui/overlay-loader.js";
 
 /** The styles of what opens, for all runs of the page. @type {Promise<CSSStyleSheet> | null} */
 let coming = null;
-/** @type {CSSStyleSheet | null} */
-let sheet = null;
 
 function fetchSheet() {
   coming ??= import("./overlay-styles.js")
     .then(({ overlayStyles }) => overlayStyles())
-    .then((text) => new CSSStyleSheet().replace(text))
-    .then((made) => (sheet = made));
+    .then((text) => new CSSStyleSheet().replace(text));
   coming.catch(() => (coming = null));
   return coming;
 }
@@ -26,40 +23,31 @@ function fetchSheet() {
  * @param {import("./embedded.js").Embedded} app
  * @param {ShadowRoot} root
  */
-export function createReach(stage, app, root) {
-  app.prepare = async () => {
-    await fetchSheet();
-  };
-  app.ground = () => {
-    if (sheet && !root.adoptedStyleSheets.includes(sheet))
-      root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
-    return root;
-  };
-  createButtons(stage, app);
+export function addInteraction(stage, app, root) {
+  const adoptStyles = async () =>
+    (root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, await fetchSheet()])]);
+  const overlays = new OverlayLoader(app, () => import("../stage/menus-and-forms.js"), adoptStyles, root);
+  new StageControls(stage, app, overlays, () => overlays.module !== null);
 
-  const reach = () => {
-    if (stage.watched || stage.hasInboxes) return;
-    // A failed fetch is told when a menu is asked for.
-    opened(app).then(
-      () => {
-        if (app.closed) return;
-        stage.hasInboxes = true;
-        app.changed();
-      },
+  const load = () => {
+    if (stage.watched || overlays.module) return;
+    // A failed fetch is reported when a menu is asked for.
+    overlays.load().then(
+      () => app.changed(),
       () => {},
     );
   };
-  stage.area.addEventListener("pointerdown", reach);
-  stage.area.addEventListener("focusin", reach);
-  stage.overlay.addEventListener("keydown", (event) => walk(event, stage, app));
+  stage.area.addEventListener("pointerdown", load);
+  stage.area.addEventListener("focusin", load);
+  stage.overlay.addEventListener("keydown", (event) => moveFocus(event, stage, app));
   // An open menu belongs to the run that goes.
   app.on("closing", () => {
-    if (root.querySelector(".pop")) closePopover();
+    if (root.querySelector(".pop")) overlays.close();
   });
 }
 
 /** To which other node the arrow keys lead. @type {Record<string, (node: number, count: number) => number>} */
-const WAYS = {
+const NEXT_NODE = {
   ArrowRight: (node, count) => (node + 1) % count,
   ArrowDown: (node, count) => (node + 1) % count,
   ArrowLeft: (node, count) => (node + count - 1) % count,
@@ -74,16 +62,16 @@ const WAYS = {
  * @param {import("../stage/stage.js").Stage} stage
  * @param {import("./embedded.js").Embedded} app
  */
-function walk(event, stage, app) {
+function moveFocus(event, stage, app) {
   const active = activeBeside(stage.overlay);
   const node = Number(active instanceof HTMLElement ? active.dataset.endpoint : NaN);
-  const count = app.frame.nodes.length;
-  const way = event.ctrlKey || event.metaKey || event.altKey ? undefined : WAYS[event.key];
+  const count = app.run.frame.nodes.length;
+  const way = event.ctrlKey || event.metaKey || event.altKey ? undefined : NEXT_NODE[event.key];
   if (!way || !(node < count)) return;
   event.preventDefault();
   event.stopPropagation();
   const next = way(node, count);
-  app.select({ type: "node", node: next });
+  app.run.select({ type: "node", node: next });
   /** @type {HTMLElement | null} */ (stage.overlay.querySelector(`[data-endpoint="${next}"]`))?.focus({
     preventScroll: true,
   });

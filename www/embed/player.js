@@ -4,7 +4,7 @@
 import { fetchProtocol, scenarioText, start } from "../core/engine.js";
 import { addWords, fetchWords } from "../i18n/i18n.js";
 import english from "../locale/en.embed.js";
-import { breath } from "../run/page.js";
+import { yieldToBrowser } from "../run/page.js";
 import { Player } from "./run.js";
 import { embedStyles } from "./styles.js";
 
@@ -57,7 +57,7 @@ async function fetchShown({ source }) {
 export async function createPlayer(element, frame, asked, isOver, take) {
   const [coreComes, textComes] = [fetchCore(), fetchShown(asked)];
   // The page around may draw and answer between the steps.
-  const [sheet] = await Promise.all([fetchStyles(), fetchWords(asked.spoken).catch(() => {}), breath()]);
+  const [sheet] = await Promise.all([fetchStyles(), fetchWords(asked.spoken).catch(() => {}), yieldToBrowser()]);
   if (isOver()) return null;
   const root = /** @type {ShadowRoot} */ (frame.getRootNode());
   if (!root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
@@ -65,8 +65,8 @@ export async function createPlayer(element, frame, asked, isOver, take) {
   player.whenOpen = () => (isOver() ? player.close() : take(player));
   try {
     void textComes.then((text) => player.announce(text));
-    await Promise.all([coreComes, breath()]);
-    await breath();
+    await Promise.all([coreComes, yieldToBrowser()]);
+    await yieldToBrowser();
     if (!isOver()) await player.open();
   } catch (error) {
     player.close();

@@ -1,17 +1,18 @@
 // The contents of an embedded run's shadow root: title, picture, sentence and bar; and what connects them
 // with the element.
 
-import { nodeName } from "../stage/buttons.js";
+import { prefersReducedMotion } from "../lib/theme.js";
+import { nodeName } from "../stage/names.js";
 import { isCoreError, isLost } from "../core/errors.js";
 import { fill, h, icon } from "../lib/dom.js";
 import { loaded, isMoreThere } from "../core/engine.js";
-import { fetchWords, pick, teach, translate } from "../i18n/i18n.js";
+import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
 import { SITE } from "../lib/root.js";
 import { Stage } from "../stage/stage.js";
 import { createBar } from "./bar.js";
 import { Embedded } from "./embedded.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
-import { createReach } from "./interaction.js";
+import { addInteraction } from "./interaction.js";
 
 /** @typedef {import("./attributes.js").Asked} Asked */
 /** @typedef {{index: number, length: number, ms: number, playing: boolean, protocol: string, title: string,
@@ -34,7 +35,7 @@ const TOLD_EVERY_MS = 250;
 const NAMED_EVERY_MS = 1500;
 
 export class Player {
-  #app = new Embedded();
+  #app = new Embedded((error) => this.#showError(error));
   #closing = new AbortController();
   #visible = true;
   /** True if it plays again when it is seen again. */
@@ -57,8 +58,7 @@ export class Player {
     this.frame = frame;
     this.asked = asked;
     const app = this.#app;
-    app.language = asked.spoken;
-    app.onTrouble = (error) => this.#showTrouble(error);
+    void app.useLanguage(asked.spoken);
     this.title = h("span", { class: "title", part: "title" });
     this.away = h("a", {
       class: "open",
@@ -70,7 +70,7 @@ export class Player {
     });
     this.head = h("div", { class: "head", part: "head" }, this.title, this.away);
     this.complaints = h("ul", { class: "complaints", part: "complaints", role: "alert", hidden: true });
-    this.trouble = h("div", { class: "trouble", part: "trouble", role: "alert", hidden: true });
+    this.error = h("div", { class: "trouble", part: "trouble", role: "alert", hidden: true });
     this.picture = h("div", { class: "stage", part: "stage" });
     this.sentence = h("p", { class: "sentence", part: "sentence", "aria-live": "polite" });
     this.back = h("button", {
@@ -85,27 +85,14 @@ export class Player {
     this.nodes = h("ul", { class: "unseen" });
     this.bar = h("div", { class: "bar", part: "bar", role: "toolbar" });
     this.program = h("pre", { class: "program", part: "program", role: "group", tabindex: "0", hidden: true });
-    this.parts = [
-      this.head,
-      this.complaints,
-      this.trouble,
-      this.picture,
-      this.nodes,
-      this.room,
-      this.bar,
-      this.program,
-    ];
+    this.parts = [this.head, this.complaints, this.error, this.picture, this.nodes, this.room, this.bar, this.program];
     const offer = /** @type {HTMLElement | null} */ (frame.querySelector(".offer"));
     for (const other of [...frame.children]) if (other !== offer) other.remove();
     frame.append(...this.parts);
     this.#uncover(offer);
-    this.stage = new Stage(this.picture, app, { watched: true, hasInboxes: false, label: "embed.stage" });
-    createReach(this.stage, app, /** @type {ShadowRoot} */ (frame.getRootNode()));
-    app.draw = (wallMs) => {
-      const isMoving = this.stage.draw(wallMs);
-      this.#drawn();
-      return isMoving;
-    };
+    this.stage = new Stage(this.picture, app, app.run, { watched: true, label: "embed.stage" });
+    addInteraction(this.stage, app, /** @type {ShadowRoot} */ (frame.getRootNode()));
+    app.on("draw", () => this.#drawn());
     createBar(this.bar, app);
     app.on("open", () => this.#relabel());
     app.on("language", () => this.#relabel());
@@ -115,7 +102,7 @@ export class Player {
     });
     app.on("change", () => {
       this.#showMoment();
-      this.#tell(!app.playing);
+      this.#tell(!app.playback.playing);
     });
     this.#watch();
     this.#dress();
@@ -129,7 +116,7 @@ export class Player {
    */
   announce(text) {
     const app = this.#app;
-    if (app.closed || app.playground || text === null) return;
+    if (app.closed || app.run.playground || text === null) return;
     this.title.textContent = pick(app.language, headerWords(text, "title"));
     this.sentence.textContent = pick(app.language, headerWords(text, "about"));
     this.#sentences = [...text.matchAll(/^(?:about|note)(\.zh)? (.+)$/gm)].map(([, isChinese, words]) =>
@@ -149,16 +136,16 @@ export class Player {
       if (!asked.source) throw { kind: "text", code: "no-source", message: app.t("embed.expected.something") };
       await app.openAsked(asked);
     } catch (error) {
-      await teach(app, app);
-      if (!app.closed) this.#showTrouble(error);
+      await attachTranslator(app, app);
+      if (!app.closed) this.#showError(error);
       return;
     }
     await this.#showProgram();
-    if (app.closed || !app.playground) return;
+    if (app.closed || !app.run.playground) return;
     this.whenOpen();
     if (app.closed) return;
     this.#send("consensus-ready", this.state());
-    if (asked.autoplay && !app.stillness) this.play();
+    if (asked.autoplay && !prefersReducedMotion()) this.play();
   }
 
   /**
@@ -172,8 +159,7 @@ export class Player {
     if (spoken !== app.language) {
       await fetchWords(spoken).catch(() => {});
       if (app.closed) return;
-      if (app.playground) await app.speak(spoken);
-      else app.language = spoken;
+      await app.useLanguage(spoken);
       if (app.closed) return;
     }
     this.#dress();
@@ -184,32 +170,32 @@ export class Player {
   async #showProgram() {
     const app = this.#app;
     try {
-      const text = await loaded(() => (this.asked.program && !app.closed && app.playground?.program()) || "");
+      const text = await loaded(() => (this.asked.program && !app.closed && app.run.playground?.program()) || "");
       this.program.textContent = text;
       this.program.hidden = text === "";
     } catch (error) {
-      if (!app.closed) this.#showTrouble(error);
+      if (!app.closed) this.#showError(error);
     }
   }
 
   play() {
-    if (this.#visible) this.#app.play();
+    if (this.#visible) this.#app.playback.play();
     else this.#waits = true;
   }
 
   pause() {
     this.#waits = false;
-    this.#app.pause();
+    this.#app.playback.pause();
   }
 
   /** @param {1 | -1} direction */
   step(direction) {
-    if (this.#app.playground) this.#app.step(direction);
+    if (this.#app.run.playground) this.#app.playback.step(direction);
   }
 
   /** @param {number} index */
   seek(index) {
-    if (this.#app.playground && Number.isSafeInteger(index) && index >= 0) this.#app.goTo({ index });
+    if (this.#app.run.playground && Number.isSafeInteger(index) && index >= 0) this.#app.playback.goTo({ index });
   }
 
   /** Back to the run that is shown, from the reader's own. */
@@ -223,17 +209,17 @@ export class Player {
   /** @returns {State | null} */
   state() {
     const app = this.#app;
-    if (!app.playground) return null;
-    const { index, length, nowMs } = app.frame.cursor;
+    if (!app.run.playground) return null;
+    const { index, length, nowMs } = app.run.frame.cursor;
     return {
       index,
       length,
       ms: Math.floor(nowMs),
-      playing: app.playing,
-      protocol: app.about.protocol,
-      title: app.words(app.about.title) || app.sheet.title,
+      playing: app.playback.playing,
+      protocol: app.run.about.protocol,
+      title: app.words(app.run.about.title) || app.run.sheet.title,
       words: this.#words().text,
-      violated: app.frame.checks.flatMap(({ id, violated }) => (violated ? [id] : [])),
+      violated: app.run.frame.checks.flatMap(({ id, violated }) => (violated ? [id] : [])),
       taken: app.taken,
     };
   }
@@ -243,12 +229,12 @@ export class Player {
     if (visible === this.#visible) return;
     this.#visible = visible;
     const app = this.#app;
-    if (!visible && app.playing) {
+    if (!visible && app.playback.playing) {
       this.#waits = true;
-      app.pause();
+      app.playback.pause();
     } else if (visible && this.#waits) {
       this.#waits = false;
-      app.play();
+      app.playback.play();
     }
   }
 
@@ -320,9 +306,7 @@ export class Player {
   #dress() {
     const { asked, frame } = this;
     const app = this.#app;
-    app.loops = asked.loop;
-    app.loop.setSpeed(asked.speed);
-    app.theme = asked.theme;
+    app.configure(asked);
     this.bar.hidden = asked.controls === "none";
     this.head.hidden = asked.controls !== "all" && asked.controls !== "watch";
     this.stage.watch(asked.controls !== "all");
@@ -351,7 +335,7 @@ export class Player {
 
   #recolour() {
     this.frame.style.colorScheme = this.asked.theme === "auto" ? undeclaredScheme(this.element) : "";
-    if (this.#app.playground) this.#app.emit("theme");
+    if (this.#app.run.playground) this.#app.emit("theme");
     else this.stage.recolour();
   }
 
@@ -375,10 +359,11 @@ export class Player {
     const app = this.#app;
     this.#dress();
     this.#name();
-    this.title.textContent = app.words(app.about.title) || app.sheet.title;
-    this.#sentences = [app.about.about, ...app.playground.notes()];
+    this.title.textContent = app.words(app.run.about.title) || app.run.sheet.title;
+    this.#sentences = [app.run.about.about, ...app.run.playground.notes()];
     this.#makeRoom();
-    if (SITE) this.away.href = new URL(app.scenarioId === null ? "." : `.?scenario=${app.scenarioId}`, SITE).href;
+    if (SITE)
+      this.away.href = new URL(app.run.scenarioId === null ? "." : `.?scenario=${app.run.scenarioId}`, SITE).href;
     this.#namedMs = 0;
     this.#showMoment();
   }
@@ -395,32 +380,32 @@ export class Player {
 
   #words() {
     const app = this.#app;
-    const { note, last, cursor } = app.frame;
+    const { note, last, cursor } = app.run.frame;
     if (app.said) return app.said;
-    const about = cursor.index <= app.about.openAt ? app.words(app.about.about) : "";
+    const about = cursor.index <= app.run.about.openAt ? app.words(app.run.about.about) : "";
     const told = app.isOwn ? "" : app.words(note) || about;
     return { text: told || last.text, bad: last.violated.length > 0 };
   }
 
   #showMoment() {
     const app = this.#app;
-    if (!app.playground) return;
+    if (!app.run.playground) return;
     const { text, bad } = this.#words();
     if (this.sentence.textContent !== text) this.sentence.textContent = text;
     this.sentence.classList.toggle("bad", bad);
     this.back.hidden = !app.taken;
     const now = performance.now();
-    if (app.playing && now - this.#namedMs < NAMED_EVERY_MS) return;
+    if (app.playback.playing && now - this.#namedMs < NAMED_EVERY_MS) return;
     this.#namedMs = now;
     if (!this.nodes.hidden)
       fill(
         this.nodes,
-        app.frame.nodes.map((_, node) => h("li", null, nodeName(app, node))),
+        app.run.frame.nodes.map((_, node) => h("li", null, nodeName(app, app.run, node))),
       );
   }
 
   /** @param {unknown} error */
-  #showTrouble(error) {
+  #showError(error) {
     const app = this.#app;
     const isOurs = isCoreError(error),
       isAway = isLost(error);
@@ -432,7 +417,7 @@ export class Player {
     const place =
       isOurs && error.line ? ` (${app.t("trouble.place", { line: error.line, column: error.column ?? 1 })})` : "";
     fill(
-      this.trouble,
+      this.error,
       h("h2", null, app.t(isAway ? "trouble.lost" : isOurs ? "embed.notOpened" : "trouble.panic")),
       h(
         "p",
@@ -476,10 +461,10 @@ export class Player {
     this.#whenDrawn = () => {};
   }
 
-  /** @param {boolean} isBroken whether only the trouble is shown */
+  /** @param {boolean} isBroken whether only the error is shown */
   #broken(isBroken) {
     if (isBroken) this.#drawn();
-    this.trouble.hidden = !isBroken;
+    this.error.hidden = !isBroken;
     this.picture.hidden = this.room.hidden = isBroken;
     this.frame.classList.toggle("broken", isBroken);
   }
@@ -487,7 +472,7 @@ export class Player {
   /** @param {boolean} atOnce */
   #tell(atOnce) {
     const now = performance.now();
-    if (!this.#app.playground || (!atOnce && now - this.#toldMs < TOLD_EVERY_MS)) return;
+    if (!this.#app.run.playground || (!atOnce && now - this.#toldMs < TOLD_EVERY_MS)) return;
     this.#toldMs = now;
     this.#send("consensus-change", this.state());
   }

@@ -70,18 +70,18 @@ export function learn({ wordings }) {
 /**
  * Lets a playground, or a page, say what the core says in the language of the page that shows it, whatever
  * that becomes meanwhile. Where its words cannot be fetched, it goes on in English.
- * @param {{language: Language, engine?: import("../core/errors.js").Engine}} page
- * @param {any} pupil
+ * @param {{language: Language, engine?: {wordingOf?: (english: string) => string[]}}} page
+ * @param {any} target
  * @param {string} [protocol] whose words it needs beside those of all
  */
-export async function teach(page, pupil, protocol) {
+export async function attachTranslator(page, target, protocol) {
   const wordingOf = (/** @type {string} */ text) => fromWorkers.get(text) ?? page.engine?.wordingOf?.(text) ?? [];
   for (let language = ""; language !== page.language;) {
     language = page.language;
-    pupil.speaker =
+    target.translator =
       language === "zh"
         ? await import("./messages.js")
-            .then(({ speakerOf }) => speakerOf(textOf, wordingOf, protocol))
+            .then(({ translatorOf }) => translatorOf(textOf, wordingOf, protocol))
             .catch(() => null)
         : null;
   }
@@ -144,7 +144,7 @@ export function translate(language, key, parameters) {
 /**
  * Words that came from the core in several languages.
  * @param {Language} language
- * @param {import("../core/types.js").Words | null | undefined} words
+ * @param {Partial<import("../../src/page/types.js").LanguageWords> | null | undefined} words
  */
 export function pick(language, words) {
   return words?.[language] ?? words?.en ?? words?.zh ?? "";

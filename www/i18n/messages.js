@@ -79,7 +79,7 @@ const CHINESE_LAST = /\p{Script=Han}$/u;
 const FULL_FIRST = /^[，。；：？！、（）“”]/;
 const FULL_LAST = /[，。；：？！、（）“”]$/;
 
-export class Speaker {
+export class Translator {
   /** @type {Map<string, string>} */
   #words = new Map();
   #wordingOf;
@@ -173,7 +173,7 @@ export class Speaker {
    * @param {string} method
    * @param {any} answer which is changed
    */
-  dub(method, answer) {
+  translateResult(method, answer) {
     if (method === "sheet") {
       // Numbers of periods are written behind a letter, here as in the core's own words.
       answer.letter = answer.period.slice(0, 1);
@@ -194,7 +194,7 @@ export class Speaker {
       return {
         ...rest,
         short: this.#outcome(short),
-        fields: fields.map((/** @type {import("../core/types.js").Field} */ { name, value }) => ({
+        fields: fields.map((/** @type {import("../../src/page/types.js").Field} */ { name, value }) => ({
           name: this.say(name),
           value: this.#outcome(value),
         })),
@@ -280,7 +280,7 @@ function tableOf(name, textOf) {
   return table;
 }
 
-/** @type {Map<string, Promise<Speaker>>} */
+/** @type {Map<string, Promise<Translator>>} */
 const speakers = new Map();
 
 /**
@@ -289,15 +289,15 @@ const speakers = new Map();
  * @param {WordingOf} wordingOf
  * @param {string} [protocol]
  */
-export function speakerOf(textOf, wordingOf, protocol) {
+export function translatorOf(textOf, wordingOf, protocol) {
   const key = protocol ?? "";
-  let speaker = speakers.get(key);
-  if (!speaker) {
-    speaker = Promise.all([...(protocol ? [tableOf(protocol, textOf)] : []), tableOf("common", textOf)]).then(
-      (found) => new Speaker(wordingOf, ...found),
+  let translator = speakers.get(key);
+  if (!translator) {
+    translator = Promise.all([...(protocol ? [tableOf(protocol, textOf)] : []), tableOf("common", textOf)]).then(
+      (found) => new Translator(wordingOf, ...found),
     );
-    speaker.catch(() => speakers.delete(key));
-    speakers.set(key, speaker);
+    translator.catch(() => speakers.delete(key));
+    speakers.set(key, translator);
   }
-  return speaker;
+  return translator;
 }

@@ -90,6 +90,6 @@ export function watchSystemTheme(callback) {
 }
 
 /** True if the person asked for less movement. */
-export function wantsStillness() {
+export function prefersReducedMotion() {
   return matchMedia("(prefers-reduced-motion: reduce)").matches;
 }

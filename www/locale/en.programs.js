@@ -5,7 +5,6 @@ export default {
   "programs.stage":
     "Your programs as nodes on a ring, clients on the left, messages between them. The list beside it names them all.",
   "programs.details": "Details",
-  "programs.diagram": "Messages between nodes and clients, the newest on the right. A click goes to that moment.",
   "programs.welcome":
     "Watch your own programs as the nodes of a distributed system. This command starts them and opens this page live:",
   "programs.drop":

@@ -4,7 +4,6 @@ export default {
   "programs.title": "你自己的程序",
   "programs.stage": "你的程序是环上的节点，客户端在左侧，消息在它们之间。旁边的列表列出全部。",
   "programs.details": "详情",
-  "programs.diagram": "节点与客户端之间的消息，最新的在右侧。点击即回到那一刻。",
   "programs.welcome": "把你自己的程序当作分布式系统的节点来观察。这条命令启动它们，并实时打开本页：",
   "programs.drop": "也可以把文件拖到页面上：“nodes --record”写下的运行、etcd/raft 或 CCF 的记录，或 ShiViz 日志。",
   "programs.open": "打开文件",

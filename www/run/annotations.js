@@ -1,9 +1,9 @@
 // A title and sentences that are written on the page. They stand beside the run, whose branches stay as they are,
 // and go into its text and its links, so that whoever opens those reads them, too.
 
-import { reachedAlong } from "./undo.js";
+import { ancestry } from "./undo.js";
 
-/** @typedef {import("./app.js").App} App */
+/** @typedef {import("./run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/types.js").Words} Words */
 /** @typedef {import("../core/types.js").Note} Note */
 /** @typedef {Words & {index: number, branch: number}} Sentence */
@@ -21,9 +21,9 @@ const PROGRAM = /^program(?: \d+)?$/m;
 /** @type {WeakMap<object, Teller>} */
 const tellers = new WeakMap();
 
-/** The author of the present run. @param {App} app */
+/** The author of the present run. @param {RunPage} app */
 export function tellerOf(app) {
-  const { playground } = app;
+  const { playground } = app.run;
   const teller = tellers.get(playground) ?? new Teller(app);
   tellers.set(playground, teller);
   return teller;
@@ -35,10 +35,10 @@ class Teller {
   /** The last text that sentences were put into, and what came of it. */
   #last = { from: "", written: /** @type {Written | null} */ (null), text: "" };
 
-  /** @param {App} app */
+  /** @param {RunPage} app */
   constructor(app) {
     this.app = app;
-    const { playground } = app;
+    const { playground } = app.run;
     this.playground = playground;
     // Whatever asks the run for its words gets those that were written, too.
     const core = Object.getPrototypeOf(playground);
@@ -77,7 +77,7 @@ class Teller {
   notes() {
     const { hidden, sentences } = this.#written;
     const cursor = this.playground.cursor();
-    const reached = reachedAlong(this.playground, { ...cursor, index: cursor.length });
+    const reached = ancestry(this.playground, { ...cursor, index: cursor.length });
     return [
       ...this.core.notes().filter((/** @type {Note} */ { index }) => !hidden.includes(index)),
       ...sentences.filter(({ branch, index }) => index <= (reached.get(branch) ?? -1)),
@@ -106,16 +106,16 @@ class Teller {
   #change(written) {
     const { app } = this;
     const former = this.#written;
-    const wasOwn = app.ownWork;
+    const wasOwn = app.run.isModified;
     const set = (/** @type {Written} */ next) => {
       this.#written = next;
-      app.about = this.playground.about();
-      app.ownWork = app.unsafe = true;
+      app.run.reread();
+      app.run.markModified();
       app.emit("title");
-      app.refresh("jump");
+      app.run.refresh("jump");
     };
     set(written);
-    app.deeds.keep(() => set(former), wasOwn);
+    app.undo.push(() => set(former), wasOwn);
   }
 
   /**
@@ -147,7 +147,7 @@ class Teller {
   /** The sentences, and one from where somebody has changed what they tell. */
   #toldToOthers() {
     const notes = this.notes();
-    const deed = this.app.deeds.first;
+    const deed = this.app.undo.first;
     const before = deed ? notes.filter(({ index }) => index < deed.index) : [];
     if (!deed || before.length === 0 || before.at(-1)?.en === OWN_WAY.en) return notes;
     return [...before, { ...OWN_WAY, index: deed.index - 1 }, ...notes.slice(before.length)];

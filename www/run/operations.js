@@ -1,7 +1,7 @@
 // The operations that a client offers: the operations of the protocol's sheet, their parts, and what
 // was written into each part last, offered again.
 
-/** @typedef {import("./app.js").App} App */
+/** @typedef {import("./run-page.js").RunPage} RunPage */
 
 /**
  * The defaults of an operation's parts; any other part is a word like a key.
@@ -22,18 +22,18 @@ const FIRST = {
 const remembered = new Map();
 let operationAsked = "";
 
-/** @param {App} app @param {string} name */
+/** @param {RunPage} app @param {string} name */
 export function partsOf(app, name) {
-  return app.sheet.operations.find((operation) => operation.name === name)?.parts ?? [];
+  return app.run.sheet.operations.find((operation) => operation.name === name)?.parts ?? [];
 }
 
 /**
  * The operation that is offered first: the last one, else one that writes, for it sets things going.
- * @param {App} app
+ * @param {RunPage} app
  * @returns {string} empty where the protocol offers none
  */
 export function offeredOperation(app) {
-  const { operations } = app.sheet;
+  const { operations } = app.run.sheet;
   if (operations.some(({ name }) => name === operationAsked)) return operationAsked;
   return (operations.find(({ parts }) => parts.includes("value")) ?? operations[0])?.name ?? "";
 }
@@ -45,7 +45,7 @@ export function lastValue(part) {
 
 /**
  * The name of a part in the page's language; a part that the page has no word for keeps its own.
- * @param {App} app
+ * @param {RunPage} app
  * @param {string} part
  */
 export function partWords(app, part) {
@@ -66,7 +66,7 @@ export function partInput(part) {
 
 /**
  * The operation as it is written.
- * @param {App} app
+ * @param {RunPage} app
  * @param {string} name
  * @param {(part: string) => string} valueOf
  */
@@ -77,7 +77,7 @@ export function phrase(app, name, valueOf) {
 /**
  * Remembers what was asked. Asking twice should write something new: a value that is a number counts on,
  * and what was written is what is expected next.
- * @param {App} app
+ * @param {RunPage} app
  * @param {string} name
  * @param {(part: string) => string} valueOf
  */

@@ -1,92 +1,109 @@
-// The base of every page that runs something: its language and theme, and the loop of its frames. The
-// page itself says what there is to move and to draw.
+// The base of every page that shows runs: its events, language and theme, and its animation frames.
 
-import { whyOf } from "../core/errors.js";
+import { isCoreError, whyOf } from "../core/errors.js";
+import { attachTranslator, fetchWords, keepLanguage, pick, startLanguage, translate } from "../i18n/i18n.js";
 import { Emitter } from "../lib/events.js";
-import { fetchWords, keepLanguage, pick, startLanguage, teach, translate } from "../i18n/i18n.js";
-import { pictureOf } from "../core/frame.js";
 import { keepTheme, startTheme } from "../lib/theme.js";
 
-/** Lets the browser draw and answer before more is done. */
-export const breath = () => new Promise((resolve) => setTimeout(resolve));
+/**
+ * Why a run has a new frame. Nothing is animated across a `jump`.
+ * @typedef {"jump" | "step" | "play" | "act"} ChangeKind
+ */
+/** @typedef {{words: string, run: () => void}} ToastButton */
+/**
+ * @typedef {object} PageEvents
+ * @property {{isSame?: boolean, replaces?: boolean}} open a run was opened: the same one rebuilt, or one that replaces
+ *   the former in the browser's history
+ * @property {{source: object, kind: ChangeKind, former: import("../core/types.js").Frame | null}} refresh a run has a new frame
+ * @property {void} change something visible changed; at most once per animation frame
+ * @property {void} tick an animation frame, after `change`
+ * @property {number} draw an animation frame, after `tick`, with the wall time
+ * @property {void} play playback started, stopped or changed its speed
+ * @property {void} selection
+ * @property {void} language
+ * @property {void} theme
+ * @property {void} layout the stage has placed its nodes anew
+ * @property {import("../core/quorums.js").QuorumSets | null} quorums the quorums to mark on the stage
+ * @property {{text: string, kind: string, button?: ToastButton}} toast
+ * @property {unknown} failure an internal error, or a file that could not be fetched
+ */
 
+/** After a hidden tab or a long pause the clock continues where it stood. */
+const FRAME_MAX_MS = 64;
+
+/** Lets the browser draw and handle input before more is done. */
+export const yieldToBrowser = () => new Promise((resolve) => setTimeout(resolve));
+
+/**
+ * @template [Events={}] the events of this kind of page
+ * @extends {Emitter<PageEvents & Events>}
+ */
 export class Page extends Emitter {
   language = startLanguage();
-  /** Says in the page's language what the core says; null where that is English. @type {import("../i18n/messages.js").Speaker | null} */
-  speaker = null;
+  /** Translates the core's messages; null for English. @type {import("../i18n/messages.js").Translator | null} */
+  translator = null;
   theme = startTheme();
-  /** @type {(error: unknown) => void} set by main.js */
-  onPanic = (error) => {
-    throw error;
-  };
-  /** Asks once more for what could not be fetched; a page that has not begun begins anew. @type {() => unknown} */
-  again = async () => {
-    await fetch(location.href);
-    location.reload();
-  };
-  /** @type {(wallMs: number) => boolean} draws all there is, tells whether something still moves; set by main.js */
-  draw = () => false;
-  /**
-   * Shows a few words for a while, `info` or `bad`, and a way on; set by main.js.
-   * @type {(text: string, kind?: string, way?: {words: string, run: () => void}) => void}
-   */
-  toast = () => {};
+  /** Each kind of page has its own. @type {import("./playback.js").Playback} */
+  playback = /** @type {any} */ (null);
 
-  #frameAsked = false;
-  #changed = false;
+  #isFrameRequested = false;
+  #hasChanged = false;
   #lastWallMs = 0;
+  /** This page, for the events that all pages have. */
+  #page = /** @type {Emitter<PageEvents>} */ (/** @type {unknown} */ (this));
 
-  // ---- what a page says of itself
-
-  /** True if there is nothing yet to move or draw. */
-  get isEmpty() {
-    return false;
-  }
-
-  /** The runs that are shown, each with its playground and what is read from it. @returns {import("../core/types.js").Run[]} */
+  /** The open runs that the core simulates. @returns {import("./simulation.js").Simulation[]} */
   runs() {
     return [];
   }
 
-  /**
-   * Lets time pass.
-   * @param {number} _passedMs
-   * @returns {boolean} whether something still moves
-   */
-  tick(_passedMs) {
-    return false;
+  /** True while there is nothing to play or draw. */
+  get isEmpty() {
+    return this.runs().length === 0;
   }
 
-  /** Stands still. */
-  pause() {}
-
-  /** Stands still until what it gives back is called. @returns {() => void} */
-  hold() {
-    return () => {};
-  }
-
-  /** Fetches what else must be there before anything opens. */
-  async prepare() {}
-
-  /** In what stands whatever opens. @returns {HTMLElement | ShadowRoot} */
-  ground() {
-    return document.body;
-  }
-
-  /** Tells those who listen that the picture changed. */
-  tellChange() {
-    this.emit("change");
-  }
+  // ---- messages and errors
 
   /**
-   * Something that was called went wrong.
-   * @param {unknown} error
+   * @param {string} text
+   * @param {string} [kind] `info` or `bad`
+   * @param {ToastButton} [button]
    */
-  complain(error) {
-    this.onPanic(error);
+  toast(text, kind = "info", button) {
+    this.#page.emit("toast", { text, kind, button });
   }
 
-  // ---- words and looks
+  /** Reports an error after which the page cannot simply continue. */
+  fail = (/** @type {unknown} */ error) => this.#page.emit("failure", error);
+
+  /** Shows an error of the core as a toast, and any other as a failure. @param {unknown} error */
+  reportError(error) {
+    if (isCoreError(error)) this.toast(this.say(error.message), "bad");
+    else this.fail(error);
+  }
+
+  /** Says that a part of the page could not be fetched. @param {unknown} error */
+  reportNotFetched(error) {
+    this.toast(this.t("page.notFetched", { why: whyOf(this, error) }), "bad");
+  }
+
+  /**
+   * Runs a function that calls the core. An error pauses playback and is reported.
+   * @template T
+   * @param {() => T} call
+   * @returns {T | undefined}
+   */
+  guard(call) {
+    try {
+      return call();
+    } catch (error) {
+      this.playback.pause();
+      this.reportError(error);
+      return undefined;
+    }
+  }
+
+  // ---- language and theme
 
   /**
    * @param {string} key
@@ -101,7 +118,12 @@ export class Page extends Emitter {
     return pick(this.language, words);
   }
 
-  /** @param {"en"|"zh"} language */
+  /** Translates a message of the core into the page's language. @param {string} text */
+  say(text) {
+    return (this.runs()[0]?.playground.translator ?? this.translator)?.say(text) ?? text;
+  }
+
+  /** Fetches a language, remembers the choice, and switches to it. @param {"en"|"zh"} language */
   async setLanguage(language) {
     try {
       await fetchWords(language);
@@ -110,82 +132,57 @@ export class Page extends Emitter {
       return;
     }
     keepLanguage(language);
-    await this.speak(language);
+    await this.useLanguage(language);
   }
 
-  /** Says everything anew. @param {"en"|"zh"} language whose words are there */
-  async speak(language) {
+  /** @param {"en"|"zh"} language whose catalogue has been fetched */
+  async useLanguage(language) {
     this.language = language;
     await Promise.all([
-      teach(this, this),
-      ...this.runs().map(({ playground, about }) => teach(this, playground, about.protocol)),
+      attachTranslator(this, this),
+      ...this.runs().map(({ playground, about }) => attachTranslator(this, playground, about.protocol)),
     ]);
-    for (const run of this.runs()) {
-      const { playground } = run;
-      Object.assign(run, { sheet: playground.sheet(), about: playground.about(), frame: pictureOf(playground) });
-    }
-    this.emit("language");
+    for (const run of this.runs()) run.reread();
+    this.#page.emit("language");
     this.changed();
-  }
-
-  /** Translates the core's text into the page's language. @param {string} text */
-  say(text) {
-    return (this.runs()[0]?.playground.speaker ?? this.speaker)?.say(text) ?? text;
   }
 
   /** @param {"auto"|"light"|"dark"} theme */
   setTheme(theme) {
     this.theme = theme;
     keepTheme(theme);
-    this.emit("theme");
+    this.#page.emit("theme");
     this.invalidate();
   }
 
-  // ---- frames
+  // ---- animation frames
 
-  /** Something in the picture changed; listeners hear of it at most once per frame. */
+  /** Requests an animation frame with a `change` event. */
   changed() {
-    this.#changed = true;
+    this.#hasChanged = true;
     this.invalidate();
   }
 
-  /** Asks for one more drawn frame. */
+  /** Requests an animation frame. */
   invalidate() {
-    if (this.#frameAsked) return;
-    this.#frameAsked = true;
+    if (this.#isFrameRequested) return;
+    this.#isFrameRequested = true;
     requestAnimationFrame((wallMs) => this.#onFrame(wallMs));
   }
 
   /** @param {number} wallMs */
   #onFrame(wallMs) {
-    this.#frameAsked = false;
-    // After a hidden tab or a long pause the clock goes on where it stood.
-    const passedMs = Math.min(64, Math.max(0, wallMs - this.#lastWallMs));
+    this.#isFrameRequested = false;
+    const passedMs = Math.min(FRAME_MAX_MS, Math.max(0, wallMs - this.#lastWallMs));
     this.#lastWallMs = wallMs;
     if (this.isEmpty) return;
-    let moving = this.guard(() => this.tick(passedMs)) ?? false;
-    if (this.#changed) {
-      this.#changed = false;
-      this.tellChange();
+    const isMoving = this.guard(() => this.playback.tick(passedMs));
+    if (this.#hasChanged) {
+      this.#hasChanged = false;
+      this.#page.emit("change");
     }
-    this.emit("tick");
-    moving = (this.guard(() => this.draw(wallMs)) ?? false) || moving;
-    if (moving) this.invalidate();
-  }
-
-  /**
-   * Runs something that calls the core; where it goes wrong all stands still, and it is told rather than lost.
-   * @template T
-   * @param {() => T} run
-   * @returns {T | undefined}
-   */
-  guard(run) {
-    try {
-      return run();
-    } catch (error) {
-      this.pause();
-      this.complain(error);
-      return undefined;
-    }
+    this.#page.emit("tick");
+    this.guard(() => this.#page.emit("draw", wallMs));
+    if (isMoving) this.invalidate();
   }
 }

@@ -1,10 +1,10 @@
-// The page's clock: turns wall time into simulated time, lets quiet times pass faster, and gives
-// every action a beat where no time passes between two of them.
+// Playback of one run: by time, or a beat for each action in a manual run; with time to read each note, and with
+// stepping and seeking.
 
-/** @typedef {import("./app.js").App} App */
+import { isCoreError } from "../core/errors.js";
+import { prefersReducedMotion } from "../lib/theme.js";
+import { Playback, RATE, ease } from "./playback.js";
 
-/** Simulated milliseconds per second at speed 1. */
-export const RATE = 40;
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8];
 
 /** The greatest speed-up while nothing is in flight. */
@@ -14,7 +14,7 @@ export const BEAT_MS = 700;
 /** The part of a beat in which a message flies, before it is delivered. */
 const FLIGHT = 0.72;
 const GLIDE_MS = 320;
-/** While a new sentence is read, a timed run goes on at this part of its speed. */
+/** While a new note is read, a timed run continues at this part of its speed. */
 const READING_PACE = 0.15;
 
 /** No note has this index. */
@@ -24,76 +24,117 @@ const DELIVER = 1;
 const CODE = 1;
 const MESSAGE_ID = 5;
 
-/** @param {number} x from 0 to 1 */
-export const ease = (x) => (x < 0.5 ? 2 * x * x : 1 - 2 * (1 - x) * (1 - x));
-
-export class PlayLoop {
-  playing = false;
-  speed = 1;
-  /** The page's clock, with fractions. */
-  simMs = 0;
-  /** The moment that is drawn. */
-  viewMs = 0;
-  /**
-   * The action that is about to happen in a by-hand run, and how far its beat has come.
-   * @type {{message: number | null, progress: number} | null}
-   */
-  beat = null;
-
+/** @extends {Playback<import("./run-page.js").RunPage>} */
+export class RunPlayback extends Playback {
+  /** True while a run that somebody has sent waits to be played. */
+  #isInvited = false;
   #beatMs = 0;
   #beatApplied = false;
   #readMs = 0;
-  /** The share of the first sentence that is read after the first action instead of before it. */
+  /** The reading time of the first note, which is spent after the first action instead of before it. */
   #owedMs = 0;
   #quiet = 1;
   #noteIndex = NOT_READ;
-  /** @type {{from: number, to: number, passedMs: number} | null} */
+  /** After a step: the time that is drawn, on its way to the new one. @type {{from: number, to: number, passedMs: number} | null} */
   #glide = null;
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
+  get viewMs() {
+    const glide = this.#glide;
+    return glide ? glide.from + (glide.to - glide.from) * ease(glide.passedMs / GLIDE_MS) : this.simMs;
   }
 
-  play() {
-    const { app } = this;
-    if (this.playing || !app.playground) return;
-    if (app.byHand && this.#nextMs() === null) {
-      // Like a film that has ended: playing again starts again.
-      const openAt = app.about.openAt < app.frame.cursor.length ? app.about.openAt : 0;
-      app.seek(app.frame.cursor.branch, openAt);
-      if (this.#nextMs() === null) {
-        app.toast(app.t("toast.nothingRecorded"));
-        return;
-      }
-    }
-    this.playing = true;
-    // A sentence that has not been read yet is read first; pausing and going on does not repeat it. The very
-    // first one is read while something moves already.
-    const isFirst = app.byHand && this.#noteIndex === NOT_READ;
-    this.#noticeNote();
-    if (isFirst) [this.#owedMs, this.#readMs] = [this.#readMs, 0];
-    app.emit("play");
-    app.invalidate();
+  get isInvited() {
+    return this.#isInvited && !this.page.run.isModified;
+  }
+
+  /** @param {boolean} [isInvited] */
+  invite(isInvited = true) {
+    this.#isInvited = isInvited;
+    this.page.emit("play");
+  }
+
+  /** Plays a run that was just opened, unless the user prefers no motion or must make the first move. */
+  autoplay() {
+    const { byHand, frame } = this.page.run;
+    if (!prefersReducedMotion() && !(byHand && frame.cursor.length === 0)) this.play();
   }
 
   pause() {
-    if (!this.playing) return;
-    this.playing = false;
-    this.#dropBeat();
-    this.app.emit("play");
-    this.app.invalidate();
+    if (this.playing) this.#dropBeat();
+    super.pause();
   }
 
-  /** @param {number} speed one of SPEEDS */
-  setSpeed(speed) {
-    this.speed = speed;
-    this.app.emit("play");
+  /** Switches between manual and timed scheduling. */
+  togglePace() {
+    const { run } = this.page;
+    this.pause();
+    run.playground.setPace(run.byHand ? "by-time" : "by-hand");
+    run.reread();
+    this.jump();
+    this.page.emit("pace");
   }
 
-  /** Puts the page's clock where the core's is, without movement. */
-  reset() {
-    this.simMs = this.viewMs = this.app.frame.cursor.nowMs;
+  /** @param {1 | -1} direction */
+  step(direction) {
+    const { page } = this;
+    const { run } = page;
+    this.pause();
+    page.guard(() => {
+      const { branch, index } = run.frame.cursor;
+      if (direction < 0) {
+        if (index > 0) this.seek(branch, index - 1);
+        return;
+      }
+      if (!run.playground.forward()) {
+        page.toast(page.t(run.byHand ? "toast.endByHand" : "toast.end"));
+        return;
+      }
+      run.refresh("step");
+      const from = this.viewMs;
+      const to = (this.simMs = run.frame.cursor.nowMs);
+      this.#glide = prefersReducedMotion() || to <= from ? null : { from, to, passedMs: 0 };
+      this.#pauseAtViolation();
+    });
+  }
+
+  /**
+   * @param {number} branch
+   * @param {number} index
+   */
+  seek(branch, index) {
+    this.pause();
+    this.page.guard(() => {
+      this.page.run.playground.seek(branch, Math.max(0, index));
+      this.jump();
+    });
+  }
+
+  /**
+   * Goes to a time or a step, also beyond what is recorded.
+   * @param {{ms: number} | {index: number}} at
+   */
+  goTo(at) {
+    this.pause();
+    const { playground, frame } = this.page.run;
+    try {
+      playground.seek(frame.cursor.branch, "index" in at ? at.index : 0);
+      if ("ms" in at) {
+        while (playground.runUntil(at.ms) > 0);
+      } else {
+        while (playground.cursor().index < at.index && playground.forward());
+      }
+    } catch (error) {
+      this.page.reportError(error);
+      if (!isCoreError(error)) return;
+    }
+    this.jump();
+  }
+
+  /** Shows the step at which the core stands, without animation. */
+  jump() {
+    const { run } = this.page;
+    run.refresh("jump");
+    this.simMs = run.frame.cursor.nowMs;
     this.#glide = null;
     this.#quiet = 1;
     this.#readMs = this.#owedMs = 0;
@@ -101,98 +142,73 @@ export class PlayLoop {
     this.#dropBeat();
   }
 
-  /** After an action of the person: the clocks agree up to the fraction. */
+  /** After an action of the user: this clock and the core's agree up to the fraction. */
   settle() {
-    const { nowMs } = this.app.frame.cursor;
+    const { nowMs } = this.page.run.frame.cursor;
     if (nowMs > this.simMs || this.simMs - nowMs >= 1) this.simMs = nowMs;
-    if (!this.#glide) this.viewMs = this.simMs;
     this.#dropBeat();
-  }
-
-  /** After a step: what is drawn moves on to the new moment instead of jumping. */
-  glide() {
-    const to = this.app.frame.cursor.nowMs;
-    this.simMs = to;
-    if (this.app.stillness || to <= this.viewMs) {
-      this.viewMs = to;
-      return;
-    }
-    this.#glide = { from: this.viewMs, to, passedMs: 0 };
-  }
-
-  /**
-   * @param {number} passedMs of wall time
-   * @returns {boolean} whether another frame is needed
-   */
-  tick(passedMs) {
-    if (this.#glide) {
-      this.#glide.passedMs += passedMs;
-      const part = Math.min(1, this.#glide.passedMs / GLIDE_MS);
-      this.viewMs = this.#glide.from + (this.#glide.to - this.#glide.from) * ease(part);
-      if (part >= 1) this.#glide = null;
-      if (!this.playing) return this.#glide !== null;
-    }
-    if (!this.playing) return false;
-    if (this.app.byHand) this.#tickByHand(passedMs);
-    else this.#tickByTime(passedMs);
-    if (!this.#glide) this.viewMs = this.simMs;
-    return this.playing;
-  }
-
-  /** When the next action would happen; null when nothing is left. @returns {number | null} */
-  #nextMs() {
-    return this.app.playground.nextMs() ?? null;
+    this.#pauseAtViolation();
   }
 
   /** @param {number} passedMs */
-  #tickByTime(passedMs) {
-    const { app } = this;
-    const next = this.#nextMs();
-    if (next === null) {
-      this.pause();
-      app.toast(app.t("toast.end"));
-      return;
-    }
-    let step = (passedMs / 1000) * RATE * this.speed;
-    if (this.#readMs > 0) {
-      this.#readMs -= passedMs * Math.max(1, this.speed);
-      step *= READING_PACE;
-    } else {
-      step *= this.#quietFactor(next, passedMs);
-    }
-    // Quiet time ends at the next event, whatever the factor was.
-    let target = this.simMs + step;
-    if (this.#quiet > 1.5) target = Math.min(target, Math.max(next, this.simMs + step / this.#quiet));
-    const applied = app.playground.runUntil(Math.floor(target));
-    this.simMs = target;
-    if (applied > 0) {
-      app.refresh("play");
-      this.#noticeNote();
-      this.#stopAtViolation();
-    }
+  tick(passedMs) {
+    if (this.#glide && (this.#glide.passedMs += passedMs) >= GLIDE_MS) this.#glide = null;
+    if (!this.playing) return this.#glide !== null;
+    if (!this.page.run.byHand) return super.tick(passedMs);
+    this.#tickByHand(passedMs);
+    return this.playing;
   }
 
-  /**
-   * @param {number} next
-   * @param {number} passedMs
-   */
-  #quietFactor(next, passedMs) {
-    const inFlight = this.app.frame.messages.length > 0;
-    const wanted = inFlight ? 1 : Math.min(QUIET_FACTOR, Math.max(1, (next - this.simMs) / 6));
-    // Fast time begins gently and ends at once, so that the next event is not run over.
-    this.#quiet = wanted < this.#quiet ? wanted : Math.min(wanted, this.#quiet * (1 + passedMs / 120));
-    return this.#quiet;
+  start() {
+    const { page } = this;
+    const { byHand, about, frame } = page.run;
+    if (byHand && this.nextMs() === null) {
+      // At the end of a recording, playing starts it again.
+      this.seek(frame.cursor.branch, about.openAt < frame.cursor.length ? about.openAt : 0);
+      if (this.nextMs() === null) {
+        page.toast(page.t("toast.nothingRecorded"));
+        return false;
+      }
+    }
+    this.#isInvited = false;
+    // An unread note is read first, once. The very first is read while something moves already.
+    const isFirst = byHand && this.#noteIndex === NOT_READ;
+    this.#noticeNote();
+    if (isFirst) [this.#owedMs, this.#readMs] = [this.#readMs, 0];
+    return true;
+  }
+
+  nextMs() {
+    return this.page.run.playground.nextMs() ?? null;
+  }
+
+  /** @param {number} gapMs @param {number} passedMs */
+  timeScale(gapMs, passedMs) {
+    if (this.#readMs > 0) {
+      this.#readMs -= passedMs * Math.max(1, this.speed);
+      return READING_PACE;
+    }
+    const wanted = this.page.run.frame.messages.length > 0 ? 1 : Math.min(QUIET_FACTOR, Math.max(1, gapMs / 6));
+    // Fast time begins gently and ends at once.
+    return (this.#quiet = Math.min(wanted, this.#quiet * (1 + passedMs / 120)));
+  }
+
+  advance() {
+    const { run } = this.page;
+    if (run.playground.runUntil(Math.floor(this.simMs)) === 0) return;
+    run.refresh("play");
+    this.#afterAction();
   }
 
   /** @param {number} passedMs */
   #tickByHand(passedMs) {
-    const { app } = this;
+    const { run } = this.page;
     if (this.#readMs > 0) {
       this.#readMs -= passedMs * this.speed;
       return;
     }
     if (!this.beat) {
-      const next = this.#nextMs();
+      const next = this.nextMs();
       if (next === null) {
         this.pause();
         return;
@@ -209,19 +225,19 @@ export class PlayLoop {
     if (this.beat) this.beat.progress = Math.min(1, part / FLIGHT);
     if (!this.#beatApplied && part >= FLIGHT) {
       this.#beatApplied = true;
-      app.playground.forward();
-      app.refresh("play");
-      this.simMs = Math.max(this.simMs, app.frame.cursor.nowMs);
+      run.playground.forward();
+      run.refresh("play");
+      this.simMs = Math.max(this.simMs, run.frame.cursor.nowMs);
       [this.#readMs, this.#owedMs] = [this.#owedMs, 0];
-      this.#noticeNote();
-      this.#stopAtViolation();
+      this.#afterAction();
     }
     if (part >= 1) this.#dropBeat();
   }
 
   #beginBeat() {
-    const { branch, index } = this.app.frame.cursor;
-    const row = this.app.playground.diagram(branch, index, index + 1);
+    const { frame, playground } = this.page.run;
+    const { branch, index } = frame.cursor;
+    const row = playground.diagram(branch, index, index + 1);
     const message = row.length > MESSAGE_ID && row[CODE] === DELIVER ? row[MESSAGE_ID] : null;
     this.beat = { message, progress: 0 };
     // A fault needs no flight before it: it begins its beat nearly at once.
@@ -235,24 +251,27 @@ export class PlayLoop {
     this.#beatApplied = false;
   }
 
+  #afterAction() {
+    const { last, cursor } = this.page.run.frame;
+    this.#noticeNote();
+    if (last.violated.length > 0) this.simMs = cursor.nowMs;
+    this.#pauseAtViolation();
+  }
+
   #noticeNote() {
-    const index = this.app.frame.note?.index ?? -1;
+    const { page } = this;
+    const { note } = page.run.frame;
+    const index = note?.index ?? -1;
     if (index === this.#noteIndex) return;
     this.#noteIndex = index;
-    this.#readMs = this.#readingMs();
+    // Chinese says more per character.
+    const length = page.words(note).length * (page.language === "zh" ? 2.6 : 1);
+    this.#readMs = length === 0 ? 0 : Math.min(4500, 700 + length * 26);
   }
 
-  /** The reading time of the present sentence; Chinese says more per character. */
-  #readingMs() {
-    const { app } = this;
-    const length = app.words(app.frame.note).length * (app.language === "zh" ? 2.6 : 1);
-    return length === 0 ? 0 : Math.min(4500, 700 + length * 26);
-  }
-
-  #stopAtViolation() {
-    const { app } = this;
-    if (app.frame.last.violated.length === 0) return;
-    this.simMs = app.frame.cursor.nowMs;
-    app.noticeViolation();
+  /** A lesson explains a violation itself, and plays on. */
+  #pauseAtViolation() {
+    const { run, lesson } = this.page;
+    if (run.frame.last.violated.length > 0 && lesson.revealedUntil === Infinity) this.pause();
   }
 }

@@ -1,23 +1,23 @@
-// A person's actions in the present run: it is told in the place of a narration that no longer holds, and the
-// last of it can be taken back.
+// The user's changes to the present run. The last can be taken back, and is described in place of a note that no longer
+// holds.
 
 import { fetchMore } from "../core/engine.js";
 
-/** @typedef {import("./app.js").App} App */
+/** @typedef {import("./run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/types.js").Action} Action */
 /** @typedef {import("../core/types.js").Cursor} Cursor */
-/** @typedef {{action: Action, branch: number, index: number}} Deed an action, and the moment after it */
-/** @typedef {{deed: Deed | null, undo: () => unknown, wasOwn: boolean}} Done */
+/** @typedef {{action: Action, branch: number, index: number}} UserAction an action, and the step after it */
+/** @typedef {{userAction: UserAction | null, undo: () => unknown, wasModified: boolean}} Entry */
 
-const DONE_MAX = 200;
+const ENTRIES_MAX = 200;
 
 /**
- * Up to where the way to a moment goes along each branch.
+ * The branches that lead to a step, each with the index up to which it does.
  * @param {any} playground
- * @param {{branch: number, index: number, branches: number}} moment
+ * @param {{branch: number, index: number, branches: number}} cursor
  * @returns {Map<number, number>}
  */
-export function reachedAlong(playground, { branch, index, branches }) {
+export function ancestry(playground, { branch, index, branches }) {
   const reached = new Map([[branch, index]]);
   if (branches < 2) return reached;
   /** @type {{id: number, parent: number | null, at: number}[]} */
@@ -32,142 +32,141 @@ export function reachedAlong(playground, { branch, index, branches }) {
   return reached;
 }
 
-export class Deeds {
-  /** @type {Done[]} */
-  #done = [];
-  /** The last deed of a run that was opened again. @type {Deed | null} */
-  #former = null;
+export class UndoStack {
+  /** @type {Entry[]} */
+  #entries = [];
+  /** The last action in a saved run, which is described but cannot be taken back. @type {UserAction | null} */
+  #restored = null;
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
-    app.on("open", (isSame) => {
-      if (!isSame) this.take();
-    });
+  /** @param {RunPage} page */
+  constructor(page) {
+    this.page = page;
+    page.on("open", ({ isSame }) => isSame || this.clear());
   }
 
-  /** Leaves nothing to be taken back, until what is returned is called. */
-  take() {
-    const present = [this.#done, this.#former];
-    [this.#done, this.#former] = [[], null];
-    return () => ([this.#done, this.#former] = /** @type {[Done[], Deed | null]} */ (present));
+  /** Empties the stack. @returns {() => void} brings its entries back */
+  clear() {
+    const [entries, restored] = [this.#entries, this.#restored];
+    [this.#entries, this.#restored] = [[], null];
+    return () => ([this.#entries, this.#restored] = [entries, restored]);
   }
 
   get count() {
-    return this.#done.length;
+    return this.#entries.length;
   }
 
   /**
-   * Notes an action that has been done.
+   * Records an action that was just applied.
    * @param {Action} action
    * @param {Cursor} before
-   * @param {boolean} wasOwn
+   * @param {boolean} wasModified
    */
-  note(action, before, wasOwn) {
-    const { branch, index, length } = this.app.frame.cursor;
+  record(action, before, wasModified) {
+    const { branch, index, length } = this.page.run.frame.cursor;
     // An action that was recorded anyway changes nothing.
     if (branch === before.branch && length === before.length) return;
-    this.keep(() => this.#back(before), wasOwn, { action, branch, index });
+    this.push(() => this.#rewind(before), wasModified, { action, branch, index });
   }
 
   /**
-   * Keeps a way back.
    * @param {() => unknown} undo
-   * @param {boolean} wasOwn whether the run was the person's own before
-   * @param {Deed | null} [deed]
+   * @param {boolean} wasModified whether the run was the user's own before
+   * @param {UserAction | null} [userAction]
    */
-  keep(undo, wasOwn, deed = null) {
-    this.#done = [...this.#done, { deed, undo, wasOwn }].slice(-DONE_MAX);
-    this.app.emit("deed");
+  push(undo, wasModified, userAction = null) {
+    this.#entries = [...this.#entries, { userAction, undo, wasModified }].slice(-ENTRIES_MAX);
+    this.page.emit("undo");
   }
 
-  /** Takes back the last thing done. @returns {Promise<boolean>} whether there was any */
-  async undo() {
-    const last = this.#done.pop();
+  /** Takes back the last change. @returns {Promise<boolean>} whether there was one */
+  async pop() {
+    const { page } = this;
+    const last = this.#entries.pop();
     if (!last) return false;
     await last.undo();
-    this.app.ownWork = last.wasOwn;
-    this.app.emit("deed");
-    this.app.changed();
+    page.run.setOrigin({ isModified: last.wasModified });
+    page.emit("undo");
+    page.changed();
     return true;
   }
 
-  /** The first deed on the present branch. @returns {Deed | null} */
+  /** The user's first action on the present branch. @returns {UserAction | null} */
   get first() {
-    const { cursor } = this.app.frame;
-    const reached = reachedAlong(this.app.playground, { ...cursor, index: cursor.length });
-    const deeds = this.#done.flatMap(({ deed }) => deed ?? []);
-    return deeds.find(({ branch, index }) => index <= (reached.get(branch) ?? -1)) ?? null;
+    return this.#upTo(this.page.run.frame.cursor.length)[0] ?? null;
   }
 
-  /** The last deed on the way to the present moment. @returns {Deed | null} */
+  /** The user's last action before the present step. @returns {UserAction | null} */
   get last() {
-    const deeds = this.#done.flatMap(({ deed }) => deed ?? []);
-    if (this.#former) deeds.unshift(this.#former);
-    if (deeds.length === 0) return null;
-    const reached = reachedAlong(this.app.playground, this.app.frame.cursor);
-    return deeds.reverse().find(({ branch, index }) => index <= (reached.get(branch) ?? -1)) ?? null;
+    return this.#upTo(this.page.run.frame.cursor.index, this.#restored).at(-1) ?? null;
   }
 
-  /** Takes up what was kept with a run. @param {Deed | null | undefined} deed */
-  restore(deed) {
-    this.#former = deed ? { ...deed, branch: 0 } : null;
-    this.app.changed();
+  /** @param {number} index @param {UserAction | null} [earlier] */
+  #upTo(index, earlier) {
+    const { playground, frame } = this.page.run;
+    const actions = [earlier, ...this.#entries.map(({ userAction }) => userAction)].flatMap((one) => one ?? []);
+    if (actions.length === 0) return actions;
+    const reached = ancestry(playground, { ...frame.cursor, index });
+    return actions.filter((one) => one.index <= (reached.get(one.branch) ?? -1));
+  }
+
+  /** Takes up the action that was saved with a run. @param {UserAction | null | undefined} userAction */
+  restore(userAction) {
+    this.#restored = userAction ? { ...userAction, branch: 0 } : null;
+    this.page.changed();
   }
 
   /**
-   * Back to a moment, with what was recorded after it then.
+   * Goes back to a step, with what was recorded after it at that time.
    * @param {Cursor} before
    */
-  async #back({ branch, index, length }) {
-    const { app } = this;
+  async #rewind({ branch, index, length }) {
+    const { run, playback, engine } = this.page;
     if (index < length) {
-      app.seek(branch, index);
+      playback.seek(branch, index);
       return;
     }
-    app.pause();
-    app.playground.seek(branch, index);
-    if (app.frame.cursor.branches === 1) {
+    playback.pause();
+    run.playground.seek(branch, index);
+    if (run.frame.cursor.branches === 1) {
       try {
         await fetchMore();
-        const { speaker } = app.playground;
         /** @type {import("../core/types.js").Playground} */
-        const playground = app.engine.Playground.fromLink(app.playground.link(false));
-        playground.speaker = speaker;
-        app.goOnWith(playground);
+        const playground = engine.Playground.fromLink(run.playground.link(false));
+        playground.translator = run.playground.translator;
+        run.resume(playground);
         return;
       } catch {
-        // A run beyond what a link holds is left as one with several branches is.
+        // A run that no link holds is treated like one with several branches.
       }
     }
-    // Nothing was recorded after it: the run goes on from there on a way of its own.
-    app.playground.act({ type: "wait", ms: 1 });
-    app.refresh("jump");
-    app.loop.reset();
+    // Nothing was recorded after that step: the run continues from there on a new branch.
+    run.playground.act({ type: "wait", ms: 1 });
+    playback.jump();
   }
 }
 
-/** The words for a deed that say more than that something was changed. */
-const TOLD = new Set([
+/** The actions that have a description of their own. */
+const DESCRIBED = new Set([
   ...["crash", "restart", "pause", "resume", "lose-disk", "hold-disk", "sync-disk", "fire"],
   ...["drop", "duplicate", "delay", "deliver", "cut", "partition", "heal", "heal-all"],
   ...["invoke", "retry", "give-up"],
 ]);
 
 /**
- * The action, in words for everybody.
- * @param {App} app
+ * Describes an action of the user.
+ * @param {RunPage} page
  * @param {Action} action
  */
-export function deedWords(app, action) {
-  const { nodes, clients } = app.frame;
+export function actionWords(page, action) {
+  const { frame, sheet } = page.run;
+  const { nodes, clients } = frame;
   const named = (/** @type {number[] | undefined} */ list) =>
-    (list ?? []).map((node) => nodes[node]?.name ?? "").join(app.t("page.and"));
+    (list ?? []).map((node) => nodes[node]?.name ?? "").join(page.t("page.and"));
   if (action.type === "rule") {
-    const rule = app.sheet.rules.find(({ id }) => id === action.rule)?.text ?? "";
-    return app.t(action.on ? "deed.ruleOn" : "deed.ruleOff", { rule });
+    const rule = sheet.rules.find(({ id }) => id === action.rule)?.text ?? "";
+    return page.t(action.on ? "deed.ruleOn" : "deed.ruleOff", { rule });
   }
-  return app.t(TOLD.has(action.type) ? `deed.${action.type}` : "deed.other", {
+  return page.t(DESCRIBED.has(action.type) ? `deed.${action.type}` : "deed.other", {
     node: nodes[action.node]?.name ?? "",
     client: clients[action.client]?.name ?? "",
     from: named(action.from ?? action.side),

@@ -5,15 +5,16 @@ import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.workloads.js";
 import { readWorkload } from "./setting-lines.js";
 
-/** @typedef {import("./app.js").App} App */
+/** @typedef {import("./run-page.js").RunPage} RunPage */
 
 addWords(english, () => import("../locale/zh.workloads.js"));
 
 /**
- * @param {Pick<App, "t" | "about">} app
+ * @param {RunPage} app
+ * @param {import("../core/types.js").About} [about] of another run than the open one
  * @returns {{value: string, words: string}[]} the first is none
  */
-export function workloadChoices(app) {
+export function workloadChoices(app, about = app.run.about) {
   const words = (/** @type {string} */ id) => {
     const key = `workload.${id}`;
     const found = app.t(key);
@@ -21,17 +22,17 @@ export function workloadChoices(app) {
   };
   return [
     { value: "", words: app.t("workload.none") },
-    ...app.about.workloads.map(({ id }) => ({ value: id, words: words(id) })),
+    ...about.workloads.map(({ id }) => ({ value: id, words: words(id) })),
   ];
 }
 
 /**
  * The meaning of the present choice.
- * @param {App} app
+ * @param {RunPage} app
  */
 export function workloadText(app) {
-  const { id } = readWorkload(app.about.workload);
-  if (id !== "" && app.about.clients === 0) return app.t("workload.noClients");
-  if (id !== "" && app.byHand) return app.t("workload.byHand");
-  return app.about.workloads.find((workload) => workload.id === id)?.text ?? app.t("workload.none.text");
+  const { id } = readWorkload(app.run.about.workload);
+  if (id !== "" && app.run.about.clients === 0) return app.t("workload.noClients");
+  if (id !== "" && app.run.byHand) return app.t("workload.byHand");
+  return app.run.about.workloads.find((workload) => workload.id === id)?.text ?? app.t("workload.none.text");
 }

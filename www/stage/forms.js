@@ -1,6 +1,6 @@
 // The two small forms of the stage: what a client asks for, and which nodes a partition cuts off.
 
-import { clientSentence } from "./buttons.js";
+import { clientSentence } from "./names.js";
 import { changeLine } from "../run/change-setup.js";
 import { fill, h } from "../lib/dom.js";
 import {
@@ -16,19 +16,19 @@ import { readWorkload, workloadLine } from "../run/setting-lines.js";
 import { workloadChoices } from "../run/workloads.js";
 import { closePopover, openPanel } from "../ui/popover.js";
 
-/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../ui/popover.js").Anchor} Anchor */
 
 /**
- * @param {App} app
+ * @param {RunPage} app
  * @param {number} client
  * @param {Anchor} anchor
  * @returns {HTMLElement}
  */
 export function openClientForm(app, client, anchor) {
-  const state = app.frame.clients[client];
+  const state = app.run.frame.clients[client];
   const title = app.t("client.title", { name: state.name });
-  const { operations } = app.sheet;
+  const { operations } = app.run.sheet;
   const offered = offeredOperation(app);
   const head = [h("div", { class: "pop-title" }, title), h("p", { class: "pop-note" }, clientSentence(app, client))];
   if (operations.length === 0) {
@@ -55,8 +55,8 @@ export function openClientForm(app, client, anchor) {
   const node = h(
     "select",
     { id: "client-node" },
-    h("option", { value: "" }, app.t("client.itsChoice", { name: app.frame.nodes[state.contact]?.name ?? "?" })),
-    app.frame.nodes.map(({ name }, index) => h("option", { value: String(index) }, name)),
+    h("option", { value: "" }, app.t("client.itsChoice", { name: app.run.frame.nodes[state.contact]?.name ?? "?" })),
+    app.run.frame.nodes.map(({ name }, index) => h("option", { value: String(index) }, name)),
   );
   const ask = h("button", { type: "submit", class: "primary" }, app.t("client.ask"));
 
@@ -67,7 +67,7 @@ export function openClientForm(app, client, anchor) {
     operation: phrase(app, operation.value, valueOf),
   });
   const review = () => {
-    const reason = app.refusal(action());
+    const reason = app.run.refusal(action());
     problem.textContent = reason ?? "";
     ask.setAttribute("aria-disabled", String(reason !== null));
   };
@@ -87,11 +87,11 @@ export function openClientForm(app, client, anchor) {
       oninput: review,
       onsubmit: (/** @type {Event} */ event) => {
         event.preventDefault();
-        if (app.refusal(action()) !== null) return review();
+        if (app.run.refusal(action()) !== null) return review();
         rememberAsked(app, operation.value, valueOf);
         const asked = action();
         closePopover();
-        app.act(asked);
+        app.run.act(asked);
       },
     },
     field(app.t("client.operation"), operation),
@@ -106,11 +106,11 @@ export function openClientForm(app, client, anchor) {
 
 /**
  * Lets clients ask by themselves: that is part of what the run starts from, so it starts anew.
- * @param {App} app
+ * @param {RunPage} app
  */
 function workloadSwitch(app) {
-  if (app.about.workloads.length === 0 || !app.hasPanels) return null;
-  const now = readWorkload(app.about.workload);
+  if (app.run.about.workloads.length === 0 || !app.panels) return null;
+  const now = readWorkload(app.run.about.workload);
   const problem = h("p", { class: "problem", role: "alert" });
   const choice = h(
     "select",
@@ -139,7 +139,7 @@ function workloadSwitch(app) {
 }
 
 /**
- * @param {App} app
+ * @param {RunPage} app
  * @param {number} client
  */
 function openButtons(app, client) {
@@ -151,7 +151,7 @@ function openButtons(app, client) {
         class: "edge",
         onclick: () => {
           closePopover();
-          app.act({ type, client });
+          app.run.act({ type, client });
         },
       },
       label,
@@ -168,19 +168,19 @@ function field(label, input) {
 }
 
 /**
- * @param {App} app
+ * @param {RunPage} app
  * @param {Anchor} anchor
  * @param {() => void} drawLine starts the mode in which a line over the stage cuts
  */
 export function openPartitionForm(app, anchor, drawLine) {
   const title = app.t("partition.title");
-  const boxes = app.frame.nodes.map(({ name }, node) => {
+  const boxes = app.run.frame.nodes.map(({ name }, node) => {
     const input = h("input", { type: "checkbox", value: String(node) });
     return { input, label: h("label", { class: "check" }, input, name) };
   });
   const problem = h("p", { class: "problem", role: "alert" });
   const chosen = () => boxes.filter(({ input }) => input.checked).map(({ input }) => Number(input.value));
-  const healAll = app.refusal({ type: "heal-all" });
+  const healAll = app.run.refusal({ type: "heal-all" });
   const form = h(
     "form",
     {
@@ -196,7 +196,7 @@ export function openPartitionForm(app, anchor, drawLine) {
           return;
         }
         closePopover();
-        app.act({ type: "partition", side });
+        app.run.act({ type: "partition", side });
       },
     },
     h("p", { class: "pop-note" }, app.t("partition.how")),
@@ -233,7 +233,7 @@ export function openPartitionForm(app, anchor, drawLine) {
           onclick: () => {
             if (healAll !== null) return;
             closePopover();
-            app.act({ type: "heal-all" });
+            app.run.act({ type: "heal-all" });
           },
         },
         app.t("partition.healAll"),

@@ -1,11 +1,9 @@
 // Pointer gestures on the stage: click, long press, and the two drags that cut the network. Nodes
 // and clients are real buttons over the canvas, so their clicks come from there.
 
-import { closePopover } from "../ui/overlay-loader.js";
 import { CLIENT_BASE } from "../core/types.js";
 import { healActions, isInside } from "./cuts.js";
 
-/** @typedef {import("./stage.js").Stage} Stage */
 /** @typedef {{x: number, y: number}} Point */
 
 const LONG_PRESS_MS = 500;
@@ -22,10 +20,12 @@ export class Gestures {
   /** A click that ends a drag or a long press is none. */
   #swallowClick = false;
 
-  /** @param {Stage} stage */
-  constructor(stage) {
-    this.stage = stage;
-    const { area } = stage;
+  /** @param {import("./controls.js").StageControls} controls */
+  constructor(controls) {
+    this.controls = controls;
+    this.app = controls.app;
+    this.stage = controls.stage;
+    const { area } = this.stage;
     area.addEventListener("pointerdown", (event) => this.#down(event));
     area.addEventListener("pointermove", (event) => this.#move(event));
     area.addEventListener("pointerup", (event) => this.#up(event));
@@ -41,8 +41,7 @@ export class Gestures {
   setCutting(on) {
     this.cutting = on;
     this.stage.area.classList.toggle("cutting", on);
-    this.stage.app.emit("cutting", on);
-    if (on) this.stage.app.toast(this.stage.app.t("partition.drawNow"));
+    if (on) this.app.toast(this.app.t("partition.drawNow"));
   }
 
   /** @param {MouseEvent} event */
@@ -81,11 +80,8 @@ export class Gestures {
     // A finger that wipes over the picture cuts nobody off, and one that rests there opens nothing: it taps.
     if (event.pointerType === "touch") return;
     const long = window.setTimeout(() => this.#longPress(endpoint, point), LONG_PRESS_MS);
-    if (endpoint >= 0 && endpoint < CLIENT_BASE) {
-      this.#drag = { kind: "link", node: endpoint, points: [point], pointer: event.pointerId, long };
-    } else {
-      this.#drag = { kind: "link", node: -1, points: [point], pointer: event.pointerId, long };
-    }
+    const node = endpoint < CLIENT_BASE ? endpoint : -1;
+    this.#drag = { kind: "link", node, points: [point], pointer: event.pointerId, long };
   }
 
   /**
@@ -96,11 +92,11 @@ export class Gestures {
     if (this.#moved || !this.#drag) return;
     this.#drag = null;
     this.#swallowClick = true;
-    if (endpoint >= CLIENT_BASE) this.stage.openClient(endpoint - CLIENT_BASE);
-    else if (endpoint >= 0) this.stage.openNode(endpoint);
+    if (endpoint >= CLIENT_BASE) this.controls.openClient(endpoint - CLIENT_BASE);
+    else if (endpoint >= 0) this.controls.openNode(endpoint);
     else {
       const message = this.stage.messageAt(point, REACH_TOUCH);
-      if (message) this.stage.openMessage(message);
+      if (message) this.controls.openMessage(message);
     }
   }
 
@@ -125,7 +121,7 @@ export class Gestures {
     if (!this.#moved) return;
     if (drag.kind === "lasso") drag.points.push(point);
     else drag.points[1] = point;
-    this.stage.app.invalidate();
+    this.app.invalidate();
   }
 
   /** @param {PointerEvent} event */
@@ -145,7 +141,7 @@ export class Gestures {
   #end() {
     if (this.#drag) window.clearTimeout(this.#drag.long);
     this.#drag = null;
-    this.stage.app.invalidate();
+    this.app.invalidate();
   }
 
   /**
@@ -154,19 +150,20 @@ export class Gestures {
    * @param {Point} point
    */
   #dropNode(node, point) {
-    const { app, layout } = this.stage;
+    const { app } = this;
+    const { layout } = this.stage;
     const target = layout.nodes.findIndex(
       ({ x, y, w, h }) => Math.abs(point.x - x) < w / 2 + 6 && Math.abs(point.y - y) < h / 2 + 6,
     );
     if (target === node) return;
     if (target >= 0) {
       const action = { type: "cut", from: [node], to: [target] };
-      app.act(action);
+      app.run.act(action);
       return;
     }
     const { centre, rx, ry } = layout;
     const outside = Math.hypot((point.x - centre.x) / rx, (point.y - centre.y) / ry) > 1.12;
-    if (outside) app.act({ type: "partition", side: [node] });
+    if (outside) app.run.act({ type: "partition", side: [node] });
   }
 
   /**
@@ -174,7 +171,8 @@ export class Gestures {
    * @param {Point[]} points
    */
   #cutAlong(points) {
-    const { app, layout } = this.stage;
+    const { app } = this;
+    const { layout } = this.stage;
     this.setCutting(false);
     const first = points[0];
     const last = points[points.length - 1];
@@ -192,7 +190,7 @@ export class Gestures {
       app.toast(app.t("partition.missed"), "bad");
       return;
     }
-    app.act({ type: "partition", side });
+    app.run.act({ type: "partition", side });
   }
 
   /** @param {MouseEvent} event */
@@ -204,31 +202,33 @@ export class Gestures {
       return;
     }
     if (this.#inInbox(event)) return;
-    const { stage } = this;
-    const { app } = stage;
+    const { stage, app } = this;
     const endpoint = this.#endpoint(event);
-    if (endpoint >= CLIENT_BASE) return stage.openClient(endpoint - CLIENT_BASE);
+    if (endpoint >= CLIENT_BASE) return this.controls.openClient(endpoint - CLIENT_BASE);
     if (endpoint >= 0) {
-      const again = app.tab === "inspector" && app.selection?.type === "node" && app.selection.node === endpoint;
+      const again =
+        app.panels?.current === "inspector" &&
+        app.run.selection?.type === "node" &&
+        app.run.selection.node === endpoint;
       // Enter on a focused node opens its menu; so does a second click on the selected one.
-      if (event.detail === 0 || again || !app.hasPanels) stage.openNode(endpoint);
+      if (event.detail === 0 || again || !app.panels) this.controls.openNode(endpoint);
       else {
-        app.select({ type: "node", node: endpoint });
-        app.showTab("inspector");
+        app.run.select({ type: "node", node: endpoint });
+        app.panels.show("inspector");
       }
       return;
     }
     const touch = event instanceof PointerEvent && event.pointerType === "touch";
     const point = this.#point(event);
     const message = stage.messageAt(point, touch ? REACH_TOUCH : REACH_MOUSE);
-    if (message) return stage.openMessage(message);
+    if (message) return this.controls.openMessage(message);
     const cut = stage.cutAt(point, touch ? REACH_TOUCH : REACH_MOUSE);
     if (cut) {
-      for (const action of healActions(cut, stage.cuts)) app.act(action);
+      for (const action of healActions(cut, stage.cuts)) app.run.act(action);
       return;
     }
-    closePopover();
-    if (app.selection) app.select(null);
+    this.controls.overlays.close();
+    if (app.run.selection) app.run.select(null);
   }
 
   /** @param {MouseEvent} event */
@@ -243,9 +243,9 @@ export class Gestures {
     // A touch that stays sends this event and our own long press; one menu is enough.
     if (this.#swallowClick) return;
     this.#swallowClick = event instanceof PointerEvent && event.pointerType === "touch";
-    if (message) stage.openMessage(message);
-    else if (endpoint >= CLIENT_BASE) stage.openClient(endpoint - CLIENT_BASE);
-    else stage.openNode(endpoint);
+    if (message) this.controls.openMessage(message);
+    else if (endpoint >= CLIENT_BASE) this.controls.openClient(endpoint - CLIENT_BASE);
+    else this.controls.openNode(endpoint);
   }
 
   /**
@@ -261,11 +261,8 @@ export class Gestures {
     const id = message?.id ?? -1;
     const isSame = id === stage.hoveredMessage && node === stage.hoveredNode && cut === stage.hoveredCut;
     if (isSame && endpoint < CLIENT_BASE) return;
-    stage.hoveredMessage = id;
-    stage.hoveredNode = node;
-    stage.hoveredCut = cut;
-    stage.inboxes.show(endpoint);
-    stage.app.invalidate();
+    stage.hover({ hoveredMessage: id, hoveredNode: node, hoveredCut: cut });
+    this.controls.inboxes.show(endpoint);
   }
 
   /**

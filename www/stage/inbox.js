@@ -2,15 +2,14 @@
 // a click undelivered messages and armed timers as buttons, the next due first. A click delivers; the menu drops,
 // copies or delays. These are real buttons, so keyboard and screen reader get them for free.
 
-import { endpointName } from "./buttons.js";
+import { endpointName } from "./names.js";
 import { activeBeside, fill, h, icon } from "../lib/dom.js";
-import { closePopover, whenOpened } from "../ui/overlay-loader.js";
 import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 import { lookOf } from "./draw-messages.js";
 import { endpointBox } from "./lanes.js";
 
 /**
- * @typedef {import("../run/app.js").App} App
+ * @typedef {import("../run/run-page.js").RunPage} RunPage
  * @typedef {{type: "message", id: number, tone: string, reply: boolean, dead: boolean, dueMs: number, from: number}
  *   | {type: "timer", node: number, timer: number, name: string, dueMs: number}} InboxItem
  */
@@ -21,7 +20,7 @@ const NODES_MAX = 24;
 
 /**
  * The waiting messages of every endpoint.
- * @param {App} app
+ * @param {RunPage} app
  * @returns {Map<number, InboxItem[]>}
  */
 export function inboxes(app) {
@@ -32,17 +31,17 @@ export function inboxes(app) {
     if (items) items.push(item);
     else byReceiver.set(receiver, [item]);
   };
-  const { messages, nodes } = app.frame;
+  const { messages, nodes } = app.run.frame;
   for (let at = 0; at < messages.length; at += MESSAGE_STRIDE) {
     if (messages[at + MESSAGE.lost]) continue;
-    const look = lookOf(app.sheet, messages[at + MESSAGE.kind]);
+    const look = lookOf(app.run.sheet, messages[at + MESSAGE.kind]);
     add(messages[at + MESSAGE.to], {
       type: "message",
       id: messages[at],
       tone: look.tone,
       reply: look.reply,
       dead: messages[at + MESSAGE.dead] !== 0,
-      dueMs: app.byHand ? messages[at + MESSAGE.sentIndex] : messages[at + MESSAGE.dueMs],
+      dueMs: app.run.byHand ? messages[at + MESSAGE.sentIndex] : messages[at + MESSAGE.dueMs],
       from: messages[at + MESSAGE.from],
     });
   }
@@ -51,7 +50,7 @@ export function inboxes(app) {
     for (const timer of node.timers) {
       if (timer.dueMs === null) continue;
       // By hand nothing is due: messages first, in the order they were sent.
-      const dueMs = app.byHand ? Number.MAX_SAFE_INTEGER : timer.dueMs;
+      const dueMs = app.run.byHand ? Number.MAX_SAFE_INTEGER : timer.dueMs;
       add(index, { type: "timer", node: index, timer: timer.timer, name: timer.name, dueMs });
     }
   });
@@ -61,27 +60,13 @@ export function inboxes(app) {
 
 /**
  * Does what a click on the item does.
- * @param {App} app
+ * @param {RunPage} app
  * @param {InboxItem} item
  */
 export function takeItem(app, item) {
   return item.type === "message"
-    ? app.act({ type: "deliver", message: item.id })
-    : app.act({ type: "fire", node: item.node, timer: item.timer });
-}
-
-/**
- * @param {App} app
- * @param {InboxItem} item
- * @param {Element} opener
- */
-function openItemMenu(app, item, opener) {
-  // The button may be another one when the menu opens.
-  const anchor = opener.getBoundingClientRect();
-  whenOpened(app, ({ openMessageMenu, openTimerMenu }) => {
-    if (item.type === "message") openMessageMenu(app, item.id, anchor);
-    else openTimerMenu(app, item.node, item.timer, anchor);
-  });
+    ? app.run.act({ type: "deliver", message: item.id })
+    : app.run.act({ type: "fire", node: item.node, timer: item.timer });
 }
 
 export class Inboxes {
@@ -89,16 +74,27 @@ export class Inboxes {
   #near = -1;
 
   /**
-   * @param {App} app
+   * @param {import("./controls.js").StageControls} controls
    * @param {HTMLElement} host lies over the canvas
-   * @param {(id: number, wide: boolean) => string} labelOf
-   * @param {(id: number | null) => void} highlight
    */
-  constructor(app, host, labelOf, highlight) {
+  constructor({ app, stage, overlays }, host) {
     this.app = app;
+    this.stage = stage;
+    this.overlays = overlays;
     this.host = host;
-    this.labelOf = labelOf;
-    this.highlight = highlight;
+  }
+
+  /**
+   * @param {InboxItem} item
+   * @param {Element} opener
+   */
+  #openMenu(item, opener) {
+    // The button may be another one when the menu opens.
+    const anchor = opener.getBoundingClientRect();
+    this.overlays.open(({ openMessageMenu, openTimerMenu }) => {
+      if (item.type === "message") openMessageMenu(this.app, item.id, anchor);
+      else openTimerMenu(this.app, item.node, item.timer, anchor);
+    });
   }
 
   /**
@@ -126,7 +122,7 @@ export class Inboxes {
   /** Shows the count of who is pointed at, or selected. @param {number} endpoint */
   show(endpoint) {
     this.#near = endpoint;
-    const { selection } = this.app;
+    const { selection } = this.app.run;
     const selected =
       selection?.type === "node"
         ? selection.node
@@ -172,7 +168,7 @@ export class Inboxes {
     chip.prepend(icon("inbox", 13));
     chip.setAttribute(
       "aria-label",
-      this.app.t("inbox.chip", { name: endpointName(this.app, receiver), count: items.length }),
+      this.app.t("inbox.chip", { name: endpointName(this.app.run, receiver), count: items.length }),
     );
     chip.style.left = `${x}px`;
     chip.style.top = `${Math.min(y, layout.height - CHIP.h)}px`;
@@ -204,18 +200,18 @@ export class Inboxes {
    * @param {Element} opener
    */
   #openAll(receiver, items, opener) {
-    const title = this.app.t("inbox.of", { name: endpointName(this.app, receiver) });
+    const title = this.app.t("inbox.of", { name: endpointName(this.app.run, receiver) });
     const list = h(
       "div",
       { class: "inbox-all" },
       items.slice(0, 200).map((item) => {
         const button = this.#button(receiver, item);
-        button.addEventListener("click", () => closePopover());
+        button.addEventListener("click", () => this.overlays.close());
         return button;
       }),
     );
     const anchor = opener.getBoundingClientRect();
-    whenOpened(this.app, ({ openPanel }) => {
+    this.overlays.open(({ openPanel }) => {
       openPanel(
         anchor,
         { title },
@@ -233,13 +229,13 @@ export class Inboxes {
   #button(receiver, item) {
     const { app } = this;
     const isMessage = item.type === "message";
-    const from = isMessage ? endpointName(app, item.from) : "";
-    const words = isMessage ? this.labelOf(item.id, true) : item.name;
-    const due = app.byHand ? "" : app.t("inbox.due", { ms: Math.round(item.dueMs) });
+    const from = isMessage ? endpointName(app.run, item.from) : "";
+    const words = isMessage ? this.stage.labelOf(item.id).short : item.name;
+    const due = app.run.byHand ? "" : app.t("inbox.due", { ms: Math.round(item.dueMs) });
     const accessible = isMessage
-      ? app.t("inbox.deliver", { name: endpointName(app, receiver), from, what: words })
-      : app.t("inbox.fire", { name: endpointName(app, receiver), what: words });
-    const flying = isMessage && app.loop.beat?.message === item.id;
+      ? app.t("inbox.deliver", { name: endpointName(app.run, receiver), from, what: words })
+      : app.t("inbox.fire", { name: endpointName(app.run, receiver), what: words });
+    const flying = isMessage && app.playback.beat?.message === item.id;
     let held = 0;
     const button = h(
       "button",
@@ -251,28 +247,28 @@ export class Inboxes {
         onclick: () => takeItem(app, item),
         oncontextmenu: (/** @type {MouseEvent} */ event) => {
           event.preventDefault();
-          openItemMenu(app, item, button);
+          this.#openMenu(item, button);
         },
         // A touch that stays opens the menu; Chromium sends contextmenu by itself, Safari does not.
         ontouchstart: () => {
-          held = window.setTimeout(() => openItemMenu(app, item, button), 550);
+          held = window.setTimeout(() => this.#openMenu(item, button), 550);
         },
         ontouchend: () => window.clearTimeout(held),
         ontouchmove: () => window.clearTimeout(held),
-        onpointerenter: () => this.highlight(isMessage ? item.id : null),
-        onpointerleave: () => this.highlight(null),
-        onfocus: () => this.highlight(isMessage ? item.id : null),
-        onblur: () => this.highlight(null),
+        onpointerenter: () => this.stage.hover({ hoveredMessage: isMessage ? item.id : -1 }),
+        onpointerleave: () => this.stage.hover({ hoveredMessage: -1 }),
+        onfocus: () => this.stage.hover({ hoveredMessage: isMessage ? item.id : -1 }),
+        onblur: () => this.stage.hover({ hoveredMessage: -1 }),
       },
       h("span", { class: "unseen" }, accessible),
       isMessage ? h("span", { class: "inbox-from", "aria-hidden": "true" }, from) : icon("timer", 13),
       h("span", { class: "inbox-words", "aria-hidden": "true" }, words),
-      app.byHand
+      app.run.byHand
         ? null
         : h(
             "span",
             { class: "inbox-due", "aria-hidden": "true" },
-            app.t("inbox.in", { ms: Math.max(0, Math.round(item.dueMs - app.nowMs)) }),
+            app.t("inbox.in", { ms: Math.max(0, Math.round(item.dueMs - app.playback.viewMs)) }),
           ),
     );
     return button;

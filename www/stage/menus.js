@@ -1,13 +1,13 @@
 // The menus of the stage: what can be done to a node or a message, what is impossible now and why.
 
-import { endpointName } from "./buttons.js";
+import { endpointName } from "./names.js";
 import { isCoreError } from "../core/errors.js";
 import { h, icon } from "../lib/dom.js";
 import { fetchMore, isMoreThere } from "../core/engine.js";
 import { closePopover, openMenu } from "../ui/popover.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
-/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/types.js").Action} Action */
 /** @typedef {import("../ui/popover.js").Anchor} Anchor */
 /** @typedef {import("../ui/popover.js").MenuItem} MenuItem */
@@ -16,29 +16,29 @@ const DELAY_MS = 50;
 
 /**
  * A row for an action; impossible ones say why.
- * @param {App} app
+ * @param {RunPage} app
  * @param {string} label
  * @param {string} iconName
  * @param {Action} action
  * @returns {import("../ui/popover.js").MenuRow}
  */
 function actionRow(app, label, iconName, action) {
-  return { label, icon: iconName, reason: app.refusal(action), run: () => app.act(action) };
+  return { label, icon: iconName, reason: app.run.refusal(action), run: () => app.run.act(action) };
 }
 
 /**
- * @param {App} app
+ * @param {RunPage} app
  * @param {number} id
  * @param {Anchor} anchor
  * @param {() => void} [onclose]
  */
 export function openMessageMenu(app, id, anchor, onclose) {
   const row = messageRow(app, id);
-  const label = row === null ? null : app.playground.label(id);
+  const label = row === null ? null : app.run.playground.label(id);
   if (row === null || !label) return;
-  const { messages } = app.frame;
-  const from = endpointName(app, messages[row + MESSAGE.from]);
-  const to = endpointName(app, messages[row + MESSAGE.to]);
+  const { messages } = app.run.frame;
+  const from = endpointName(app.run, messages[row + MESSAGE.from]);
+  const to = endpointName(app.run, messages[row + MESSAGE.to]);
   const fields = h(
     "table",
     { class: "fields" },
@@ -72,28 +72,28 @@ export function openMessageMenu(app, id, anchor, onclose) {
 }
 
 /**
- * @param {App} app
+ * @param {RunPage} app
  * @param {number} id
  * @returns {number | null} where the message begins in the frame's array
  */
 export function messageRow(app, id) {
-  const { messages } = app.frame;
+  const { messages } = app.run.frame;
   for (let at = 0; at < messages.length; at += MESSAGE_STRIDE) if (messages[at] === id) return at;
   return null;
 }
 
 /**
- * @param {App} app
+ * @param {RunPage} app
  * @param {number} node
  * @param {number} timer
  * @param {Anchor} anchor
  */
 export function openTimerMenu(app, node, timer, anchor) {
-  const words = app.sheet.timers[timer];
+  const words = app.run.sheet.timers[timer];
   openMenu(
     anchor,
     {
-      title: `${app.frame.nodes[node].name} · ${words?.name ?? ""}`,
+      title: `${app.run.frame.nodes[node].name} · ${words?.name ?? ""}`,
       detail: words?.text ? h("p", { class: "pop-note" }, words.text) : null,
     },
     [actionRow(app, app.t("timer.fire"), "timer", { type: "fire", node, timer })],
@@ -101,19 +101,19 @@ export function openTimerMenu(app, node, timer, anchor) {
 }
 
 /**
- * @param {App} app
+ * @param {RunPage} app
  * @param {number} node
  * @param {Anchor} anchor
  */
 export function openNodeMenu(app, node, anchor) {
-  const { name, status, clockRate, timers, diskHeld } = app.frame.nodes[node];
+  const { name, status, clockRate, timers, diskHeld } = app.run.frame.nodes[node];
   const corrupt = { type: "corrupt", node };
-  const against = app.playground.can(corrupt);
+  const against = app.run.playground.can(corrupt);
   const isLiar = against?.code === "nothing-to-do";
   if (isLiar && !isMoreThere()) {
     fetchMore().then(
       () => openNodeMenu(app, node, anchor),
-      (error) => app.onPanic(error),
+      (error) => app.fail(error),
     );
     return;
   }
@@ -134,7 +134,7 @@ export function openNodeMenu(app, node, anchor) {
     actionRow(app, app.t("node.loseDisk"), "warning", { type: "lose-disk", node }),
     actionRow(app, app.t("node.isolate"), "cut", { type: "partition", side: [node] }),
     { heading: app.t("node.timers") },
-    ...app.sheet.timers.map((words, timer) => ({
+    ...app.run.sheet.timers.map((words, timer) => ({
       ...actionRow(app, app.t("node.fire", { timer: words.name }), "timer", { type: "fire", node, timer }),
       hint: timerHint(app, timers.find((armed) => armed.timer === timer)?.dueMs ?? null),
     })),
@@ -143,36 +143,36 @@ export function openNodeMenu(app, node, anchor) {
     actionRow(app, app.t("node.slower"), "clock", rate(Math.max(1, Math.round(clockRate / 2)))),
   ];
   if (clockRate !== 1000) items.push(actionRow(app, app.t("node.trueClock"), "clock", rate(1000)));
-  if (app.sheet.commands.length > 0 && !isLiar) {
+  if (app.run.sheet.commands.length > 0 && !isLiar) {
     items.push({ heading: app.t("node.commands") });
-    app.sheet.commands.forEach((command, at) => items.push({ content: commandRow(app, node, at, command) }));
+    app.run.sheet.commands.forEach((command, at) => items.push({ content: commandRow(app, node, at, command) }));
   }
   openMenu(anchor, { title: app.t("node.menu", { name }) }, items);
 }
 
 /**
- * @param {App} app
+ * @param {RunPage} app
  * @param {number | null} dueMs
  */
 function timerHint(app, dueMs) {
-  return dueMs === null ? undefined : app.t("timer.due", { ms: Math.max(0, Math.round(dueMs - app.nowMs)) });
+  return dueMs === null ? undefined : app.t("timer.due", { ms: Math.max(0, Math.round(dueMs - app.playback.viewMs)) });
 }
 
 /**
  * A command of the protocol: one button for every node it can be aimed at.
- * @param {App} app
+ * @param {RunPage} app
  * @param {number} node
  * @param {number} command
  * @param {{name: string, text: string}} words
  */
 function commandRow(app, node, command, words) {
-  const called = app.sheet.names?.[words.name] ?? words.name;
+  const called = app.run.sheet.names?.[words.name] ?? words.name;
   return targetRow(app, called, words.text, { type: "command", node, command });
 }
 
 /**
  * The messages that a liar can make, each with its possible receivers.
- * @param {App} app
+ * @param {RunPage} app
  * @param {number} node
  * @returns {MenuItem[]}
  */
@@ -181,7 +181,7 @@ function lieRows(app, node) {
   let rows;
   try {
     /** @type {string[]} */
-    const claims = (app.playground.lies(node) ?? "").split("\n").filter(Boolean);
+    const claims = (app.run.playground.lies(node) ?? "").split("\n").filter(Boolean);
     rows = claims.map((claim) => targetRow(app, claim, "", { type: "lie", node, claim }));
     if (rows.length === 0) rows = [h("p", { class: "pop-note" }, app.t("node.noLies"))];
   } catch (error) {
@@ -192,15 +192,15 @@ function lieRows(app, node) {
 }
 
 /**
- * @param {App} app
+ * @param {RunPage} app
  * @param {string} called
  * @param {string} about
  * @param {Action} aimless the action without the node that it is aimed at
  */
 function targetRow(app, called, about, aimless) {
-  const targets = app.frame.nodes.map((target, argument) => {
+  const targets = app.run.frame.nodes.map((target, argument) => {
     const action = { ...aimless, argument };
-    const reason = app.refusal(action);
+    const reason = app.run.refusal(action);
     return h(
       "button",
       {
@@ -214,7 +214,7 @@ function targetRow(app, called, about, aimless) {
         onclick: () => {
           if (reason !== null) return;
           closePopover();
-          app.act(action);
+          app.run.act(action);
         },
       },
       target.name,

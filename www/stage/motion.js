@@ -1,14 +1,13 @@
 // Animation while the clock stands still: messages of a by-hand run glide to a resting place on
 // their lane, and a message that is taken before it was due flies the rest of its way as a ghost.
 
-import { ease } from "../run/run-playback.js";
+import { prefersReducedMotion } from "../lib/theme.js";
+import { ease } from "../run/playback.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
 /** @typedef {{from: number, to: number, kind: number, period: number, progress: number, text: string}} Seen */
 /** @typedef {Seen & {id: number, dropped: boolean, bornWallMs: number, spanMs: number}} Ghost */
 
-const DROP = 2;
-const ROW = 9;
 const GHOST_MS = 420;
 /** More ghosts than this at once are only noise. */
 const GHOSTS_MAX = 60;
@@ -28,14 +27,14 @@ export class Motion {
   #lastWallMs = 0;
 
   /**
-   * A new picture replaced the former one.
-   * @param {import("../run/app.js").App} app
-   * @param {import("../run/app.js").ChangeKind} kind
+   * A new frame replaced the former one.
+   * @param {import("./stage.js").StageSource} source
+   * @param {import("../run/page.js").ChangeKind} kind
    * @param {import("../core/types.js").Frame | null} former
    * @param {number} wallMs
    */
-  pictureChanged(app, kind, former, wallMs) {
-    if (kind === "jump" || !former || app.stillness) {
+  frameChanged(source, kind, former, wallMs) {
+    if (kind === "jump" || !former || prefersReducedMotion()) {
       this.ghosts = [];
       this.seen.clear();
       this.#resting.clear();
@@ -44,7 +43,7 @@ export class Motion {
       return;
     }
     const present = new Set();
-    const { messages, cursor } = app.frame;
+    const { messages } = source.frame;
     for (let at = 0; at < messages.length; at += MESSAGE_STRIDE) present.add(messages[at]);
     const gone = [...this.seen].filter(([id]) => !present.has(id));
     for (const [id] of gone) {
@@ -52,7 +51,7 @@ export class Motion {
       this.#resting.delete(id);
     }
     if (gone.length === 0 || gone.length > GHOSTS_MAX) return;
-    const dropped = droppedBetween(app.playground, cursor, former.cursor.index);
+    const dropped = source.droppedSince(former.cursor.index);
     for (const [id, seen] of gone) {
       if (seen.progress > 0.93 && !dropped.has(id)) continue;
       const spanMs = dropped.has(id) ? GHOST_MS * 1.3 : Math.max(140, GHOST_MS * (1 - seen.progress));
@@ -114,20 +113,4 @@ export class Motion {
       return { ...ghost, progress, part };
     });
   }
-}
-
-/**
- * The messages that the actions between two moments lost.
- * @param {import("../core/types.js").Playground} playground
- * @param {import("../core/types.js").Cursor} cursor
- * @param {number} fromIndex
- */
-function droppedBetween(playground, cursor, fromIndex) {
-  const dropped = new Set();
-  if (fromIndex >= cursor.index) return dropped;
-  const rows = playground.diagram(cursor.branch, fromIndex, cursor.index);
-  for (let at = 0; at < rows.length; at += ROW) {
-    if (rows[at + 1] === DROP) dropped.add(rows[at + 5]);
-  }
-  return dropped;
 }

@@ -70,7 +70,7 @@ export function labelWidth(pen, layout) {
 /**
  * The words that stand on nodes and clients.
  * @param {(key: string, values?: Record<string, string | number>) => string} t
- * @param {import("../core/types.js").Sheet} sheet
+ * @param {import("./stage.js").StageSource["sheet"]} sheet
  * @param {boolean} [isOpen] whether clients can be asked for something
  */
 export function stageWords(t, sheet, isOpen = false) {

@@ -1,19 +1,24 @@
-// The stage: owns the canvas and what lies over it, draws a frame when asked, and knows what stands
-// under the pointer. It changes nothing itself; gestures and menus send actions to the app.
+// The stage: draws a run's present frame on a canvas, and knows what is under a point. It changes nothing;
+// controls.js lets the user act on it.
 
 import { h } from "../lib/dom.js";
-import { whenOpened } from "../ui/overlay-loader.js";
-import { readColours } from "../lib/theme.js";
-import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
+import { prefersReducedMotion, readColours } from "../lib/theme.js";
 import { captionsOf, cutAt, cutShapes, placeCaption } from "./cuts.js";
-import { Gestures } from "./gestures.js";
-import { Inboxes } from "./inbox.js";
 import { computeLayout } from "./layout.js";
 import { Motion } from "./motion.js";
 import { NO_LABEL, placeMessages } from "./place.js";
 import { drawScene, labelWidth, layoutOf, stageWords } from "./scene.js";
 
-/** @typedef {import("../run/app.js").App} App */
+/**
+ * @typedef {object} StageSource the run that a stage draws
+ * @property {import("../core/types.js").Frame} frame null while there is none
+ * @property {Pick<import("../core/types.js").Sheet, "title" | "period" | "letter" | "operations" | "timers">} sheet
+ * @property {import("../core/types.js").Selection} selection
+ * @property {boolean} byHand true if no time passes by itself
+ * @property {import("../core/types.js").NextAction | null} next the action to mark as the next
+ * @property {(id: number) => import("./place.js").Label | null} label of a message in flight
+ * @property {(index: number) => Set<number>} droppedSince the messages dropped since that step
+ */
 
 const PIXEL_RATIO_MAX = 3;
 
@@ -33,7 +38,7 @@ export class Stage {
 
   #ratio = 1;
   /** @type {import("../lib/theme.js").Colours} */
-  #colours;
+  colours;
   #closing = new AbortController();
   #motion = new Motion();
   /** @type {Map<number, import("./place.js").Label>} */
@@ -46,55 +51,43 @@ export class Stage {
 
   /**
    * @param {HTMLElement} host
-   * @param {App} app
-   * @param {{watched?: boolean, hasInboxes?: boolean, label?: string}} [options] a watched stage is only looked
-   *   at: it has no inboxes and takes no pointer; `label` is the key of the canvas's name
+   * @param {import("../run/page.js").Page} page
+   * @param {StageSource} source
+   * @param {{watched?: boolean, label?: string}} [options] a watched stage takes no pointer; `label` is the key of the
+   *   canvas's name
    */
-  constructor(host, app, { watched = false, hasInboxes = !watched, label = "stage.label" } = {}) {
-    this.app = app;
+  constructor(host, page, source, { watched = false, label = "stage.label" } = {}) {
+    this.page = page;
+    this.source = source;
     this.host = host;
     this.watched = watched;
-    this.hasInboxes = hasInboxes;
     this.label = label;
-    this.#colours = readColours(host);
+    this.colours = readColours(host);
     this.canvas = h("canvas", {
       class: "stage-canvas",
       role: "img",
       "aria-describedby": watched ? undefined : "sentence",
     });
     this.overlay = h("div", { class: "stage-overlay" });
-    this.inboxHost = h("div", { class: "stage-inboxes" });
-    this.area = h("div", { class: "stage-area" }, this.canvas, this.overlay, this.inboxHost);
+    this.area = h("div", { class: "stage-area" }, this.canvas, this.overlay);
     this.watch(watched);
     host.append(this.area);
     this.context = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d"));
-    this.inboxes = new Inboxes(
-      app,
-      this.inboxHost,
-      (id) => this.labelOf(id).short,
-      (id) => {
-        this.hoveredMessage = id ?? -1;
-        app.invalidate();
-      },
-    );
-    this.gestures = new Gestures(this);
     this.#watchSize();
-    app.on("refresh", ({ kind, former }) => {
+    page.on("refresh", ({ source: changed, kind, former }) => {
+      if (changed !== source) return;
       if (kind === "jump") this.#labels.clear();
-      this.#motion.pictureChanged(app, kind, former, performance.now());
+      this.#motion.frameChanged(source, kind, former, performance.now());
     });
-    app.on("theme", () => this.recolour());
-    app.on("open", () => this.#namesChanged());
-    app.on("language", () => {
-      this.#labels.clear();
-      this.#namesChanged();
-    });
-    app.on("play", () => app.changed());
-    app.on("selection", () => this.inboxes.show(this.hoveredNode));
-    app.on("change", () => this.#pictureChanged());
-    app.on("quorums", (quorums) => {
+    page.on("theme", () => this.recolour());
+    page.on("language", () => this.#labels.clear());
+    page.on(["open", "language"], () => source.frame && this.#namesChanged());
+    page.on("play", () => page.changed());
+    page.on("change", () => source.frame && this.#frameChanged());
+    page.on("draw", (wallMs) => source.frame && this.draw(wallMs) && page.invalidate());
+    page.on("quorums", (quorums) => {
       this.#quorums = quorums;
-      app.invalidate();
+      page.invalidate();
     });
   }
 
@@ -105,15 +98,21 @@ export class Stage {
     this.area.classList.toggle("watched", watched);
   }
 
+  /** @param {Partial<Pick<Stage, "hoveredMessage" | "hoveredNode" | "hoveredCut">>} hovered */
+  hover(hovered) {
+    Object.assign(this, hovered);
+    this.page.invalidate();
+  }
+
   /** Reads the colours anew after the theme changed. */
   recolour() {
-    this.#colours = readColours(this.host);
-    this.app.invalidate();
+    this.colours = readColours(this.host);
+    this.page.invalidate();
   }
 
   #namesChanged() {
     this.#words = null;
-    this.canvas.setAttribute("aria-label", this.app.t(this.label, { name: this.app.sheet.title }));
+    this.canvas.setAttribute("aria-label", this.page.t(this.label, { name: this.source.sheet.title }));
   }
 
   // ---- size
@@ -149,47 +148,38 @@ export class Stage {
     this.canvas.width = Math.round(width * this.#ratio);
     this.canvas.height = Math.round(height * this.#ratio);
     this.#layoutKey = "";
-    if (!this.app.playground) return;
-    this.app.changed();
+    this.page.changed();
   }
 
   #arrange() {
     const { width, height } = this.area.getBoundingClientRect();
-    const { frame } = this.app;
+    const { frame } = this.source;
     // Cards grow with what they hold, and lanes begin beside what is told to clients.
     const held = frame.nodes.map(({ card }) => (card.cells.length > 0 ? 1 : 0)).join("");
     const told = frame.clients.map(({ open, last }) => [open?.brief, last?.brief, last?.outcome]);
-    const key = JSON.stringify([held, told, width, height, this.app.language, this.watched]);
+    const key = JSON.stringify([held, told, width, height, this.page.language, this.watched]);
     if (key === this.#layoutKey || width < 1) return;
     this.#layoutKey = key;
     this.layout = layoutOf(this.context, frame, this.words, width, height);
-    this.app.emit("layout");
-  }
-
-  /** The next action; while a lesson tells a run that is to be guessed. */
-  get #next() {
-    const { frame, toldUntil } = this.app;
-    return toldUntil <= frame.cursor.index ? null : frame.next;
+    this.page.emit("layout");
   }
 
   get #cutWords() {
-    return this.app.t(this.watched ? "timeline.cut" : "stage.cut");
+    return this.page.t(this.watched ? "timeline.cut" : "stage.cut");
   }
 
   /** The words on nodes and clients. */
   get words() {
-    this.#words ??= stageWords((key, values) => this.app.t(key, values), this.app.sheet, !this.watched);
+    this.#words ??= stageWords((key, values) => this.page.t(key, values), this.source.sheet, !this.watched);
     return this.#words;
   }
 
   // ---- the picture
 
-  #pictureChanged() {
+  #frameChanged() {
     this.#arrange();
-    const { app } = this;
-    this.cuts = cutShapes(app.frame.cuts, this.layout);
+    this.cuts = cutShapes(this.source.frame.cuts, this.layout);
     placeCaption(this.context, this.cuts, this.layout, this.#cutWords);
-    this.inboxes.update(this.layout, !this.watched && this.hasInboxes && (!app.playing || app.byHand));
   }
 
   /**
@@ -200,7 +190,7 @@ export class Stage {
     let label = this.#labels.get(id);
     if (label === undefined) {
       if (this.#labels.size > 5000) this.#labels.clear();
-      label = /** @type {import("./place.js").Label} */ (this.app.playground.label(id) ?? NO_LABEL);
+      label = this.source.label(id) ?? NO_LABEL;
       this.#labels.set(id, label);
     }
     return label;
@@ -211,27 +201,27 @@ export class Stage {
    * @returns {boolean} whether something still moves
    */
   draw(wallMs) {
-    const { app, context } = this;
-    const { frame } = app;
-    const colours = this.#colours;
+    const { page, source, context } = this;
+    const { frame } = source;
+    const colours = this.colours;
     const { layout } = this;
     if (layout.nodes.length !== frame.nodes.length) return false;
-    const selection = app.selection;
+    const selection = source.selection;
     const selectedMessage = selection?.type === "message" ? selection.id : -1;
 
-    const resting = app.byHand
-      ? this.#motion.restingProgress(frame.messages, app.loop.beat, app.stillness, wallMs)
+    const resting = source.byHand
+      ? this.#motion.restingProgress(frame.messages, page.playback.beat, prefersReducedMotion(), wallMs)
       : null;
     const { placed, moved } = placeMessages({
       messages: frame.messages,
       layout,
-      nowMs: app.nowMs,
+      nowMs: page.playback.viewMs,
       progress: resting?.progress ?? null,
       labelOf: (id) => this.labelOf(id),
       measure: labelWidth(context, layout),
       before: this.#moved,
-      wanted: new Set([selectedMessage, this.hoveredMessage, app.loop.beat?.message ?? -1]),
-      next: this.#next?.message ?? -1,
+      wanted: new Set([selectedMessage, this.hoveredMessage, page.playback.beat?.message ?? -1]),
+      next: this.source.next?.message ?? -1,
       cuts: this.cuts,
       obstacles: captionsOf(this.cuts),
     });
@@ -244,7 +234,7 @@ export class Stage {
     const ghosts = this.#motion.liveGhosts(wallMs);
     drawScene(context, {
       frame,
-      nowMs: app.nowMs,
+      nowMs: page.playback.viewMs,
       layout,
       colours,
       cuts: this.cuts,
@@ -256,7 +246,6 @@ export class Stage {
       look: this.#look(),
       quorums: this.#quorums,
     });
-    this.gestures.drawStroke(context, colours);
     return ghosts.length > 0 || (resting?.moving ?? false);
   }
 
@@ -271,16 +260,16 @@ export class Stage {
 
   /** @returns {import("./scene.js").Look} */
   #look() {
-    const { app } = this;
-    const { selection, frame } = app;
-    const calm = !app.playing || app.byHand;
+    const { page, source } = this;
+    const { selection, frame } = source;
+    const calm = !page.playback.playing || source.byHand;
     return {
       selectedNode: selection?.type === "node" ? selection.node : -1,
       selectedClient: selection?.type === "client" ? selection.client : -1,
       hoveredNode: this.hoveredNode,
       touchedNode: calm ? (frame.last.touched ?? -1) : -1,
       badNode: frame.last.violated.length > 0 ? (frame.last.touched ?? -1) : -1,
-      nextNode: this.#next?.node ?? -1,
+      nextNode: this.source.next?.node ?? -1,
       words: this.words,
     };
   }
@@ -313,81 +302,5 @@ export class Stage {
    */
   cutAt(point, reach) {
     return cutAt(this.cuts, this.layout, point, reach);
-  }
-
-  /**
-   * Opens what a click on a moving message opens. The run stands still meanwhile, or the message would
-   * be gone before it is read.
-   * @param {import("./place.js").Placed} message
-   */
-  openMessage(message) {
-    const { app } = this;
-    const wasPlaying = app.playing;
-    app.pause();
-    app.select({ type: "message", id: message.id });
-    const box = this.area.getBoundingClientRect();
-    const { messages } = app.frame;
-    const goOn = () => {
-      if (wasPlaying && app.frame.last.violated.length === 0) app.play();
-    };
-    for (let at = 0; at < messages.length; at += MESSAGE_STRIDE) {
-      if (messages[at + MESSAGE.id] !== message.id) continue;
-      whenOpened(
-        app,
-        ({ anchorAt, openMessageMenu }) => {
-          openMessageMenu(app, message.id, anchorAt(box.left + message.x, box.top + message.y + 6), goOn);
-        },
-        goOn,
-      );
-      return;
-    }
-  }
-
-  /**
-   * @param {number} node
-   */
-  openNode(node) {
-    this.app.select({ type: "node", node });
-    whenOpened(this.app, ({ openNodeMenu }) => openNodeMenu(this.app, node, this.#anchorOfNode(node)));
-  }
-
-  /** @param {number} client */
-  openClient(client) {
-    const { app } = this;
-    app.select({ type: "client", client });
-    whenOpened(app, (opened) => this.#openClient(opened, client));
-  }
-
-  /**
-   * @param {import("../ui/overlay-loader.js").Opened} opened
-   * @param {number} client
-   */
-  #openClient({ openClientForm }, client) {
-    const { x, y, r } = this.layout.clients[client];
-    const box = this.area.getBoundingClientRect();
-    const panel = openClientForm(this.app, client, {
-      left: box.left + x - r,
-      right: box.left + x + r,
-      top: box.top + y - r,
-      bottom: box.top + y + r,
-    });
-    // Below the client it covers less of the picture than beside it, where there is room.
-    const { height } = panel.getBoundingClientRect();
-    const below = box.top + y + r + 10;
-    if (below + height > window.innerHeight - 8) return;
-    panel.style.left = `${box.left + 8}px`;
-    panel.style.top = `${below}px`;
-  }
-
-  /** @param {number} node */
-  #anchorOfNode(node) {
-    const { x, y, w, h: height } = this.layout.nodes[node];
-    const box = this.area.getBoundingClientRect();
-    return {
-      left: box.left + x - w / 2,
-      right: box.left + x + w / 2,
-      top: box.top + y - height / 2,
-      bottom: box.top + y + height / 2,
-    };
   }
 }

@@ -4,7 +4,7 @@
 import { reasonWords } from "../core/errors.js";
 import { h } from "../lib/dom.js";
 
-/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/types.js").Field} Field */
 /** @typedef {import("./patch.js").Doer} Doer */
 
@@ -13,7 +13,7 @@ const SEPARATOR = " · ";
 
 /**
  * A table of names and values; what the last action changed is marked, with what it was before.
- * @param {App} app
+ * @param {RunPage} app
  * @param {Field[]} fields
  * @param {Field[] | null} before
  * @param {string} label
@@ -50,7 +50,7 @@ export function factTable(app, fields, before, label) {
   );
 }
 
-/** @param {App} app @param {string} value */
+/** @param {RunPage} app @param {string} value */
 function struck(app, value) {
   return h("s", null, h("span", { class: "unseen" }, `${app.t("inspector.was", { value: "" })} `), value);
 }
@@ -62,7 +62,7 @@ function whole(part) {
 
 /**
  * The former value struck out before the new one; in a list of values only where they differ.
- * @param {App} app
+ * @param {RunPage} app
  * @param {string | undefined} former
  * @param {string} value
  * @returns {(Node | string)[]}
@@ -88,26 +88,26 @@ function change(app, former, value) {
 
 /**
  * Why an action is impossible, in the page's language where it knows the reason by its code.
- * @param {App} app
+ * @param {RunPage} app
  * @param {import("../core/types.js").Action} action
  * @returns {string | null}
  */
 export function reasonAgainst(app, action) {
-  const refusal = app.playground.can(action);
+  const refusal = app.run.playground.can(action);
   if (!refusal) return null;
   return reasonWords(app, refusal);
 }
 
 /**
  * A button for an action. One that is impossible stays where it is, greyed, and says why.
- * @param {App} app
+ * @param {RunPage} app
  * @param {Doer} doer
  * @param {{ key: string, text: string, action: import("../core/types.js").Action, title?: string, then?: () => void }} button
  */
 export function actionButton(app, doer, { key, text, action, title, then }) {
   const reason = reasonAgainst(app, action);
   doer.add(key, () => {
-    if (app.act(action)) then?.();
+    if (app.run.act(action)) then?.();
   });
   return h(
     "button",

@@ -1,94 +1,70 @@
-// The code of overlays (menus, forms, the chooser of scenarios, the help) is
-// fetched at the first sign of a hand, so that it is there when the hand asks.
+// Loads the code of menus and forms, which the first load leaves out, and opens them once it has come.
 
-import { tellNotFetched } from "../core/errors.js";
 import { fetchWords } from "../i18n/i18n.js";
 
-/** @typedef {import("../run/app.js").App} App */
-/** @typedef {typeof import("../pages/main/overlays.js")} Opened */
+/** @template {Pick<typeof import("./popover.js"), "standIn" | "closePopover" | "popoverIsOpen">} Module */
+export class OverlayLoader {
+  /** Null until it has come. @type {Module | null} */
+  module = null;
+  /** @type {Promise<Module> | null} */
+  #loading = null;
+  /** Counts requests: only the last one opens. */
+  #ticket = 0;
 
-const SIGNS = ["pointermove", "pointerdown", "keydown", "focusin"];
-
-/** @type {Opened | null} */
-let there = null;
-/** @type {Promise<Opened> | null} */
-let coming = null;
-/** Counts what was asked for: only the last of it opens. */
-let ticket = 0;
-
-/**
- * Fetches it with its words; where only these cannot be had, English stands in.
- * @param {App} app
- * @returns {Promise<Opened>}
- */
-export function opened(app) {
-  coming ??= import("../pages/main/overlays.js").then(async (module) => {
-    await Promise.all([app.prepare(), fetchWords(app.language).catch(() => {})]);
-    module.showWay?.(app);
-    return (there = module);
-  });
-  coming.catch(() => (coming = null));
-  return coming;
-}
-
-/**
- * The overlays, if they have come.
- * @returns {Opened | null}
- */
-export function openedIfThere() {
-  return there;
-}
-
-/**
- * Begins to fetch it when a pointer moves, a finger lands, a key goes down or the focus walks.
- * @param {App} app
- */
-export function fetchAtFirstSign(app) {
-  const begin = () => {
-    for (const sign of SIGNS) document.removeEventListener(sign, begin, { capture: true });
-    // A failure is told when an overlay is asked for.
-    opened(app).catch(() => {});
-  };
-  for (const sign of SIGNS) document.addEventListener(sign, begin, { capture: true, passive: true });
-}
-
-/**
- * Opens something: at once where it has come, else when it comes, unless something else was asked for or
- * another run was opened meanwhile. Where it cannot be had the page says so.
- * @param {App} app
- * @param {(opened: Opened) => void} show
- * @param {() => void} [otherwise] called where it does not open
- */
-export function whenOpened(app, show, otherwise) {
-  const mine = ++ticket;
-  const { playground } = app;
-  const open = (/** @type {Opened} */ module) => {
-    module.standIn(app.ground(), app);
-    show(module);
-  };
-  if (there) {
-    open(there);
-    return;
+  /**
+   * @param {import("../run/run-page.js").RunPage} page
+   * @param {() => Promise<Module>} fetchModule
+   * @param {(module: Module) => unknown} prepare called once it has come, and awaited
+   * @param {HTMLElement | ShadowRoot} [root] where overlays are inserted
+   */
+  constructor(page, fetchModule, prepare, root = document.body) {
+    this.page = page;
+    this.fetchModule = fetchModule;
+    this.prepare = prepare;
+    this.root = root;
   }
-  opened(app).then(
-    (module) => {
-      if (mine === ticket && playground === app.playground) open(module);
-      else otherwise?.();
-    },
-    (error) => {
-      if (mine === ticket) tellNotFetched(app, error);
-      otherwise?.();
-    },
-  );
-}
 
-/** Closes what stands open, and takes back what has been asked for. */
-export function closePopover() {
-  ticket++;
-  there?.closePopover();
-}
+  /** Fetches the module and its catalogue; if only that fails, English stands in. */
+  load() {
+    this.#loading ??= this.fetchModule().then(async (module) => {
+      await fetchWords(this.page.language).catch(() => {});
+      await this.prepare(module);
+      return (this.module = module);
+    });
+    this.#loading.catch(() => (this.#loading = null));
+    return this.#loading;
+  }
 
-/** True if a menu or panel stands open. */
-export function popoverIsOpen() {
-  return there?.popoverIsOpen() ?? false;
+  /**
+   * Opens an overlay: at once if the module is there, else when it comes, unless another overlay or run was opened
+   * meanwhile. A failed fetch is reported.
+   * @param {(module: Module) => void} show
+   * @param {() => void} [otherwise] called if it does not open
+   */
+  open(show, otherwise) {
+    const { page } = this;
+    const ticket = ++this.#ticket;
+    const { playground } = page.run;
+    const open = (/** @type {Module} */ module) => {
+      if (ticket !== this.#ticket || playground !== page.run.playground) return otherwise?.();
+      module.standIn(this.root, page.playback);
+      show(module);
+    };
+    if (this.module) open(this.module);
+    else
+      this.load().then(open, (error) => {
+        if (ticket === this.#ticket) page.reportNotFetched(error);
+        otherwise?.();
+      });
+  }
+
+  /** Closes the open overlay, and cancels one that waits for the module. */
+  close() {
+    this.#ticket++;
+    this.module?.closePopover();
+  }
+
+  get isOpen() {
+    return this.module?.popoverIsOpen() ?? false;
+  }
 }

@@ -3,21 +3,21 @@
 
 import { h } from "../lib/dom.js";
 
-/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../run/run-page.js").RunPage} RunPage */
 
 /** While a run plays, panels follow at this pace; the eye reads no faster. */
 const PLAY_PACE_MS = 120;
 
 /**
  * Calls `render` now when little happens, and a few times a second when much does.
- * @param {App} app
+ * @param {RunPage} app
  * @param {() => void} render
  */
 export function paced(app, render) {
   let last = 0,
     timer = 0;
   return () => {
-    const wait = app.playing ? last + PLAY_PACE_MS - performance.now() : 0;
+    const wait = app.playback.playing ? last + PLAY_PACE_MS - performance.now() : 0;
     if (wait <= 0) {
       clearTimeout(timer);
       timer = 0;

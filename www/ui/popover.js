@@ -15,19 +15,19 @@ import { afterClick } from "../lib/press.js";
 let open = null;
 /** @type {HTMLElement | ShadowRoot} */
 let ground = document.body;
-/** The owner of the run that stands still while something is open. @type {import("../run/page.js").Page | null} */
-let page = null;
+/** Held while something is open. @type {import("../run/playback.js").Playback | null} */
+let playback = null;
 /** True if a press beside what is open closes it: the click that follows is still to come. */
 let isPressed = false;
 
 /**
  * Puts what opens from now on into something else: styles, and the focus, end at the border of a shadow root.
  * @param {HTMLElement | ShadowRoot} other
- * @param {import("../run/page.js").Page} [owner] stands still meanwhile
+ * @param {import("../run/playback.js").Playback} held paused meanwhile
  */
-export function standIn(other, owner) {
+export function standIn(other, held) {
   ground = other;
-  page = owner ?? null;
+  playback = held;
 }
 
 export function closePopover() {
@@ -95,15 +95,6 @@ export function anchorOf(element) {
 }
 
 /**
- * @param {number} x
- * @param {number} y
- * @returns {Anchor}
- */
-export function anchorAt(x, y) {
-  return { left: x - 6, top: y - 6, right: x + 6, bottom: y + 6 };
-}
-
-/**
  * A panel with free content; focus goes to its first field.
  * @param {Anchor} anchor
  * @param {{title: string, className?: string, onclose?: () => void}} options
@@ -118,7 +109,7 @@ export function openPanel(anchor, { title, className = "", onclose }, ...content
     { popover: "manual", role: "dialog", "aria-label": title, class: `pop ${className}` },
     ...content.filter((child) => child !== null),
   );
-  const goOn = page?.hold();
+  const goOn = playback?.hold();
   const close = () => {
     if (open?.panel !== panel) return;
     open = null;

@@ -3,7 +3,7 @@
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.steps.js";
 
-/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/search/search.js").Story} Story */
 
 addWords(english, () => import("../locale/zh.steps.js"));
@@ -19,7 +19,7 @@ const FORMS = [
   /^(?<verb>crash|restart|lose-disk) (?<node>\w+)$/,
 ];
 
-/** A line of a scenario as a sentence. @param {App} app @param {string} line */
+/** A line of a scenario as a sentence. @param {RunPage} app @param {string} line */
 export function eventWords(app, line) {
   const parts = FORMS.map((form) => form.exec(line)?.groups).find(Boolean);
   if (!parts) return app.t("step.other", { line: app.say(line) });
@@ -28,7 +28,7 @@ export function eventWords(app, line) {
 
 /**
  * The reason for a step; empty where the run has none.
- * @param {App} app
+ * @param {RunPage} app
  * @param {Story} story
  * @param {number} place of the step, from zero
  * @param {number} [before] the number of steps that the reader counts before the first one
@@ -40,7 +40,7 @@ export function reasonWords(app, { reasons = [] }, place, before = 0) {
   const facts = changes.slice(0, CHANGES_MAX).map(({ name, value }) => `${app.say(name)} = ${app.say(value)}`);
   const need = neededBy ? (enables ? "enables" : "changes") : place === reasons.length - 1 ? "last" : "end";
   const sentences = [
-    missed.length > 0 && app.t("step.missed", { rules: app.named(missed) }),
+    missed.length > 0 && app.t("step.missed", { rules: app.run.named(missed) }),
     node && facts.length > 0 && app.t("step.state", { node, facts: facts.join(comma) }),
     node && sent.length > 0 && app.t("step.sends", { node, kinds: sent.join(comma) }),
     app.t(`step.${need}`, { step: before + (neededBy ?? 0) }),
@@ -51,22 +51,21 @@ export function reasonWords(app, { reasons = [] }, place, before = 0) {
 /**
  * Tells the reasons above the stage, as long as the found run that was just opened stays open. They are told when it
  * stands still: playing would wait for each to be read, and take minutes.
- * @param {App} app
+ * @param {RunPage} app
  * @param {Story} story
  */
 export function narrate(app, story) {
-  const { playground } = app;
+  const { playground } = app.run;
   const tell = () => {
-    if (app.playground !== playground) return offs.forEach((off) => off());
-    const { branch, index } = app.frame.cursor;
+    if (app.run.playground !== playground) return off();
+    const { branch, index } = app.run.frame.cursor;
     const place = story.reasons?.findIndex(({ at }) => at === index) ?? -1;
     // The run's own sentence for this moment comes first.
-    if (app.playing || branch !== 0 || place < 0 || app.frame.note?.index === index) return;
+    if (app.playback.playing || branch !== 0 || place < 0 || app.run.frame.note?.index === index) return;
     const sentences = [eventWords(app, story.lines[place]), reasonWords(app, story, place, index - place - 1)];
     const words = sentences.join(app.t("step.between"));
-    app.frame.note = { index: app.frame.note?.index ?? -1, en: words, zh: words };
-    app.changed();
+    app.run.showNote(words);
   };
-  /** @type {(() => void)[]} */
-  const offs = ["refresh", "play", "language"].map((event) => app.on(event, tell));
+  /** @type {() => void} */
+  const off = app.on(["refresh", "play", "language"], tell);
 }

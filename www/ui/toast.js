@@ -9,15 +9,10 @@ const SHOWN_MAX = 3;
 
 /**
  * @param {HTMLElement} host an element with role="status"
- * @param {import("../run/app.js").App} app
+ * @param {import("../run/page.js").Page} page
  */
-export function createToasts(host, app) {
-  /**
-   * @param {string} text
-   * @param {string} [kind]
-   * @param {{words: string, run: () => void}} [way]
-   */
-  const show = (text, kind = "info", way) => {
+export function createToasts(host, page) {
+  page.on("toast", ({ text, kind, button }) => {
     for (const other of host.children) if (other.getAttribute("data-text") === text) other.remove();
     const close = () => toast.remove();
     const toast = h(
@@ -26,7 +21,7 @@ export function createToasts(host, app) {
       kind === "bad" ? icon("warning") : null,
       h("span", null, text),
     );
-    if (way) {
+    if (button) {
       toast.append(
         h(
           "button",
@@ -35,24 +30,23 @@ export function createToasts(host, app) {
             class: "edge",
             onclick: () => {
               close();
-              way.run();
+              button.run();
             },
           },
-          way.words,
+          button.words,
         ),
       );
     }
     const dismiss = h("button", {
       type: "button",
       class: "plain square",
-      "aria-label": app.t("toast.close"),
+      "aria-label": page.t("toast.close"),
       onclick: close,
     });
     fill(dismiss, icon("cross", 12));
     toast.append(dismiss);
     host.append(toast);
     while (host.childElementCount > SHOWN_MAX) host.firstElementChild?.remove();
-    window.setTimeout(close, way ? STAYS_WITH_BUTTON_MS : kind === "bad" ? STAYS_WHEN_BAD_MS : STAYS_MS);
-  };
-  return { show };
+    window.setTimeout(close, button ? STAYS_WITH_BUTTON_MS : kind === "bad" ? STAYS_WHEN_BAD_MS : STAYS_MS);
+  });
 }

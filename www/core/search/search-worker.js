@@ -97,7 +97,7 @@ async function explore(text, request, memory) {
     const fitting = states * (SLICE_MS / Math.max(tookMs, 0.1));
     states = Math.max(1, Math.round(Math.min(states * 2, Math.max(states / 2, fitting))));
     if (performance.now() - toldAt > TELL_EVERY_MS) tell();
-    await breath();
+    await yieldToBrowser();
   }
   tell();
   scope.postMessage(withWordings({ kind: "done", story: word === "found" ? await told(explorer, text) : null }));
@@ -121,7 +121,7 @@ async function told(explorer, text) {
 const { port1, port2 } = new MessageChannel();
 
 /** Lets orders in; a timer would wait four milliseconds each time. */
-function breath() {
+function yieldToBrowser() {
   return new Promise((resolve) => {
     port1.onmessage = resolve;
     port2.postMessage(null);

@@ -1,9 +1,8 @@
-// The course's chapters, read by the core, and what the person has done of them, kept in the browser.
+// The course's chapters, read by the core.
 
 import { courseChapter } from "../../../pkg/consensus_playground.js";
 import { fetchPart, loaded } from "../../core/engine.js";
 import { textOf } from "../../lib/files.js";
-import { recall, remember } from "../../lib/storage.js";
 
 /** @typedef {import("../../../src/page/types.js").Words} Words */
 /** @typedef {import("../../../src/page/types.js").Choice} Choice */
@@ -14,8 +13,6 @@ import { recall, remember } from "../../lib/storage.js";
 /** @typedef {import("../../../src/page/types.js").Item} ItemOfRust */
 /** @typedef {Omit<ItemOfRust, "task"> & {task: import("../../core/types.js").OneOf<ItemOfRust["task"]>}} Item */
 /** @typedef {{id: string, title: Words, items: Item[]}} Chapter */
-
-const PROGRESS = "course";
 
 /** @type {Promise<Chapter[]> | null} */
 let coming = null;
@@ -43,20 +40,4 @@ async function text(name) {
   const found = await textOf(`course/${name}`);
   if (found === null) throw new Error(`there is no course/${name}`);
   return found;
-}
-
-/** The names of what has been done. @returns {Set<string>} */
-export function done() {
-  try {
-    const kept = JSON.parse(recall(PROGRESS) ?? "[]");
-    return new Set(Array.isArray(kept) ? kept.filter((id) => typeof id === "string") : []);
-  } catch {
-    return new Set();
-  }
-}
-
-/** @param {string} id @returns {boolean} whether it is kept */
-export function keepDone(id) {
-  const all = done();
-  return all.has(id) || remember(PROGRESS, JSON.stringify([...all, id]));
 }

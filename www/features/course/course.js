@@ -1,21 +1,22 @@
 // The course: the list of its lessons and challenges, and the one that is open.
 
 import { assignmentOf } from "../../../pkg/consensus_playground.js";
-import { chapters, done } from "./chapters.js";
+import { done } from "../../run/course-progress.js";
+import { closePopover, openPanel, standBelow } from "../../ui/popover.js";
+import { chapters } from "./chapters.js";
 import { Guide } from "./guide.js";
 import { fill, h, icon } from "../../lib/dom.js";
 import { loaded } from "../../core/engine.js";
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.course.js";
-import { isCoreError } from "../../core/errors.js";
-import { closePopover, opened } from "../../ui/overlay-loader.js";
+import { isCoreError, withRetry } from "../../core/errors.js";
 import { addStyles } from "../../lib/workers.js";
 import { Quiz } from "./quiz.js";
 import { createStrip } from "./strip.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./chapters.js").Item} Item */
-/** @typedef {(error: import("../../core/types.js").CoreError) => void} OnTrouble */
+/** @typedef {(error: import("../../core/types.js").CoreError) => void} OnError */
 
 addWords(english, () => import("../../locale/zh.course.js"));
 
@@ -37,12 +38,12 @@ function guideOf(app) {
   const made = new Guide(app);
   guide = made;
   const host = /** @type {HTMLElement} */ (document.getElementById("sentence"));
-  const onTrouble = (/** @type {import("../../core/types.js").CoreError} */ error) => app.toast(error.message, "bad");
+  const onError = (/** @type {import("../../core/types.js").CoreError} */ error) => app.toast(error.message, "bad");
   const following = (/** @type {Item} */ item) => {
     const later = items[items.indexOf(item) + 1];
-    return later ? { title: later.title, open: () => begin(app, later, onTrouble) } : null;
+    return later ? { title: later.title, open: () => begin(app, later, onError) } : null;
   };
-  createStrip(host, app, made, (button) => openList(app, button, onTrouble), following);
+  createStrip(host, app, made, (button) => openList(app, button, onError), following);
   return made;
 }
 
@@ -65,25 +66,25 @@ async function open(app, item, step) {
   if (!exercise) return guideOf(app).open(item, step);
   const { scenario } = await loaded(() => assignmentOf(assignmentOf(exercise.program).handout ?? exercise.program));
   if (guide?.item) guide.close();
-  if (!(await app.openText(scenario, false))) return;
-  app.pause();
-  app.showTab("protocol");
+  if (!(await app.run.openText(scenario, { isModified: false }))) return;
+  app.playback.pause();
+  app.panels.show("protocol");
 }
 
 /**
  * Opens another lesson or challenge than the address may name.
  * @param {App} app
  * @param {Item} item
- * @param {OnTrouble} onTrouble
+ * @param {OnError} onError
  */
-async function begin(app, item, onTrouble) {
+async function begin(app, item, onError) {
   closePopover();
   try {
     await open(app, item);
   } catch (error) {
-    app.again = () => begin(app, item, onTrouble);
-    if (isCoreError(error)) onTrouble(error);
-    else app.onPanic(error);
+    withRetry(error, () => begin(app, item, onError));
+    if (isCoreError(error)) onError(error);
+    else app.fail(error);
   }
 }
 
@@ -103,10 +104,10 @@ export async function openItem(app, id, step) {
 /**
  * @param {App} app
  * @param {HTMLElement} button
- * @param {OnTrouble} onTrouble
+ * @param {OnError} onError
  */
-export async function openList(app, button, onTrouble) {
-  const [{ openPanel, standBelow }, all] = await Promise.all([opened(app), chapters()]);
+export async function openList(app, button, onError) {
+  const all = await chapters();
   const finished = done();
   items = all.flatMap((chapter) => chapter.items);
   const known = items.filter(({ id }) => finished.has(id)).length;
@@ -118,7 +119,7 @@ export async function openList(app, button, onTrouble) {
         "section",
         { class: "course-chapter", "aria-label": app.words(chapter.title) },
         h("h2", null, app.words(chapter.title)),
-        chapter.items.map((item) => entry(app, item, finished.has(item.id), onTrouble)),
+        chapter.items.map((item) => entry(app, item, finished.has(item.id), onError)),
       ),
     ),
   );
@@ -142,9 +143,9 @@ export async function openList(app, button, onTrouble) {
  * @param {App} app
  * @param {Item} item
  * @param {boolean} isDone
- * @param {OnTrouble} onTrouble
+ * @param {OnError} onError
  */
-function entry(app, item, isDone, onTrouble) {
+function entry(app, item, isDone, onError) {
   const name = item.task.challenge ? "challenge" : "task";
   const kind = item.task.lesson ? null : h("i", { class: "course-kind", "data-kind": name }, app.t(`course.${name}`));
   return h(
@@ -154,7 +155,7 @@ function entry(app, item, isDone, onTrouble) {
       class: "scenario-entry",
       "data-item": item.id,
       "aria-current": guide?.item === item ? "true" : undefined,
-      onclick: () => void begin(app, item, onTrouble),
+      onclick: () => void begin(app, item, onError),
     },
     h(
       "b",

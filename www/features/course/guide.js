@@ -2,11 +2,13 @@
 // what was predicted, whether the goal was reached. It drives the page by what everybody drives it by, so
 // the run can be paused, rewound and taken over at any moment. It draws nothing.
 
+import { prefersReducedMotion } from "../../lib/theme.js";
 import { isCoreError } from "../../core/errors.js";
 import { loaded } from "../../core/engine.js";
 import { Emitter } from "../../lib/events.js";
-import { BEAT_MS, RATE, SPEEDS } from "../../run/run-playback.js";
-import { keepDone } from "./chapters.js";
+import { RATE } from "../../run/playback.js";
+import { BEAT_MS, SPEEDS } from "../../run/run-playback.js";
+import { keepDone } from "../../run/course-progress.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./chapters.js").Item} Item */
@@ -20,6 +22,7 @@ const MOVEMENT_S = 6;
  * @typedef {{step: number, chosen: number | null, right: number | null}} Prediction
  */
 
+/** @extends {Emitter<{change: void}>} */
 export class Guide extends Emitter {
   /** The open lesson. @type {Item | null} */
   item = null;
@@ -66,7 +69,7 @@ export class Guide extends Emitter {
 
   /** True if a sentence's movement is being played. */
   get isMoving() {
-    return this.app.playing && this.#target !== null;
+    return this.app.playback.playing && this.#target !== null;
   }
 
   /** True if a lesson has been told to its end, or a challenge's goal was reached by hand. */
@@ -78,13 +81,13 @@ export class Guide extends Emitter {
   /** The step before which a prediction is asked for now. @returns {number | null} */
   get asked() {
     const next = this.told + 1;
-    const isThere = !this.isAway && !this.isTaken && this.app.frame.cursor.index === this.steps[this.told]?.at;
+    const isThere = !this.isAway && !this.isTaken && this.app.run.frame.cursor.index === this.steps[this.told]?.at;
     return isThere && !this.isMoving && this.steps[next]?.question && this.prediction?.step !== next ? next : null;
   }
 
   /** True if there is a step before this moment, and one after it. */
   get ways() {
-    const { index } = this.app.frame.cursor;
+    const { index } = this.app.run.frame.cursor;
     return { back: this.steps.some(({ at }) => at < index), on: this.steps.some(({ at }) => at > index) };
   }
 
@@ -96,7 +99,7 @@ export class Guide extends Emitter {
     const { lesson, challenge } = item.task;
     const { app } = this;
     const isOpen = await this.#opening(
-      lesson ? app.openScenario(lesson.scenario) : app.openText(challenge?.start ?? "", false),
+      lesson ? app.run.openScenario(lesson.scenario) : app.run.openText(challenge?.start ?? "", { isModified: false }),
     );
     if (!isOpen) return;
     this.item = item;
@@ -105,17 +108,15 @@ export class Guide extends Emitter {
     this.reachedAt = null;
     this.#begin();
     // The scenario's own title may give an answer away.
-    app.lessonTitle = item.title;
-    app.lesson = item.id;
-    app.lessonStep = step;
-    app.emit("language");
+    app.lesson.enter(item, step);
+    app.emit("title");
     if (lesson) {
-      app.seek(0, lesson.steps[step].at);
+      app.playback.seek(0, lesson.steps[step].at);
     } else {
-      this.#begun = this.#looked = app.frame.cursor.length;
-      app.seek(0, this.#begun);
+      this.#begun = this.#looked = app.run.frame.cursor.length;
+      app.playback.seek(0, this.#begun);
       // The goal's module is fetched now, so that it is there after every action.
-      await loaded(() => app.playground.reached(challenge?.goal ?? "", this.#begun));
+      await loaded(() => app.run.playground.reached(challenge?.goal ?? "", this.#begun));
     }
     this.emit("change");
   }
@@ -124,14 +125,18 @@ export class Guide extends Emitter {
   async showSolution() {
     const { app, item } = this;
     const challenge = item?.task.challenge;
-    if (!challenge || !(await this.#opening(app.openText(challenge.start + challenge.solution, false)))) return;
+    if (
+      !challenge ||
+      !(await this.#opening(app.run.openText(challenge.start + challenge.solution, { isModified: false })))
+    )
+      return;
     this.isShown = true;
     this.reachedAt = null;
     this.#begin();
     this.#looked = this.#begun;
-    app.seek(0, this.#begun);
+    app.playback.seek(0, this.#begun);
     this.emit("change");
-    app.play();
+    app.playback.play();
   }
 
   /** Back to where the lesson stood, or to where the challenge begins. */
@@ -143,16 +148,18 @@ export class Guide extends Emitter {
       return;
     }
     this.isTaken = false;
-    app.seek(0, item.task.lesson ? this.steps[this.told].at : this.#begun);
+    app.playback.seek(0, item.task.lesson ? this.steps[this.told].at : this.#begun);
   }
 
   /** Leaves the lesson; the run stays. */
   close() {
     this.#calm();
-    this.item = this.app.lesson = null;
+    this.item = null;
+    this.app.lesson.leave();
+    this.app.emit("title");
     this.#target = null;
-    this.app.toldUntil = Infinity;
-    this.app.refresh("jump");
+    this.app.lesson.reveal();
+    this.app.run.refresh("jump");
     this.emit("change");
   }
 
@@ -160,22 +167,22 @@ export class Guide extends Emitter {
   next() {
     const { app } = this;
     if (!this.ways.on || this.isTaken || this.isAway) return;
-    if (!app.stillness && !this.isMoving) {
-      app.play();
+    if (!prefersReducedMotion() && !this.isMoving) {
+      app.playback.play();
       return;
     }
     // Whoever is in a hurry sees where the movement ends.
     const step = this.#aim();
-    app.seek(0, this.steps[step].at);
+    app.playback.seek(0, this.steps[step].at);
     this.#arrive(step);
   }
 
   previous() {
     if (this.isTaken || this.isAway) return;
-    const { index } = this.app.frame.cursor;
+    const { index } = this.app.run.frame.cursor;
     const place = this.steps.filter(({ at }) => at < index).length - 1;
     if (place < 0) return;
-    this.app.seek(0, this.steps[place].at);
+    this.app.playback.seek(0, this.steps[place].at);
   }
 
   /**
@@ -201,18 +208,19 @@ export class Guide extends Emitter {
 
   #begin() {
     const { app } = this;
-    app.pause();
-    app.toldUntil = this.item?.task.lesson ? 0 : Infinity;
+    app.playback.pause();
+    app.lesson.reveal(this.item?.task.lesson ? 0 : Infinity);
     this.isAway = this.isTaken = false;
     this.prediction = null;
     this.#target = null;
     this.#seen = 0;
-    this.#playground = app.playground;
+    this.#playground = app.run.playground;
   }
 
   /** @param {number} step */
   #tell(step) {
-    this.told = this.app.lessonStep = step;
+    this.told = step;
+    this.app.lesson.setStep(step);
     if (this.prediction && this.prediction.step !== step) this.prediction = null;
   }
 
@@ -221,15 +229,15 @@ export class Guide extends Emitter {
     this.#calm();
     this.#target = null;
     this.isAway = true;
-    this.app.toldUntil = Infinity;
-    this.app.refresh("jump");
+    this.app.lesson.reveal();
+    this.app.run.refresh("jump");
     this.emit("change");
   }
 
   #onPlay() {
-    if (!this.item || this.isAway || this.app.playground !== this.#playground) return;
+    if (!this.item || this.isAway || this.app.run.playground !== this.#playground) return;
     // Whoever has pressed play, the run is played up to the next step.
-    if (!this.app.playing) this.#calm();
+    if (!this.app.playback.playing) this.#calm();
     else if (this.#target === null && this.ways.on && !this.isTaken) {
       this.#target = this.#aim();
       this.#hurry(this.steps[this.#target].at);
@@ -239,7 +247,7 @@ export class Guide extends Emitter {
 
   /** The next step. Its sentence is told now, unless that gives an answer away. */
   #aim() {
-    const { index } = this.app.frame.cursor;
+    const { index } = this.app.run.frame.cursor;
     const step = this.steps.findIndex(({ at }) => at > index);
     if (!this.steps[step].question) this.#tell(step);
     else if (this.prediction?.step !== step) this.prediction = { step, chosen: null, right: null };
@@ -252,14 +260,14 @@ export class Guide extends Emitter {
    */
   #hurry(to) {
     const { app } = this;
-    const { index, nowMs } = app.frame.cursor;
-    const span = app.byHand
+    const { index, nowMs } = app.run.frame.cursor;
+    const span = app.run.byHand
       ? ((to - index) * BEAT_MS) / 1000
-      : (app.playground.diagram(0, to - 1, to)[0] - nowMs) / RATE;
+      : (app.run.playground.diagram(0, to - 1, to)[0] - nowMs) / RATE;
     const needed = SPEEDS.find((speed) => span / speed <= MOVEMENT_S) ?? SPEEDS[SPEEDS.length - 1];
-    if (needed <= app.loop.speed) return;
-    this.#ownSpeed ??= app.loop.speed;
-    app.loop.setSpeed(needed);
+    if (needed <= app.playback.speed) return;
+    this.#ownSpeed ??= app.playback.speed;
+    app.playback.setSpeed(needed);
   }
 
   #calm() {
@@ -267,19 +275,19 @@ export class Guide extends Emitter {
     this.#target = null;
     if (own === null) return;
     this.#ownSpeed = null;
-    this.app.loop.setSpeed(own);
+    this.app.playback.setSpeed(own);
   }
 
-  /** @param {import("../../run/app.js").ChangeKind} kind */
+  /** @param {import("../../run/page.js").ChangeKind} kind */
   #onRefresh(kind) {
     const { app } = this;
     // Another run shows itself before it says that it was opened.
-    if (!this.item || this.isAway || app.playground !== this.#playground) return;
-    const { branch, index } = app.frame.cursor;
+    if (!this.item || this.isAway || app.run.playground !== this.#playground) return;
+    const { branch, index } = app.run.frame.cursor;
     if (!this.isTaken && kind !== "act" && branch === 0) this.#seen = Math.max(this.#seen, index);
     if (kind === "act") this.isTaken = true;
     else if (kind === "jump") this.isTaken = branch !== 0;
-    if (this.item.task.lesson) app.toldUntil = this.isTaken ? Infinity : this.#seen;
+    if (this.item.task.lesson) app.lesson.reveal(this.isTaken ? Infinity : this.#seen);
     if (this.item.task.challenge) this.#look();
     else if (kind === "act" || this.isTaken) this.#calm();
     else if (kind === "play") this.#onMovement(index);
@@ -299,9 +307,9 @@ export class Guide extends Emitter {
     if (target === null || index < this.steps[target].at) return;
     const { at } = this.steps[target];
     const { app } = this;
-    app.pause();
+    app.playback.pause();
     // Several actions may have happened within one frame.
-    if (index > at) app.seek(0, at);
+    if (index > at) app.playback.seek(0, at);
     this.#arrive(target);
   }
 
@@ -309,25 +317,27 @@ export class Guide extends Emitter {
   #arrive(step) {
     const { app, item, prediction } = this;
     this.#target = null;
-    this.told = app.lessonStep = step;
+    this.told = step;
+    app.lesson.setStep(step);
     if (item && step === this.steps.length - 1) {
       this.#finish(item);
       // Nothing is left to guess: a promise that broke here may be told as everywhere.
-      app.toldUntil = this.#seen = Infinity;
+      this.#seen = Infinity;
+      app.lesson.reveal();
       app.changed();
     }
     const question = this.steps[step].question;
     if (prediction?.step !== step) this.prediction = null;
     else if (question) {
-      const { index } = app.frame.cursor;
+      const { index } = app.run.frame.cursor;
       // The engine says which choice is right: nobody has written it down.
-      const right = question.choices.map(({ when }) => loaded(() => app.playground.reached(when, index)));
+      const right = question.choices.map(({ when }) => loaded(() => app.run.playground.reached(when, index)));
       Promise.all(right).then(
         (found) => {
           prediction.right = found.indexOf(index);
           this.emit("change");
         },
-        (error) => (isCoreError(error) ? app.toast(error.message, "bad") : app.onPanic(error)),
+        (error) => (isCoreError(error) ? app.toast(error.message, "bad") : app.fail(error)),
       );
     }
     this.emit("change");
@@ -341,15 +351,15 @@ export class Guide extends Emitter {
   /** Looks for the goal at every moment since the last look. */
   #look() {
     const { app, item } = this;
-    const { index } = app.frame.cursor;
+    const { index } = app.run.frame.cursor;
     const from = Math.max(this.#begun, Math.min(this.#looked, index));
     this.#looked = index;
     if (this.reachedAt !== null || index <= this.#begun) return;
     try {
-      this.reachedAt = app.playground.reached(item?.task.challenge?.goal ?? "", from);
+      this.reachedAt = app.run.playground.reached(item?.task.challenge?.goal ?? "", from);
     } catch (error) {
       // The goal's module has not come yet; it is looked for again after the next action.
-      if (!isCoreError(error)) app.onPanic(error);
+      if (!isCoreError(error)) app.fail(error);
       this.#looked = from;
     }
     if (this.reachedAt !== null && item && !this.isShown) this.#finish(item);

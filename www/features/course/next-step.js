@@ -17,7 +17,7 @@ export function createNextStep(app, guide) {
   let stopping = new AbortController();
   let isAsked = false;
   /** The run and the moment of the last search. */
-  let searched = { playground: app.playground, moment: "" };
+  let searched = { playground: app.run.playground, moment: "" };
   /** @type {import("../../core/search/job.js").Result | null} */
   let result = null;
 
@@ -29,7 +29,7 @@ export function createNextStep(app, guide) {
 
   /** @param {import("./chapters.js").Challenge} challenge @param {AbortSignal} signal */
   async function search(challenge, signal) {
-    const text = await loaded(() => app.playground.searchText());
+    const text = await loaded(() => app.run.playground.searchText());
     const found = await runJob({ kind: "hint", text, challenge }, signal);
     if (!found) return;
     result = found;
@@ -37,7 +37,7 @@ export function createNextStep(app, guide) {
   }
 
   function words() {
-    if (!result) return app.t(app.playing ? "hint.playing" : "hint.searching");
+    if (!result) return app.t(app.playback.playing ? "hint.playing" : "hint.searching");
     if (result.problem) return app.say(result.problem);
     const lines = result.story?.lines;
     if (!lines) return app.t("hint.none");
@@ -50,12 +50,13 @@ export function createNextStep(app, guide) {
     const challenge = guide.item?.task.challenge;
     root.hidden = !isOpen || !challenge || guide.isAway || guide.isShown || guide.reachedAt !== null;
     if (root.hidden) isAsked = false;
-    const { playground } = app;
-    const moment = isAsked && !app.playing ? `${app.frame.cursor.branch} ${app.frame.cursor.index}` : "";
+    const { playground } = app.run;
+    const moment =
+      isAsked && !app.playback.playing ? `${app.run.frame.cursor.branch} ${app.run.frame.cursor.index}` : "";
     if (moment !== searched.moment || playground !== searched.playground) {
       stopping.abort();
       [stopping, searched, result] = [new AbortController(), { playground, moment }, null];
-      if (moment && challenge) search(challenge, stopping.signal).catch((error) => app.complain(error));
+      if (moment && challenge) search(challenge, stopping.signal).catch((error) => app.reportError(error));
     }
     button.hidden = isAsked;
     button.textContent = app.t("hint.ask");

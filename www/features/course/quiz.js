@@ -1,6 +1,7 @@
 // Questions in free play. The run stops before a notable event and asks for a prediction; then it plays on to the
 // answer. The core finds both by playing a copy ahead, so any action by hand brings a new question.
 
+import { prefersReducedMotion } from "../../lib/theme.js";
 import { fill, h, icon } from "../../lib/dom.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -32,7 +33,7 @@ export class Quiz {
     host.prepend(this.#root);
     this.#offs = [app.on("refresh", ({ kind }) => this.#follow(kind)), app.on("language", () => this.#show())];
     // A run begins to play right after it is opened.
-    this.#offs.push(app.on("open", () => queueMicrotask(() => this.#phase === "asked" && app.pause())));
+    this.#offs.push(app.on("open", () => queueMicrotask(() => this.#phase === "asked" && app.playback.pause())));
     this.#next();
     this.#status.focus({ preventScroll: true });
   }
@@ -41,16 +42,16 @@ export class Quiz {
     if (!this.#root.isConnected) return;
     for (const off of this.#offs) off();
     this.#root.remove();
-    this.app.toldUntil = Infinity;
-    this.app.refresh("jump");
+    this.app.lesson.reveal();
+    this.app.run.refresh("jump");
   }
 
   #look() {
-    this.#question = this.app.playground.quiz();
-    this.#looked = this.app.frame.cursor.index;
+    this.#question = this.app.run.playground.quiz();
+    this.#looked = this.app.run.frame.cursor.index;
     this.#chosen = null;
     this.#phase = this.#question?.from === this.#looked ? "asked" : "waiting";
-    if (this.#phase === "asked") this.app.pause();
+    if (this.#phase === "asked") this.app.playback.pause();
   }
 
   #next() {
@@ -59,11 +60,11 @@ export class Quiz {
     if (this.#question && this.#phase === "waiting") this.#playTo(this.#question.from);
   }
 
-  /** @param {import("../../run/app.js").ChangeKind} kind */
+  /** @param {import("../../run/page.js").ChangeKind} kind */
   #follow(kind) {
     if (this.#isSeeking) return;
     const question = this.#question;
-    const { index } = this.app.frame.cursor;
+    const { index } = this.app.run.frame.cursor;
     if (kind === "act" || kind === "jump" || this.#phase === "answered") this.#look();
     else if (!question) {
       if (index >= this.#looked + LOOK_EVERY) this.#look();
@@ -82,14 +83,14 @@ export class Quiz {
   /** One frame may play several actions, so the run may have to go back. @param {number} index */
   #stopAt(index) {
     this.#isSeeking = true;
-    this.app.goTo({ index });
+    this.app.playback.goTo({ index });
     this.#isSeeking = false;
   }
 
   /** @param {number} index */
   #playTo(index) {
-    if (this.app.stillness) this.#skipTo(index);
-    else this.app.play();
+    if (prefersReducedMotion()) this.#skipTo(index);
+    else this.app.playback.play();
   }
 
   /** @param {number} index */
@@ -128,8 +129,8 @@ export class Quiz {
   #show() {
     const { app } = this;
     // The diagram of a recorded run would give the answer away. A broken promise is told as usual.
-    const isHidden = this.#question && app.frame.last.violated.length === 0;
-    app.toldUntil = isHidden ? app.frame.cursor.index : Infinity;
+    const isHidden = this.#question && app.run.frame.last.violated.length === 0;
+    app.lesson.reveal(isHidden ? app.run.frame.cursor.index : Infinity);
     app.changed();
     const { words, mood = "", ways } = this.#content();
     const key = JSON.stringify([words, this.#question?.at, this.#question?.choices]);

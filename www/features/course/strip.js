@@ -1,9 +1,9 @@
 // The strip of a lesson or challenge under the picture: its sentence, the ways on and back, the question and
 // what came of the prediction, the goal and whether it was reached.
 
-import { deedWords } from "../../run/undo.js";
+import { actionWords } from "../../run/undo.js";
 import { fill, h, icon } from "../../lib/dom.js";
-import { popoverIsOpen } from "../../ui/overlay-loader.js";
+import { popoverIsOpen } from "../../ui/popover.js";
 import { createNextStep } from "./next-step.js";
 import { createQuestion } from "./question.js";
 
@@ -21,11 +21,11 @@ import { createQuestion } from "./question.js";
 export function createStrip(host, app, guide, showList, following) {
   const button = (/** @type {string} */ name, /** @type {string} */ className, /** @type {() => void} */ onclick) =>
     h("button", { type: "button", class: className, "data-lesson": name, onclick });
-  const guarded = (/** @type {() => Promise<void> | undefined} */ run) => () => void run()?.catch(app.onPanic);
+  const guarded = (/** @type {() => Promise<void> | undefined} */ run) => () => void run()?.catch(app.fail);
   const title = h("a", { class: "lesson-title" });
   const where = h("span", { class: "num" });
   const back = button("back", "edge with-icon", () => guide.previous());
-  const pause = button("pause", "edge square", () => (app.playing ? app.pause() : guide.next()));
+  const pause = button("pause", "edge square", () => (app.playback.playing ? app.playback.pause() : guide.next()));
   const next = button("next", "edge with-icon lesson-next", () => guide.next());
   const onward = button(
     "onward",
@@ -110,18 +110,18 @@ export function createStrip(host, app, guide, showList, following) {
     }
     disable(back, !canBack);
     disable(next, !on);
-    disable(pause, !on && !app.playing);
-    const pauseWords = app.t(app.playing ? "course.pause" : "course.goOn");
+    disable(pause, !on && !app.playback.playing);
+    const pauseWords = app.t(app.playback.playing ? "course.pause" : "course.goOn");
     if (pause.title !== pauseWords) {
-      fill(pause, icon(app.playing ? "pause" : "play"));
+      fill(pause, icon(app.playback.playing ? "pause" : "play"));
       pause.setAttribute("aria-label", pauseWords);
       pause.title = pauseWords;
     }
     hintButton.setAttribute("aria-expanded", String(!hint.hidden));
     write(hint, challenge ? app.words(challenge.hint) : "");
     // Its narration no longer holds of a run that somebody has changed.
-    const deed = guide.isTaken && !challenge ? app.deeds.last : null;
-    const told = deed ? deedWords(app, deed.action) : app.words(challenge ? item.about : guide.steps[guide.told].say);
+    const deed = guide.isTaken && !challenge ? app.undo.last : null;
+    const told = deed ? actionWords(app, deed.action) : app.words(challenge ? item.about : guide.steps[guide.told].say);
     write(say, guide.isAway ? app.t("course.away") : told);
     showVerdict();
     write(asked, guide.asked === null ? "" : app.words(guide.steps[guide.asked].question?.ask));
@@ -181,7 +181,7 @@ export function createStrip(host, app, guide, showList, following) {
     show();
   }
   guide.on("change", show);
-  app.on("deed", show);
+  app.on("undo", show);
   app.on("language", relabel);
   document.addEventListener("keydown", (event) => onKey(event, guide));
   relabel();

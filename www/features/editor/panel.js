@@ -2,7 +2,7 @@
 // the last one that ran stays and the mistake is said below its line.
 
 import { protocolText } from "../../../pkg/consensus_playground.js";
-import { isCoreError } from "../../core/errors.js";
+import { isCoreError, withRetry } from "../../core/errors.js";
 import { fill, h, icon } from "../../lib/dom.js";
 import { now } from "../../core/engine.js";
 import { Code } from "./code.js";
@@ -58,10 +58,10 @@ export function create(host, app) {
   const code = new Code(paper, { onInput, onNumber: figure.show, onLocked: () => app.toast(app.t("task.locked")) });
 
   function onInput() {
-    app.pause();
+    app.playback.pause();
     clearTimeout(pause);
     clearTimeout(patience);
-    keepDraft(app.work, code.text);
+    keepDraft(app.savedRuns.name, code.text);
     pause = window.setTimeout(read, PAUSE_MS);
   }
 
@@ -92,7 +92,7 @@ export function create(host, app) {
       settle(null);
     } catch (error) {
       if (!isCoreError(error)) {
-        app.onPanic(error);
+        app.fail(error);
         return;
       }
       settle({ line: error.line ?? 1, column: error.column ?? 1, message: app.say(error.message) });
@@ -111,8 +111,8 @@ export function create(host, app) {
 
   /** A text that cannot run is work, too: its run is kept with it. */
   function claim() {
-    if (app.work) return;
-    app.ownWork = app.unsafe = true;
+    if (app.savedRuns.name) return;
+    app.run.markModified();
     app.changed();
   }
 
@@ -129,20 +129,20 @@ export function create(host, app) {
   }
 
   function take() {
-    const { playground } = app;
+    const { playground } = app.run;
     if (!playground) return;
     rewriting.prepare().then(
       () => {
-        if (playground !== app.playground) return;
+        if (playground !== app.run.playground) return;
         running = playground.program();
         written.hidden = running === undefined;
-        starts.show(running === undefined).catch((error) => app.complain(error));
+        starts.show(running === undefined).catch((error) => app.reportError(error));
         task.follow(running ?? "");
         if (running === undefined) return;
         written.classList.toggle("is-handout", isHandout(running));
         code.names = now(() => protocolText(running ?? "")).names;
         code.text = running;
-        const draft = draftOf(app.work);
+        const draft = draftOf(app.savedRuns.name);
         if (draft !== null && draft !== running) {
           code.text = draft;
           read();
@@ -150,8 +150,7 @@ export function create(host, app) {
         show();
       },
       (error) => {
-        app.again = async () => take();
-        app.onPanic(error);
+        app.fail(withRetry(error, async () => take()));
       },
     );
   }
@@ -172,11 +171,11 @@ export function create(host, app) {
     }
     const words = told || app.t(told === null ? "protocol.begin" : "protocol.same");
     // The card of a broken promise waits behind the panel.
-    return isBroken() ? [words, link(app.t("protocol.broken"), () => app.showTab(""))] : [words];
+    return isBroken() ? [words, link(app.t("protocol.broken"), () => app.panels.show(""))] : [words];
   }
 
   function isBroken() {
-    return app.frame.last.violated.length > 0;
+    return app.run.frame.last.violated.length > 0;
   }
 
   /** @param {string} words @param {() => void} onclick */
@@ -201,21 +200,19 @@ export function create(host, app) {
     fill(
       ways,
       way("run", "play", "edge", () => {
-        app.seek(app.frame.cursor.branch, 0);
-        app.play();
+        app.playback.seek(app.run.frame.cursor.branch, 0);
+        app.playback.play();
       }),
       way("break", "search", "strong", () => {
-        app.exploreWithout = "";
-        app.exploresAtOnce = true;
-        app.showTab("explore");
+        app.panels.show("explore", { without: "", start: true });
       }),
-      way("share", "share", "edge", () => app.showTab("share")),
+      way("share", "share", "edge", () => app.panels.show("share")),
       way("task", "steps", "edge", makeTask),
     );
   }
 
   function makeTask() {
-    const { about, sheet } = app;
+    const { about, sheet } = app.run;
     const kinds = /** @type {const} */ (["operations", "timers", "commands"]).filter((kind) => sheet[kind].length > 0);
     const lines = [
       `task ${app.t("task.instruction")}`,
@@ -238,13 +235,13 @@ export function create(host, app) {
   }
 
   const keep = () => {
-    if (running !== undefined) keepDraft(app.work, code.text === running ? null : code.text);
+    if (running !== undefined) keepDraft(app.savedRuns.name, code.text === running ? null : code.text);
   };
   const offs = [
     app.on("open", onOpen),
     app.on("restored", onOpen),
     // By now the run has a name under which it is kept.
-    app.on("kept", keep),
+    app.on("saved", keep),
     app.on("closing", keep),
   ];
   take();

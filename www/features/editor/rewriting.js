@@ -21,7 +21,7 @@ export class Rewriting {
   /** The moment that was looked at, which a shorter run may not have. */
   #index = 0;
   /** The change of the text; it stands where the run goes another way. */
-  #deed = { action: { type: "text" }, branch: 0, index: Infinity };
+  #userAction = { action: { type: "text" }, branch: 0, index: Infinity };
   #rest = 0;
 
   /** @param {App} app */
@@ -32,9 +32,9 @@ export class Rewriting {
   /** Fetches all that a change needs, so that it comes at once. */
   async prepare() {
     const { app } = this;
-    await Promise.all([fetchMore(), fetchProtocol(app.about.protocol)]);
+    await Promise.all([fetchMore(), fetchProtocol(app.run.about.protocol)]);
     // Put into the core, too, where nobody waits for it.
-    await loaded(() => app.playground.program());
+    await loaded(() => app.run.playground.program());
   }
 
   /**
@@ -44,25 +44,25 @@ export class Rewriting {
    */
   rewrite(text) {
     const { app } = this;
-    const { cursor } = app.frame;
-    const isSame = app.playground === this.#made.playground && momentsOf(cursor) === this.#made.moments;
+    const { cursor } = app.run.frame;
+    const isSame = app.run.playground === this.#made.playground && momentsOf(cursor) === this.#made.moments;
     if (!isSame) this.#begin();
     if (!isSame || cursor.index !== this.#made.index) this.#index = cursor.index;
     const before = /** @type {Playground} */ (this.#before);
     before.seek(0, this.#index);
     /** @type {Playground} */
     const playground = now(() => before.rewritten(text));
-    playground.speaker = app.playground.speaker;
+    playground.translator = app.run.playground.translator;
     this.#show(playground);
-    const shown = app.frame.cursor;
+    const shown = app.run.frame.cursor;
     this.#made = { playground, moments: momentsOf(shown), index: shown.index };
     const way = playground.divergence() ?? "";
-    this.#deed.index = way ? turnOf(before, playground) + 1 : Infinity;
+    this.#userAction.index = way ? turnOf(before, playground) + 1 : Infinity;
     clearTimeout(this.#rest);
     this.#rest = window.setTimeout(() => {
-      if (app.playground !== playground) return;
-      app.emit("deed");
-      app.unsafe = true;
+      if (app.run.playground !== playground) return;
+      app.emit("undo");
+      app.run.markModified();
       app.changed();
     }, REST_MS);
     return way;
@@ -71,53 +71,39 @@ export class Rewriting {
   /** Keeps the present run, which the next texts are tried on, and which is come back to. */
   #begin() {
     const { app } = this;
-    const { playground, scenarioId, ownWork } = app;
+    const { playground, scenarioId, isModified } = app.run;
     this.close();
     this.#before = now(() => app.engine.Playground.fromText(playground.text()));
     // It stays as it is, with all its branches, for whoever takes the change back.
-    const free = playground.free;
-    playground.free = () => {};
-    const { last } = app.deeds;
-    const back = app.deeds.take();
-    app.deeds.restore(last);
-    this.#deed = { ...this.#deed, index: Infinity };
-    app.deeds.keep(
+    app.run.retain();
+    const { last } = app.undo;
+    const back = app.undo.clear();
+    app.undo.restore(last);
+    this.#userAction = { ...this.#userAction, index: Infinity };
+    app.undo.push(
       () => {
-        playground.free = free;
         // The typed text is taken back with it.
-        keepDraft(app.work, null);
-        app.goOnWith(playground);
-        app.scenarioId = scenarioId;
+        keepDraft(app.savedRuns.name, null);
+        app.run.resume(playground);
+        app.run.setOrigin({ scenarioId });
         back();
       },
-      ownWork,
-      this.#deed,
+      isModified,
+      this.#userAction,
     );
   }
 
   /** @param {Playground} playground */
   #show(playground) {
     const { app } = this;
-    const { selection } = app;
-    app.scenarioId = null;
-    app.ownWork = true;
+    const { selection } = app.run;
+    app.run.setOrigin({ scenarioId: null });
+    app.run.markModified();
     // Its link is made, and put into the address, after it has been drawn.
-    app.unsafe = true;
-    const { keepSafe } = app;
-    app.keepSafe = () => true;
-    try {
-      app.goOnWith(playground);
-    } finally {
-      app.keepSafe = keepSafe;
-    }
-    // The first change makes it a work, which is kept at once.
-    app.unsafe = !app.work;
-    const { nodes, clients } = app.frame;
-    const isThere =
-      selection?.type === "node"
-        ? selection.node < nodes.length
-        : selection?.type === "client" && selection.client < clients.length;
-    if (isThere) app.select(selection);
+    app.run.resume(playground, false);
+    // The first change is saved at once.
+    app.run.markModified(!app.savedRuns.name);
+    app.run.reselect(selection);
   }
 
   close() {

@@ -17,17 +17,18 @@ export function createStarts(app) {
     /** @param {boolean} isShown */
     async show(isShown) {
       root.hidden = !isShown;
-      const key = `${app.language} ${app.sheet.title}`;
+      const key = `${app.language} ${app.run.sheet.title}`;
       if (!isShown || shown === key) return;
       const { texts } = await termTable();
       shown = key;
       fill(
         root,
         h("h2", { class: "panel-heading" }, app.t("protocol.own")),
-        h("p", null, app.t("protocol.builtIn", { title: app.sheet.title })),
+        h("p", null, app.t("protocol.builtIn", { title: app.run.sheet.title })),
         Object.entries(texts).flatMap(([protocol, named]) =>
           Object.entries(named).map(([name, words]) => {
-            const begin = () => app.openText(`protocol ${protocol} ${name}\n`).catch((error) => app.complain(error));
+            const begin = () =>
+              app.run.openText(`protocol ${protocol} ${name}\n`).catch((error) => app.reportError(error));
             return h("button", { type: "button", class: "edge", onclick: begin }, app.words(words));
           }),
         ),

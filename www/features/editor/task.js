@@ -1,10 +1,11 @@
 // The verdict on a task, below its text. A teacher whose solution passes gets the link for students here.
 
 import { isCoreError } from "../../core/errors.js";
-import { keepDone } from "../course/chapters.js";
+import { keepDone } from "../../run/course-progress.js";
 import { h, icon } from "../../lib/dom.js";
 import { narrate } from "../../ui/search-steps.js";
-import { Doer, budgetWords, patch, showsCopies } from "../explore/parts.js";
+import { Doer, patch } from "../../ui/patch.js";
+import { budgetWords, showsCopies } from "../../ui/search-words.js";
 import { pageAddress } from "../../lib/root.js";
 import { isTask } from "./gaps.js";
 import { grades, readTask } from "./grading.js";
@@ -53,7 +54,7 @@ export function createTask(app) {
       if (task.handout) Object.assign(own, await handOut(await readTask(task.handout), signal));
       else if (task.id) keepDone(task.id);
     } catch (error) {
-      if (!isCoreError(error)) return app.onPanic(error);
+      if (!isCoreError(error)) return app.fail(error);
       own.problem = () => app.t(mistake, { line: error.line ?? 1, why: app.say(error.message) });
     }
     show();
@@ -75,7 +76,7 @@ export function createTask(app) {
 
   /** @param {import("../../core/search/search.js").Story} story */
   async function play(story) {
-    if (!(await app.openText(story.text))) return;
+    if (!(await app.run.openText(story.text))) return;
     narrate(app, story);
   }
 
@@ -85,7 +86,7 @@ export function createTask(app) {
     const demand = isGoal ? "task.reach" : subject === "invariants" ? "task.invariants" : "task.always";
     const states = view?.distinct.toLocaleString(app.language) ?? "";
     const why = problem ?? (isGoal ? null : view?.why);
-    const showRun = story && doer.add(`run-${place}`, () => void play(story).catch((error) => app.complain(error)));
+    const showRun = story && doer.add(`run-${place}`, () => void play(story).catch((error) => app.reportError(error)));
     return h(
       "li",
       { class: grade, "data-key": `${place} ${grade}` },

@@ -4,7 +4,7 @@
 import { h } from "../../lib/dom.js";
 import { askedBy, valuesOf } from "../../core/search/request.js";
 import { translate } from "../../i18n/i18n.js";
-import { Doer, budgetWords, patch, propertyWords, subjectOf, tellKept } from "./parts.js";
+import { Doer, budgetWords, patch, propertyWords, subjectOf } from "./parts.js";
 import { heading, plain } from "../../ui/parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -38,8 +38,8 @@ export function createHunts(app, ask, askWithout, forget) {
   }
 
   function render() {
-    const { rules } = app.frame;
-    const { sheet } = app;
+    const { rules } = app.run.frame;
+    const { sheet } = app.run;
     const off = new Set(rules.filter(({ on }) => !on).map(({ id }) => id));
     const key = [app.language, knownOf, rule, ...off].join(" ");
     if (key === shown) return;
@@ -74,13 +74,13 @@ export function createHunts(app, ask, askWithout, forget) {
 
   /** @param {Hunt} hunt */
   function wordsOf({ text, request, property, length, isLarger }) {
-    const options = app.playground.searchOptions();
+    const options = app.run.playground.searchOptions();
     const { budget, silent, search, asksLeaders, isTimely, waitMs } = askedBy(request, options);
     const offers = valuesOf("offer", request);
-    const invariant = app.sheet.invariants.find(({ id }) => id === property);
+    const invariant = app.run.sheet.invariants.find(({ id }) => id === property);
     const isShortest = search === options.searches[0];
     const timers = options.timers.map((/** @type {string} */ name, /** @type {number} */ place) =>
-      silent.has(name) ? app.sheet.timers[place].name : "",
+      silent.has(name) ? app.run.sheet.timers[place].name : "",
     );
     const more = [
       silent.size > 0 ? app.t("explore.hunt.silent", { names: timers.filter(Boolean).join(app.t("page.and")) }) : null,
@@ -101,7 +101,7 @@ export function createHunts(app, ask, askWithout, forget) {
     /** @type {[string, (Node | string)[]][]} */
     const rows = [
       property
-        ? ["breaks", [invariant ? plain(property, app.sheet) : propertyWords(app, property)]]
+        ? ["breaks", [invariant ? plain(property, app.run.sheet) : propertyWords(app, property)]]
         : ["reaches", codes(valuesOf("goal", request))],
       ["from", codes(header)],
       ["within", [budgetWords(app, budget)]],
@@ -133,7 +133,7 @@ export function createHunts(app, ask, askWithout, forget) {
 
   /** Opens the empty scenario with the rule off, as any other, and searches from there. */
   async function begin() {
-    const hadWork = app.ownWork;
+    const hadWork = app.run.isModified;
     isChosen = true;
     const known = hunts.find((one) => one.rule === rule);
     if (!known) {
@@ -142,10 +142,10 @@ export function createHunts(app, ask, askWithout, forget) {
     }
     forget();
     try {
-      const name = plain(rule, app.sheet);
+      const name = plain(rule, app.run.sheet);
       const title = (/** @type {"en" | "zh"} */ language) => translate(language, "explore.hunt.title", { rule: name });
       const isChinese = app.language === "zh";
-      const without = app.sheet.rules.find(({ id }) => id === rule)?.without ?? "";
+      const without = app.run.sheet.rules.find(({ id }) => id === rule)?.without ?? "";
       const told = [
         `title ${title("en")}`,
         ...(isChinese ? [`title.zh ${title("zh")}`] : []),
@@ -153,36 +153,33 @@ export function createHunts(app, ask, askWithout, forget) {
       ];
       const lines = known.text.split("\n").filter((/** @type {string} */ line) => !/^(title|about)[ .]/.test(line));
       // The protocol's line comes first.
-      if (!(await app.openText([lines[0], ...told, ...lines.slice(1)].join("\n"), false))) return;
-      app.pause();
+      if (!(await app.run.openText([lines[0], ...told, ...lines.slice(1)].join("\n"), { isModified: false }))) return;
+      app.playback.pause();
     } catch (error) {
-      app.complain(error);
+      app.reportError(error);
       return;
     }
-    tellKept(app, hadWork);
+    if (hadWork) app.savedRuns.offerLatest();
     ask(known.request);
   }
 
   return {
     root,
-    update() {
+    /** @param {string} asked the rule to choose; empty for none @param {boolean} isAtOnce whether to search at once */
+    update(asked, isAtOnce) {
       // Runs are known for shipped texts alone, so an edit makes it another subject.
-      const subject = subjectOf(app) + (app.playground.program() ?? "");
+      const subject = subjectOf(app) + (app.run.playground.program() ?? "");
       if (knownOf !== subject) {
-        hunts = app.playground.hunts();
+        hunts = app.run.playground.hunts();
         knownOf = subject;
         rule = "";
         isChosen = false;
       }
-      const asked = app.exploreWithout;
-      app.exploreWithout = "";
       if (asked) [rule, isChosen] = [asked, true];
       // One that is off, if there is.
-      else if (!isChosen) rule = (app.frame.rules.find(({ on }) => !on) ?? app.sheet.rules[0])?.id ?? "";
+      else if (!isChosen) rule = (app.run.frame.rules.find(({ on }) => !on) ?? app.run.sheet.rules[0])?.id ?? "";
       root.hidden = rule === "";
       if (!root.hidden) render();
-      const isAtOnce = app.exploresAtOnce;
-      app.exploresAtOnce = false;
       if (!asked) return;
       if (isAtOnce) {
         void begin();

@@ -1,6 +1,7 @@
 // Exploring: what to look for, how many surprises a run may hold, how far the search is, and what it
 // found. The search itself runs in workers; this panel only shows it.
 
+import { prefersReducedMotion } from "../../lib/theme.js";
 import { heading } from "../../ui/parts.js";
 import { h } from "../../lib/dom.js";
 import { Search } from "../../core/search/search.js";
@@ -11,10 +12,6 @@ import { fromWords, play, resultOf, violationWords } from "./result.js";
 import { Doer, patch, showsCopies } from "./parts.js";
 import { captionOf } from "./caption.js";
 import { addStyles } from "../../lib/workers.js";
-
-// Reached by the same ways as the other panels, this one does not cut what the page loads at first into
-// more files.
-import "../../pages/main/panels.js";
 
 addStyles("features/explore/explore.css");
 
@@ -30,7 +27,7 @@ const searches = new WeakMap();
 /**
  * @param {HTMLElement} host
  * @param {App} app
- * @returns {{ update(): void, destroy(): void }}
+ * @returns {{ update(request?: import("../../run/panels.js").PanelRequest): void, destroy(): void }}
  */
 export function create(host, app) {
   const form = createForm(app, (request) => playsWhenFound(begin(request, form.root)));
@@ -63,7 +60,7 @@ export function create(host, app) {
     search.onChange = soon;
     asking.after(progress);
     render();
-    progress.scrollIntoView({ block: "nearest", behavior: app.stillness ? "auto" : "smooth" });
+    progress.scrollIntoView({ block: "nearest", behavior: prefersReducedMotion() ? "auto" : "smooth" });
     return search;
   }
 
@@ -81,17 +78,20 @@ export function create(host, app) {
    * @param {boolean} [makesRoom] for the card of the promise that it breaks
    */
   function playsWhenFound(search, makesRoom = false) {
-    const { playground } = app;
-    const { branch, index } = app.frame.cursor;
+    const { playground } = app.run;
+    const { branch, index } = app.run.frame.cursor;
     search.onChange = () => {
       soon();
       if (search.state !== "found" || !search.story) return;
       search.onChange = soon;
-      const { cursor } = app.frame;
+      const { cursor } = app.run.frame;
       const isThere =
-        app.playground === playground && cursor.branch === branch && cursor.index === index && !app.playing;
+        app.run.playground === playground &&
+        cursor.branch === branch &&
+        cursor.index === index &&
+        !app.playback.playing;
       if (!isThere || searches.get(app) !== search) return;
-      if (makesRoom) app.showTab("");
+      if (makesRoom) app.panels.show("");
       void play(app, search, false);
     };
   }
@@ -201,12 +201,11 @@ export function create(host, app) {
   const offs = [app.on("language", render), app.on("open", render)];
   render();
   return {
-    update() {
-      const breaksAnything = app.exploresAtOnce && app.exploreWithout === "";
-      hunts.update();
+    update({ without = "", start = false } = {}) {
+      hunts.update(without, start);
       form.update();
       around.update();
-      if (breaksAnything) form.askFromBeginning((request) => playsWhenFound(begin(request, form.root), true));
+      if (start && !without) form.askFromBeginning((request) => playsWhenFound(begin(request, form.root), true));
     },
     destroy() {
       clearTimeout(timer);

@@ -36,12 +36,12 @@ export function createForm(app, begin) {
 
   /** The search begins where the run stands, and keeps to the rules that hold there. */
   function showStart() {
-    const { cursor, rules, checks } = app.frame;
+    const { cursor, rules, checks } = app.run.frame;
     const broken = checks.filter(({ violated }) => violated).map(({ id }) => id);
-    const off = rules.filter(({ on }) => !on).map(({ id }) => plain(id, app.sheet));
+    const off = rules.filter(({ on }) => !on).map(({ id }) => plain(id, app.run.sheet));
     startsFrom.textContent = `${app.t("explore.fromHere", { index: cursor.index })} ${
       off.length > 0 ? app.t("explore.rulesOff", { names: off.join(app.t("page.and")) }) : app.t("explore.rulesOn")
-    }${broken.length > 0 ? ` ${app.t("explore.brokenAlready", { names: app.named(broken) })}` : ""}`;
+    }${broken.length > 0 ? ` ${app.t("explore.brokenAlready", { names: app.run.named(broken) })}` : ""}`;
   }
 
   root.addEventListener("submit", (event) => {
@@ -57,13 +57,13 @@ export function createForm(app, begin) {
   function go(how, isKnown, beginning) {
     problem.hidden = true;
     // The moment shown is the one that is meant.
-    app.pause();
+    app.playback.pause();
     try {
       how({
-        text: beginning ?? app.playground.searchText(),
+        text: beginning ?? app.run.playground.searchText(),
         lines: linesOf(asked, options),
         budget: { ...asked.budget },
-        from: { sheet: app.sheet, title: app.about.title, index: beginning ? 0 : app.frame.cursor.index },
+        from: { sheet: app.run.sheet, title: app.run.about.title, index: beginning ? 0 : app.run.frame.cursor.index },
         isWhole: isKnown || asked.search !== options.searches[0],
         seed: isDrawn(asked.search) && !isKnown ? asked.seed : null,
       });
@@ -138,7 +138,7 @@ export function createForm(app, begin) {
 
   function make() {
     const t = app.t.bind(app);
-    const { timers } = app.sheet;
+    const { timers } = app.run.sheet;
     const expectation = h("textarea", {
       rows: 2,
       spellcheck: "false",
@@ -284,7 +284,7 @@ export function createForm(app, begin) {
 
   /** Options are the protocol's; what somebody asked of the same one stays theirs. */
   function look() {
-    options = app.playground.searchOptions();
+    options = app.run.playground.searchOptions();
     const subject = subjectOf(app);
     if (from === subject) return;
     asked = usual(options);
@@ -312,11 +312,11 @@ export function createForm(app, begin) {
     askFromBeginning(how, rule) {
       look();
       asked = usual(options);
-      if (app.playground.program() !== undefined) {
+      if (app.run.playground.program() !== undefined) {
         // A text may do nothing without commands, and a kind that it lacks would only repeat searches.
         for (const kind of /** @type {const} */ (["operations", "timers"]))
-          if (app.sheet[kind].length === 0) asked.budget[kind] = 0;
-        if (app.sheet.commands.length > 0) asked.budget.commands ||= 2;
+          if (app.run.sheet[kind].length === 0) asked.budget[kind] = 0;
+        if (app.run.sheet.commands.length > 0) asked.budget.commands ||= 2;
       }
       make();
       go(how, false, beginningOf(app, rule));

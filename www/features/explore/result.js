@@ -1,10 +1,11 @@
 // A search's finding, or what it has covered and what it has not.
 
+import { prefersReducedMotion } from "../../lib/theme.js";
 import { whyOf } from "../../core/errors.js";
 import { h } from "../../lib/dom.js";
 import { narrate, reasonWords } from "../../ui/search-steps.js";
 import { pageAddress } from "../../lib/root.js";
-import { PRUNED, budgetWords, goalWords, propertyWords, tellKept } from "./parts.js";
+import { PRUNED, budgetWords, goalWords, propertyWords } from "./parts.js";
 import { heading, plain } from "../../ui/parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -37,7 +38,7 @@ export function resultOf(app, search, doer, counted) {
 export function fromWords(app, { from, lines }) {
   const { sheet, title, index } = from;
   return app.t("explore.searchedFrom", {
-    protocol: (sheet.id === app.sheet.id ? app.sheet : sheet).title,
+    protocol: (sheet.id === app.run.sheet.id ? app.run.sheet : sheet).title,
     title: app.words(title) || app.t("header.untitled"),
     index,
     goal: goalWords(app, lines),
@@ -58,7 +59,7 @@ export function violationWords(app, search) {
 
 /** Invariants are those of the protocol that was searched, which need not be the one that is open. @param {App} app @param {Search} search @param {string | null} property */
 function invariantOf(app, { from }, property) {
-  const sheet = from.sheet.id === app.sheet.id ? app.sheet : from.sheet;
+  const sheet = from.sheet.id === app.run.sheet.id ? app.run.sheet : from.sheet;
   return { sheet, invariant: sheet.invariants.find(({ id }) => id === property) };
 }
 
@@ -70,7 +71,7 @@ function found(app, search, doer, counted) {
   const isShortest = FIND_SHORTEST.includes(rung.view.search);
   const { invariant } = invariantOf(app, search, property);
   doer.add("play", () => void play(app, search));
-  doer.add("begun", () => app.seek(0, search.from.index));
+  doer.add("begun", () => app.playback.seek(0, search.from.index));
   const address = `${pageAddress()}#${story.link.replace(/^#/, "")}`;
   return [
     h(
@@ -91,7 +92,7 @@ function found(app, search, doer, counted) {
       "div",
       { class: "buttons", "data-key": "play" },
       h("button", { type: "button", class: "strong", "data-do": "play" }, app.t("explore.play")),
-      opened.get(app.playground) === story
+      opened.get(app.run.playground) === story
         ? h(
             "button",
             { type: "button", class: "edge", "data-key": "begun", "data-do": "begun" },
@@ -177,22 +178,24 @@ const opened = new WeakMap();
 export async function play(app, search, own = true) {
   const { story } = search;
   if (!story) return;
-  const hadWork = app.ownWork;
+  const hadWork = app.run.isModified;
   try {
     // One that is open already begins again.
-    if (opened.get(app.playground) !== story && !(await app.openText(story.text, own))) return;
+    if (opened.get(app.run.playground) !== story && !(await app.run.openText(story.text, { isModified: own }))) return;
   } catch (error) {
     app.toast(whyOf(app, error), "bad");
     return;
   }
-  if (opened.get(app.playground) !== story) narrate(app, story);
-  opened.set(app.playground, story);
+  if (opened.get(app.run.playground) !== story) narrate(app, story);
+  opened.set(app.run.playground, story);
   search.onChange();
-  app.seek(0, search.from.index);
-  tellKept(app, hadWork && !own);
+  app.playback.seek(0, search.from.index);
+  if (hadWork && !own) app.savedRuns.offerLatest();
   // On a narrow page the panel may have taken its place.
-  document.getElementById("stage")?.scrollIntoView({ block: "nearest", behavior: app.stillness ? "auto" : "smooth" });
-  if (!app.stillness) app.play();
+  document
+    .getElementById("stage")
+    ?.scrollIntoView({ block: "nearest", behavior: prefersReducedMotion() ? "auto" : "smooth" });
+  if (!prefersReducedMotion()) app.playback.play();
 }
 
 /** @param {App} app @param {number | null} seed */

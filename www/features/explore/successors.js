@@ -24,7 +24,7 @@ export function createAround(app) {
 
   function render() {
     doer.begin();
-    const { cursor, last } = app.frame;
+    const { cursor, last } = app.run.frame;
     const around = candidates(app).map((candidate) => {
       const reason = reasonAgainst(app, candidate.action);
       return { ...candidate, reason, after: reason === null ? outcome(app, candidate.action) : null };
@@ -32,7 +32,7 @@ export function createAround(app) {
     const possible = around.filter(({ after }) => after !== null);
     const impossible = around.filter(({ reason }) => reason !== null);
     const states = new Set(possible.map(({ after }) => after?.state));
-    doer.add("back", () => app.step(-1));
+    doer.add("back", () => app.playback.step(-1));
     patch(root, [
       heading(app.t("explore.around"), app.t("explore.aroundHint", { actions: possible.length, states: states.size })),
       cursor.index > 0
@@ -86,7 +86,11 @@ export function createAround(app) {
     return h(
       "li",
       { "data-key": key },
-      h("button", { type: "button", class: "edge", "data-do": doer.add(key, () => void app.act(action)) }, after.text),
+      h(
+        "button",
+        { type: "button", class: "edge", "data-do": doer.add(key, () => void app.run.act(action)) },
+        after.text,
+      ),
       h(
         "span",
         { class: `graph-node${after.same ? " is-now" : ""}`, title: app.t("explore.stateNumber") },
@@ -94,7 +98,7 @@ export function createAround(app) {
       ),
       facts.length > 0 ? h("span", { class: "quiet" }, facts.join(" · ")) : null,
       after.violated.length > 0
-        ? h("span", { class: "bad" }, app.t("explore.breaks", { what: app.named(after.violated) }))
+        ? h("span", { class: "bad" }, app.t("explore.breaks", { what: app.run.named(after.violated) }))
         : null,
     );
   }
@@ -102,7 +106,7 @@ export function createAround(app) {
   return {
     root,
     update() {
-      if (app.playing) {
+      if (app.playback.playing) {
         shown = "";
         patch(root, [
           heading(app.t("explore.around")),
@@ -110,7 +114,7 @@ export function createAround(app) {
         ]);
         return;
       }
-      const key = `${app.playground.fingerprint()} ${app.language} ${app.frame.cursor.index}`;
+      const key = `${app.run.playground.fingerprint()} ${app.language} ${app.run.frame.cursor.index}`;
       if (key === shown) return;
       shown = key;
       render();
@@ -124,7 +128,7 @@ export function createAround(app) {
  * @returns {After}
  */
 function outcome(app, { type, message, node, client, side, timer, operation }) {
-  return app.playground.after(type, message ?? node ?? client ?? side?.[0] ?? 0, timer ?? 0, operation);
+  return app.run.playground.after(type, message ?? node ?? client ?? side?.[0] ?? 0, timer ?? 0, operation);
 }
 
 /**
@@ -133,7 +137,7 @@ function outcome(app, { type, message, node, client, side, timer, operation }) {
  * @returns {Candidate[]}
  */
 function candidates(app) {
-  const { nodes, clients, messages, cuts } = app.frame;
+  const { nodes, clients, messages, cuts } = app.run.frame;
   /** @type {Candidate[]} */
   const all = [];
   /** @param {Action} action @param {string} template its line, as the core's tables have it @param {string[]} values */
@@ -141,7 +145,7 @@ function candidates(app) {
     all.push({
       action,
       label:
-        app.playground.speaker?.phrase({ template, values }) ??
+        app.run.playground.translator?.phrase({ template, values }) ??
         template.replace(/\{(\d)\}/g, (_, hole) => values[hole]),
       key: Object.values(action).join("-"),
     });
@@ -152,12 +156,12 @@ function candidates(app) {
     add({ type: "deliver", message }, "deliver {0}->{1}", from, to);
   }
   nodes.forEach(({ name }, node) => {
-    app.sheet.timers.forEach((timer, place) =>
+    app.run.sheet.timers.forEach((timer, place) =>
       add({ type: "fire", node, timer: place }, "timeout {0} {1}", name, timer.name),
     );
   });
   /** @type {{offers: string[]}} */
-  const { offers } = app.playground.searchOptions();
+  const { offers } = app.run.playground.searchOptions();
   clients.forEach(({ name }, client) => {
     for (const operation of new Set(offers)) add({ type: "invoke", client, operation }, "{0}: {1}", name, operation);
     for (const type of ["retry", "give-up"]) add({ type, client }, `${type} {0}`, name);
@@ -177,5 +181,8 @@ function candidates(app) {
 
 /** @param {App} app @param {number} endpoint */
 function nameOf(app, endpoint) {
-  return (endpoint >= CLIENT_BASE ? app.frame.clients[endpoint - CLIENT_BASE] : app.frame.nodes[endpoint])?.name ?? "?";
+  return (
+    (endpoint >= CLIENT_BASE ? app.run.frame.clients[endpoint - CLIENT_BASE] : app.run.frame.nodes[endpoint])?.name ??
+    "?"
+  );
 }

@@ -105,7 +105,7 @@ export function serve(port, sliceMs) {
           return port.postMessage({ kind: "done", id });
         }
       }
-      await breath();
+      await yieldToBrowser();
       if (running !== id || asked !== id) return port.postMessage({ kind: "stopped", id });
     }
   }
@@ -128,7 +128,7 @@ const waiting = [];
 channel.port1.onmessage = () => waiting.shift()?.();
 
 /** Lets others have their turn; a timer would wait longer. */
-function breath() {
+function yieldToBrowser() {
   return new Promise((resolve) => {
     waiting.push(() => resolve(undefined));
     channel.port2.postMessage(0);

@@ -2,7 +2,7 @@
 
 import { DROPPED, exchange, isTrace } from "../../lib/handover.js";
 import { SITE } from "../../lib/root.js";
-import { keepSettings } from "../../run/saved-runs.js";
+import { pageSettings } from "../../lib/query.js";
 
 /**
  * @param {import("../../run/app.js").App} app
@@ -13,6 +13,6 @@ export async function showTrace(app, file) {
   if (!(await isTrace(file))) return false;
   // The playground as one file has no such page.
   if (SITE?.origin !== location.origin) app.toast(app.t("consistency.isTrace", { name: file.name }), "bad");
-  else await exchange(file).then(() => location.assign(`${SITE}programs.html${keepSettings()}${DROPPED}`));
+  else await exchange(file).then(() => location.assign(`${SITE}programs.html${pageSettings()}${DROPPED}`));
   return true;
 }

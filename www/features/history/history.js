@@ -68,16 +68,15 @@ export function create(host, app) {
   root.addEventListener("focusout", () => setFocus(-1));
   const offs = [
     app.on("open", () => record.reset()),
-    app.on("tab", (/** @type {string} */ id) => {
-      app.overlay = id === "consistency" ? overlay : null;
-      app.changed();
+    app.on("panel", (/** @type {string} */ id) => {
+      app.panels.setOverlay(id === "consistency" ? overlay : null);
     }),
     app.on("language", () => {
       drawnPicture = null;
       later();
     }),
   ];
-  app.overlay = overlay;
+  app.panels.setOverlay(overlay);
 
   /** @param {Event} event */
   function point(event) {
@@ -118,12 +117,9 @@ export function create(host, app) {
     root.querySelector("h2")?.scrollIntoView({ block: "nearest" });
   }
 
-  function update() {
-    const { dropped } = app;
-    if (dropped) {
-      app.dropped = null;
-      void open(dropped);
-    }
+  /** @param {import("../../run/panels.js").PanelRequest} [request] */
+  function update({ file } = {}) {
+    if (file) void open(file);
     void record.follow();
     later();
   }
@@ -369,7 +365,7 @@ export function create(host, app) {
   /** The orders in words: what the numbers on the diagram show. @param {Verdict | null} verdict */
   function orders(verdict) {
     if (!verdict?.orders.length) return [];
-    const operations = app.playground.operations(app.frame.cursor.branch);
+    const operations = app.run.playground.operations(app.run.frame.cursor.branch);
     const isBroken = verdict.state === "violated";
     return verdict.orders.map((order, place) => {
       const { length } = order.places;
@@ -401,7 +397,7 @@ export function create(host, app) {
               null,
               operation(
                 at,
-                `${app.frame.clients[client]?.name ?? ""}: ${outcome === null ? text : `${text} → ${outcome}`}`,
+                `${app.run.frame.clients[client]?.name ?? ""}: ${outcome === null ? text : `${text} → ${outcome}`}`,
               ),
             );
           }),
@@ -488,10 +484,10 @@ export function create(host, app) {
   /** @param {number} place */
   function jump(place) {
     if (record.file) return picture?.jump(place);
-    const { branch } = app.frame.cursor;
-    const operation = app.playground.operations(branch)[place];
+    const { branch } = app.run.frame.cursor;
+    const operation = app.run.playground.operations(branch)[place];
     if (!operation) return;
-    app.seek(branch, operation.returnIndex ?? operation.callIndex);
+    app.playback.seek(branch, operation.returnIndex ?? operation.callIndex);
     document.getElementById("time")?.scrollIntoView({ block: "nearest" });
   }
 
@@ -545,7 +541,6 @@ export function create(host, app) {
     update,
     destroy() {
       for (const off of offs) off();
-      app.overlay = null;
       root.remove();
     },
   };

@@ -49,7 +49,7 @@ export class Overlay {
   /** The order to show at a client's operation: its own view where each session has one. @param {number} client */
   #order(client) {
     const orders = this.verdict?.orders ?? [];
-    const name = this.app.frame.clients[client]?.name;
+    const name = this.app.run.frame.clients[client]?.name;
     return (
       orders.find((order) => order.client !== null && order.client === name) ?? orders[this.chosen] ?? orders[0] ?? null
     );

@@ -88,29 +88,29 @@ export class Record {
 
   /** Follows the run. */
   async follow() {
-    if (this.file || this.#isReading || !this.app.playground) return;
-    const wait = this.app.playing ? this.#readAt + READ_EVERY_MS - performance.now() : 0;
+    if (this.file || this.#isReading || !this.app.run.playground) return;
+    const wait = this.app.playback.playing ? this.#readAt + READ_EVERY_MS - performance.now() : 0;
     if (wait > 0) {
       clearTimeout(this.#timer);
       this.#timer = window.setTimeout(() => void this.follow(), wait);
       return;
     }
     this.#isReading = true;
-    const { playground } = this.app;
+    const { playground } = this.app.run;
     try {
       const text = await loaded(() => playground.history());
-      if (playground === this.app.playground && !this.file) this.#take(text);
+      if (playground === this.app.run.playground && !this.file) this.#take(text);
     } catch (error) {
       // Changes of the run do not matter while a file is judged.
-      if (playground !== this.app.playground || this.file) return;
-      if (!isCoreError(error) && !(error instanceof TypeError)) return this.app.onPanic(error);
+      if (playground !== this.app.run.playground || this.file) return;
+      if (!isCoreError(error) && !(error instanceof TypeError)) return this.app.fail(error);
       if (this.state === "running") this.checker.stop();
       this.#next = null;
       this.#rest(isLost(error) ? "failed" : "wrong", /** @type {Error} */ (error).message);
     } finally {
       this.#isReading = false;
       this.#readAt = performance.now();
-      if (playground !== this.app.playground) void this.follow();
+      if (playground !== this.app.run.playground) void this.follow();
     }
   }
 
@@ -250,7 +250,7 @@ export class Record {
 
   /** Judges a file in place of the run, which stays as it is. @param {File} file */
   async open(file) {
-    this.app.pause();
+    this.app.playback.pause();
     const isTooLarge = file.size > FILE_BYTES_MAX;
     const ticket = ++this.#opened;
     const text = isTooLarge ? "" : textIn(await file.arrayBuffer());

@@ -1,11 +1,11 @@
 // The inspector: the selected node, message or client, or all nodes in brief; and the rules that
 // decided the last action.
 
-import { whyOf } from "../../core/errors.js";
 import { h } from "../../lib/dom.js";
-import { opened, openedIfThere } from "../../ui/overlay-loader.js";
 import { allNodes, clientRows, justApplied } from "./overview.js";
 import { allLogs } from "./logs.js";
+import { clientPanel, messagePanel, newDraft } from "./message-and-client.js";
+import { nodePanel } from "./node.js";
 import { heading, paced, showReasons } from "../../ui/parts.js";
 import { Doer, patch } from "../../ui/patch.js";
 
@@ -23,14 +23,11 @@ export function create(host, app) {
   showReasons(root);
   /** The input in each client's form; nobody else may overwrite it. @type {Map<number, import("./message-and-client.js").Draft>} */
   const drafts = new Map();
-  /** The selection whose panel was asked for before it had come. @type {import("../../core/types.js").Selection} */
-  let asked = null;
-  let failed = "";
 
   const render = () => {
-    if (!app.frame) return;
+    if (!app.run.frame) return;
     doer.begin();
-    const rest = app.selection?.type === "node" ? [] : justApplied(app);
+    const rest = app.run.selection?.type === "node" ? [] : justApplied(app);
     patch(root, [...back(), ...selected(), ...rest]);
   };
   const update = paced(app, render);
@@ -38,8 +35,8 @@ export function create(host, app) {
 
   /** @returns {Node[]} */
   function back() {
-    if (!app.selection) return [];
-    doer.add("all", () => app.select(null));
+    if (!app.run.selection) return [];
+    doer.add("all", () => app.run.select(null));
     return [
       h(
         "button",
@@ -51,8 +48,8 @@ export function create(host, app) {
 
   /** @returns {Node[]} */
   function selected() {
-    const { selection } = app;
-    if (selection && (selection.type !== "node" || app.frame.nodes[selection.node])) return one(selection);
+    const { selection } = app.run;
+    if (selection && (selection.type !== "node" || app.run.frame.nodes[selection.node])) return one(selection);
     const clients = clientRows(app, doer);
     return [
       heading(app.t("inspector.all"), app.t("inspector.allHint")),
@@ -67,23 +64,11 @@ export function create(host, app) {
    * @returns {Node[]}
    */
   function one(selection) {
-    const there = openedIfThere();
-    if (!there) {
-      // Asked for once for each selection, and drawn again when it has come or cannot be had.
-      if (selection !== asked) {
-        asked = selection;
-        failed = "";
-        opened(app)
-          .catch((error) => (failed = whyOf(app, error)))
-          .then(render);
-      }
-      return failed ? [h("p", { class: "problem" }, app.t("page.notFetched", { why: failed }))] : [];
-    }
-    if (selection.type === "node") return there.nodePanel(app, doer, selection.node);
-    if (selection.type === "message") return there.messagePanel(app, doer, selection.id);
+    if (selection.type === "node") return nodePanel(app, doer, selection.node);
+    if (selection.type === "message") return messagePanel(app, doer, selection.id);
     let draft = drafts.get(selection.client);
-    if (!draft) drafts.set(selection.client, (draft = there.newDraft(app)));
-    return there.clientPanel(app, doer, selection.client, draft);
+    if (!draft) drafts.set(selection.client, (draft = newDraft(app)));
+    return clientPanel(app, doer, selection.client, draft);
   }
 
   return {

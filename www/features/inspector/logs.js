@@ -15,13 +15,13 @@ const SIDE_BY_SIDE = 12;
  * @returns {HTMLElement[]} nothing where no node has a log
  */
 export function allLogs(app) {
-  const { nodes } = app.frame;
+  const { nodes } = app.run.frame;
   const logs = nodes.map(({ view }) => view.logs[0]);
   const last = Math.max(0, ...logs.map((log) => log?.cells.at(-1)?.index ?? 0));
   if (last === 0) return [];
   const first = Math.max(1, last - SIDE_BY_SIDE + 1);
   const places = Array.from({ length: last - first + 1 }, (_, at) => first + at);
-  const title = app.t("inspector.allLogs", { title: logs.find(Boolean)?.title ?? "", period: app.sheet.period });
+  const title = app.t("inspector.allLogs", { title: logs.find(Boolean)?.title ?? "", period: app.run.sheet.period });
   const row = (/** @type {string} */ name, /** @type {LogView | undefined} */ log) => {
     const cells = new Map((log?.cells ?? []).map((cell) => [cell.index, cell]));
     return h(

@@ -1,6 +1,6 @@
 // The inspector's view of a message in flight or a client.
 
-import { endpointName } from "../../stage/buttons.js";
+import { endpointName } from "../../stage/names.js";
 import { h } from "../../lib/dom.js";
 import {
   lastValue,
@@ -26,7 +26,7 @@ export function newDraft(app) {
 
 /** @param {App} app @param {number} id @returns {number} where the message's numbers begin, or -1 */
 function findMessage(app, id) {
-  const { messages } = app.frame;
+  const { messages } = app.run.frame;
   for (let offset = 0; offset < messages.length; offset += MESSAGE_STRIDE) {
     if (messages[offset + MESSAGE.id] === id) return offset;
   }
@@ -38,7 +38,7 @@ function findMessage(app, id) {
  * @returns {Node[]}
  */
 export function messagePanel(app, doer, id) {
-  const { messages, cursor } = app.frame;
+  const { messages, cursor } = app.run.frame;
   const offset = findMessage(app, id);
   if (offset < 0) {
     return [
@@ -51,16 +51,17 @@ export function messagePanel(app, doer, id) {
     messages[offset + MESSAGE.to],
     messages[offset + MESSAGE.kind],
   ];
-  const label = app.playground.label(id);
+  const label = app.run.playground.label(id);
   if (!label) return [];
-  const tone = kind === KIND_REQUEST || kind === KIND_REPLY ? "client" : (app.sheet.messages[kind]?.tone ?? "control");
+  const tone =
+    kind === KIND_REQUEST || kind === KIND_REPLY ? "client" : (app.run.sheet.messages[kind]?.tone ?? "control");
   const due = messages[offset + MESSAGE.dueMs],
     left = due - cursor.nowMs;
   const at = [
     { name: app.t("inspector.sent"), value: `${messages[offset + MESSAGE.sentMs]} ms` },
     {
       name: app.t("inspector.due"),
-      value: app.byHand
+      value: app.run.byHand
         ? app.t("inspector.dueByHand")
         : `${due} ms${left > 0 ? ` (${app.t("inspector.dueIn", { ms: left })})` : ""}`,
     },
@@ -77,7 +78,7 @@ export function messagePanel(app, doer, id) {
       "div",
       { class: "who", "data-key": "who" },
       h("h2", { class: `tone ${tone}` }, label.kind),
-      h("span", { class: "route" }, `${endpointName(app, from)} → ${endpointName(app, to)}`),
+      h("span", { class: "route" }, `${endpointName(app.run, from)} → ${endpointName(app.run, to)}`),
     ),
     messages[offset + MESSAGE.lost]
       ? h("p", { class: "warn", "data-key": "lost" }, app.t("inspector.willBeLost"))
@@ -104,11 +105,11 @@ export function messagePanel(app, doer, id) {
  * @returns {Node[]}
  */
 export function clientPanel(app, doer, client, draft) {
-  const state = app.frame.clients[client];
+  const state = app.run.frame.clients[client];
   if (!state) return [];
   const facts = [
     { name: app.t("inspector.waitsFor"), value: state.open?.text ?? app.t("inspector.nothing") },
-    { name: app.t("inspector.contact"), value: endpointName(app, state.contact) },
+    { name: app.t("inspector.contact"), value: endpointName(app.run, state.contact) },
     {
       name: app.t("inspector.lastOperation"),
       value: state.last
@@ -116,7 +117,7 @@ export function clientPanel(app, doer, client, draft) {
         : app.t("inspector.nothing"),
     },
   ];
-  if (!app.sheet.operations.some(({ name }) => name === draft.operation)) draft.operation = offeredOperation(app);
+  if (!app.run.sheet.operations.some(({ name }) => name === draft.operation)) draft.operation = offeredOperation(app);
   const parts = partsOf(app, draft.operation);
   const valueOf = (/** @type {string} */ part) => draft.values.get(part) ?? lastValue(part);
   const invoke = () => ({
@@ -139,7 +140,7 @@ export function clientPanel(app, doer, client, draft) {
   doer.add("asked", (event) => (draft.node = /** @type {HTMLSelectElement} */ (event.target).value));
   doer.add("invoke", (event) => {
     const form = read(event);
-    if (!app.act(invoke())) return;
+    if (!app.run.act(invoke())) return;
     rememberAsked(app, draft.operation, valueOf);
     draft.values.clear();
     for (const input of form?.querySelectorAll("input") ?? []) input.value = lastValue(input.dataset.part ?? "");
@@ -154,7 +155,7 @@ export function clientPanel(app, doer, client, draft) {
     ),
     factTable(app, facts, null, state.name),
     heading(app.t("inspector.request")),
-    app.sheet.operations.length === 0
+    app.run.sheet.operations.length === 0
       ? h("p", { class: "quiet" }, app.t("client.noOperations"))
       : h(
           "form",
@@ -165,8 +166,8 @@ export function clientPanel(app, doer, client, draft) {
             app.t("inspector.operation"),
             h(
               "select",
-              { "data-do": "operation", "data-on": "change", "data-key": `operation-${app.sheet.id}-${client}` },
-              app.sheet.operations.map(({ name }) =>
+              { "data-do": "operation", "data-on": "change", "data-key": `operation-${app.run.sheet.id}-${client}` },
+              app.run.sheet.operations.map(({ name }) =>
                 h("option", { value: name, selected: name === draft.operation }, name),
               ),
             ),
@@ -192,7 +193,7 @@ export function clientPanel(app, doer, client, draft) {
               "select",
               { "data-key": `asked-${client}`, "data-do": "asked", "data-on": "change" },
               h("option", { value: "", selected: draft.node === "" }, app.t("inspector.askLast")),
-              app.frame.nodes.map(({ name }, node) =>
+              app.run.frame.nodes.map(({ name }, node) =>
                 h("option", { value: node, selected: draft.node === String(node) }, name),
               ),
             ),

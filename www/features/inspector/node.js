@@ -21,11 +21,11 @@ const CLOCK_JUMP_MS = 50;
  * @returns {Node[]}
  */
 export function nodePanel(app, doer, node) {
-  const state = app.frame.nodes[node];
-  const inspection = app.playground.inspect(node);
+  const state = app.run.frame.nodes[node];
+  const inspection = app.run.playground.inspect(node);
   if (!inspection) return [];
   const { now, before } = inspection;
-  const { sheet } = app;
+  const { sheet } = app.run;
   const logs = (/** @type {boolean} */ durable) =>
     now.logs
       .filter((/** @type {any} */ log) => log.durable === durable)
@@ -97,7 +97,7 @@ export function nodePanel(app, doer, node) {
 
 /** @param {App} app @param {Doer} doer @param {number} node */
 function timers(app, doer, node) {
-  const { nodes, cursor } = app.frame;
+  const { nodes, cursor } = app.run.frame;
   const running = new Map(nodes[node].timers.map((timer) => [timer.timer, timer]));
   return h(
     "div",
@@ -105,7 +105,7 @@ function timers(app, doer, node) {
     h(
       "ul",
       { class: "timers" },
-      app.sheet.timers.map(({ name, text }, timer) => {
+      app.run.sheet.timers.map(({ name, text }, timer) => {
         const state = running.get(timer);
         const left = state?.dueMs == null ? null : Math.max(0, Math.round(state.dueMs - cursor.nowMs));
         return h(
@@ -146,20 +146,20 @@ function timers(app, doer, node) {
  * @param {App} app @param {Doer} doer @param {number} node
  */
 function commands(app, doer, node) {
-  const others = app.frame.nodes.map(({ name }, index) => ({ name, index })).filter(({ index }) => index !== node);
+  const others = app.run.frame.nodes.map(({ name }, index) => ({ name, index })).filter(({ index }) => index !== node);
   const first = others[0]?.index ?? node;
-  const reasons = app.sheet.commands.map((_, command) =>
+  const reasons = app.run.sheet.commands.map((_, command) =>
     reasonAgainst(app, { type: "command", node, command, argument: first }),
   );
   if (reasons.length === 0) return null;
   // Commands fold away, with their reasons, if none can be given now.
   const isAsked = reasons.some((reason) => !reason);
-  const rows = app.sheet.commands.map(({ name, text }, command) => {
+  const rows = app.run.sheet.commands.map(({ name, text }, command) => {
     const key = `command-${command}`;
     const reason = reasons[command];
     doer.add(key, (event) => {
       const select = /** @type {HTMLElement} */ (event.target).closest(".operator")?.querySelector("select");
-      app.act({ type: "command", node, command, argument: Number(select?.value ?? first) });
+      app.run.act({ type: "command", node, command, argument: Number(select?.value ?? first) });
     });
     return h(
       "span",
@@ -176,13 +176,13 @@ function commands(app, doer, node) {
           "aria-disabled": reason ? "true" : null,
           "aria-description": reason,
         },
-        plain(name, app.sheet),
+        plain(name, app.run.sheet),
       ),
       // Nodes to choose from belong to this node: the key makes another node's list a list of its own.
       h(
         "select",
         {
-          "aria-label": app.t("inspector.commandTarget", { name: plain(name, app.sheet) }),
+          "aria-label": app.t("inspector.commandTarget", { name: plain(name, app.run.sheet) }),
           "data-key": `target-${node}`,
         },
         others.map(({ name: other, index }) => h("option", { value: index }, other)),
@@ -199,11 +199,11 @@ function commands(app, doer, node) {
 
 /** @param {App} app @param {Doer} doer @param {number} node */
 function clock(app, doer, node) {
-  const { clockMs, clockRate, name } = app.frame.nodes[node];
-  const ahead = Math.round(clockMs - app.frame.cursor.nowMs);
+  const { clockMs, clockRate, name } = app.run.frame.nodes[node];
+  const ahead = Math.round(clockMs - app.run.frame.cursor.nowMs);
   const rates = RATES.includes(clockRate) ? RATES : [...RATES, clockRate].sort((one, other) => one - other);
   doer.add("clock-rate", (event) => {
-    app.act({ type: "clock-rate", node, permille: Number(/** @type {HTMLSelectElement} */ (event.target).value) });
+    app.run.act({ type: "clock-rate", node, permille: Number(/** @type {HTMLSelectElement} */ (event.target).value) });
   });
   return h(
     "details",

@@ -1,7 +1,7 @@
 // The inspector's first view: all nodes and clients in brief, and the rules that decided
 // the last action.
 
-import { deedWords } from "../../run/undo.js";
+import { actionWords } from "../../run/undo.js";
 import { h } from "../../lib/dom.js";
 import { heading } from "../../ui/parts.js";
 
@@ -16,7 +16,7 @@ const MANY = 8;
  * @param {App} app @param {Doer} doer
  */
 export function allNodes(app, doer) {
-  const { nodes } = app.frame;
+  const { nodes } = app.run.frame;
   const many = nodes.length > MANY;
   return h(
     "table",
@@ -29,7 +29,7 @@ export function allNodes(app, doer) {
         null,
         h("th", { scope: "col" }, app.t("inspector.node")),
         h("th", { scope: "col" }, app.t("inspector.role")),
-        h("th", { scope: "col" }, app.sheet.period),
+        h("th", { scope: "col" }, app.run.sheet.period),
         h("th", { scope: "col" }, app.t("inspector.badges")),
       ),
     ),
@@ -38,10 +38,10 @@ export function allNodes(app, doer) {
       null,
       nodes.map(({ name, status, view }, node) => {
         const key = `select-${node}`;
-        doer.add(key, () => app.select({ type: "node", node }));
+        doer.add(key, () => app.run.select({ type: "node", node }));
         return h(
           "tr",
-          { "data-key": name, class: app.frame.last.touched === node ? "touched" : null },
+          { "data-key": name, class: app.run.frame.last.touched === node ? "touched" : null },
           h(
             "th",
             { scope: "row" },
@@ -57,7 +57,7 @@ export function allNodes(app, doer) {
             h("span", { class: `role shape-${view.shape}` }, view.role),
             status === "paused" ? h("span", { class: "role status" }, app.t("inspector.paused")) : null,
           ),
-          h("td", null, app.sheet.period ? view.period : ""),
+          h("td", null, app.run.sheet.period ? view.period : ""),
           h("td", { class: "quiet" }, view.badges.join(" · ")),
         );
       }),
@@ -67,16 +67,16 @@ export function allNodes(app, doer) {
 
 /** @param {App} app @param {Doer} doer */
 export function clientRows(app, doer) {
-  if (app.frame.clients.length === 0) return null;
+  if (app.run.frame.clients.length === 0) return null;
   return h(
     "table",
     { class: "nodes", "data-key": "clients", "aria-label": app.t("inspector.clients") },
     h(
       "tbody",
       null,
-      app.frame.clients.map(({ name, open, last }, client) => {
+      app.run.frame.clients.map(({ name, open, last }, client) => {
         const key = `select-client-${client}`;
-        doer.add(key, () => app.select({ type: "client", client }));
+        doer.add(key, () => app.run.select({ type: "client", client }));
         const text = open
           ? app.t("inspector.waitingFor", { text: open.text })
           : last
@@ -106,10 +106,10 @@ export function clientRows(app, doer) {
  * @param {App} app
  */
 function isToldAbove(app) {
-  const { last } = app.deeds;
-  const { note, cursor } = app.frame;
+  const { last } = app.undo;
+  const { note, cursor } = app.run.frame;
   const isLast = last?.branch === cursor.branch && last.index === cursor.index && note?.index !== cursor.index;
-  return isLast && !app.headline && deedWords(app, last.action) !== app.t("deed.other");
+  return isLast && !app.run.headline && actionWords(app, last.action) !== app.t("deed.other");
 }
 
 /**
@@ -119,9 +119,9 @@ function isToldAbove(app) {
  * @returns {Node[]}
  */
 export function justApplied(app) {
-  const { last, cursor } = app.frame;
+  const { last, cursor } = app.run.frame;
   const rule = (/** @type {string} */ id, /** @type {boolean} */ missed) => {
-    const sheet = app.sheet.rules.find((candidate) => candidate.id === id);
+    const sheet = app.run.sheet.rules.find((candidate) => candidate.id === id);
     if (!sheet) return null;
     return h(
       "li",

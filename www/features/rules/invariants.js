@@ -14,7 +14,7 @@ import { Doer, patch } from "../../ui/patch.js";
  * @returns {string | null}
  */
 export function badge(app) {
-  const violated = app.frame?.checks.filter((check) => check.violated).length ?? 0;
+  const violated = app.run.frame?.checks.filter((check) => check.violated).length ?? 0;
   return violated > 0 ? String(violated) : null;
 }
 
@@ -29,12 +29,12 @@ export function create(host, app) {
   const doer = new Doer(root);
 
   const render = () => {
-    if (!app.frame) return;
+    if (!app.run.frame) return;
     doer.begin();
-    const { checks } = app.frame;
+    const { checks } = app.run.frame;
     const violated = checks.filter((check) => check.violated).length;
-    const expectations = app.playground.expectations();
-    const bounds = app.playground.bounds();
+    const expectations = app.run.playground.expectations();
+    const bounds = app.run.playground.bounds();
     patch(root, [
       heading(
         app.t("checks.invariants"),
@@ -44,7 +44,7 @@ export function create(host, app) {
         "ul",
         { class: "check-list", "data-key": "invariants" },
         // Failed checks come first.
-        app.sheet.invariants
+        app.run.sheet.invariants
           .map((invariant) => ({ invariant, violated: checks.find(({ id }) => id === invariant.id)?.violated ?? null }))
           .sort((one, other) => Number(other.violated !== null) - Number(one.violated !== null))
           .map(({ invariant, violated }) => invariantRow(invariant, violated)),
@@ -70,7 +70,7 @@ export function create(host, app) {
 
   /** @param {string} key @param {number} index */
   function goThere(key, index) {
-    doer.add(key, () => app.seek(app.frame.cursor.branch, index));
+    doer.add(key, () => app.playback.seek(app.run.frame.cursor.branch, index));
     return h("button", { type: "button", class: "edge", "data-do": key }, app.t("checks.go"));
   }
 
@@ -89,7 +89,7 @@ export function create(host, app) {
         h(
           "p",
           { class: "state" },
-          h("b", null, plain(invariant.id, app.sheet)),
+          h("b", null, plain(invariant.id, app.run.sheet)),
           " · ",
           violated
             ? app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) })

@@ -2,7 +2,6 @@
 // would have applied, and the run that it prevents.
 
 import { h, icon } from "../../lib/dom.js";
-import { hasText } from "../../pages/main/edit-button.js";
 import { formatMs } from "../../diagram/labels.js";
 import { addStyles } from "../../lib/workers.js";
 import { heading, paced, plain } from "../../ui/parts.js";
@@ -30,10 +29,10 @@ export function create(host, app) {
   let unfolded = "";
 
   const render = () => {
-    if (!app.frame) return;
+    if (!app.run.frame) return;
     doer.begin();
-    const { rules, checks } = app.frame;
-    const { sheet } = app;
+    const { rules, checks } = app.run.frame;
+    const { sheet } = app.run;
     const off = rules.filter(({ on }) => !on).length;
     const changed = new Set(rules.filter(({ on, offAt }) => !on || offAt.length > 0).map(({ id }) => id));
     const broken = new Map(checks.flatMap(({ id, violated }) => (violated ? [[id, violated]] : [])));
@@ -42,7 +41,9 @@ export function create(host, app) {
     unfolded = key;
     /** @type {Map<string, {count: number, at: number[]}>} */
     const missed = new Map(
-      app.playground.missed().map((/** @type {{rule: string, count: number, at: number[]}} */ one) => [one.rule, one]),
+      app.run.playground
+        .missed()
+        .map((/** @type {{rule: string, count: number, at: number[]}} */ one) => [one.rule, one]),
     );
     // Each rule stands with the promise that it is there for first.
     const rowsOf = (/** @type {string | undefined} */ promise) =>
@@ -70,13 +71,13 @@ export function create(host, app) {
               "data-key": "others",
               open:
                 isNew &&
-                (hasText(app) || sheet.rules.some(({ id, protects }) => protects.length === 0 && changed.has(id))),
+                (app.run.hasSource || sheet.rules.some(({ id, protects }) => protects.length === 0 && changed.has(id))),
             },
             h(
               "summary",
               null,
               icon("steps", 15),
-              h("span", null, app.t(hasText(app) ? "rules.ofText" : "rules.others")),
+              h("span", null, app.t(app.run.hasSource ? "rules.ofText" : "rules.others")),
             ),
             h("ul", { class: "rule-list" }, others),
           )
@@ -92,7 +93,7 @@ export function create(host, app) {
 
   /** @param {string} tab @param {string} sign @param {string} words */
   function wayTo(tab, sign, words) {
-    doer.add(`to-${tab}`, () => app.showTab(tab));
+    doer.add(`to-${tab}`, () => app.panels.show(tab));
     return h(
       "button",
       { type: "button", class: "edge with-icon", "data-do": `to-${tab}` },
@@ -108,8 +109,8 @@ export function create(host, app) {
    * @param {boolean} isOpen
    */
   function promiseRow({ id, text }, violated, rows, isOpen) {
-    const also = app.sheet.rules.filter(({ protects }) => protects.indexOf(id) > 0);
-    if (violated) doer.add(`go-${id}`, () => app.seek(app.frame.cursor.branch, violated.index));
+    const also = app.run.sheet.rules.filter(({ protects }) => protects.indexOf(id) > 0);
+    if (violated) doer.add(`go-${id}`, () => app.playback.seek(app.run.frame.cursor.branch, violated.index));
     return h(
       "details",
       { class: `promise${violated ? " bad" : ""}`, "data-key": `promise-${id}`, open: isOpen },
@@ -138,7 +139,7 @@ export function create(host, app) {
             "p",
             { class: "quiet promise-also", "data-key": "also" },
             app.t(rows.length > 0 ? "rules.also" : "rules.keptBy", {
-              names: also.map((rule) => plain(rule.id, app.sheet)).join(app.t("page.and")),
+              names: also.map((rule) => plain(rule.id, app.run.sheet)).join(app.t("page.and")),
             }),
           )
         : null,
@@ -150,11 +151,11 @@ export function create(host, app) {
    * @param {{count: number, at: number[]} | undefined} wouldApply
    */
   function ruleRow(rule, wouldApply) {
-    const { rules, last } = app.frame;
+    const { rules, last } = app.run.frame;
     const { on, offAt } = rules.find(({ id }) => id === rule.id) ?? { on: true, offAt: [] };
     const [applied, missed] = [last.applied.includes(rule.id), last.missed.includes(rule.id)];
     const key = `rule-${rule.id}`;
-    doer.add(key, () => app.setRule(rule.id, !on));
+    doer.add(key, () => app.run.act({ type: "rule", rule: rule.id, on: !on }));
     const id = `rule-text-${rule.id}`;
     return h(
       "li",
@@ -194,7 +195,7 @@ export function create(host, app) {
               ? h(
                   "span",
                   null,
-                  ` · ${app.t("rules.protects", { what: rule.protects.map((id) => plain(id, app.sheet)).join(app.t("page.and")) })}`,
+                  ` · ${app.t("rules.protects", { what: rule.protects.map((id) => plain(id, app.run.sheet)).join(app.t("page.and")) })}`,
                 )
               : null,
           ),
@@ -204,9 +205,9 @@ export function create(host, app) {
             h(
               "p",
               { class: "quiet", "data-key": invariant },
-              h("b", null, plain(invariant, app.sheet)),
+              h("b", null, plain(invariant, app.run.sheet)),
               app.t("page.colon"),
-              app.sheet.invariants.find(({ id: other }) => other === invariant)?.text ?? "",
+              app.run.sheet.invariants.find(({ id: other }) => other === invariant)?.text ?? "",
             ),
           ),
         ),
@@ -223,7 +224,7 @@ export function create(host, app) {
   function momentsOf(rule, { count, at }) {
     const ways = at.flatMap((index, place) => {
       const name = `missed-${rule}-${place}`;
-      doer.add(name, () => app.seek(app.frame.cursor.branch, index));
+      doer.add(name, () => app.playback.seek(app.run.frame.cursor.branch, index));
       return [
         place > 0 ? app.t("page.and") : "",
         h("button", { type: "button", class: "link", "data-do": name, "data-key": name }, String(index)),
@@ -233,7 +234,7 @@ export function create(host, app) {
   }
 
   /** @param {number[]} places */
-  const names = (places) => places.map((place) => app.frame?.nodes[place]?.name ?? "").join(" ");
+  const names = (places) => places.map((place) => app.run.frame?.nodes[place]?.name ?? "").join(" ");
 
   /**
    * The rule at each node, as while a cluster is upgraded.
@@ -242,7 +243,7 @@ export function create(host, app) {
    * @param {number[]} offAt
    */
   function nodeSwitches(rule, on, offAt) {
-    const nodes = app.frame?.nodes ?? [];
+    const nodes = app.run.frame?.nodes ?? [];
     if (nodes.length > NODES_MAX) return null;
     return h(
       "p",
@@ -250,7 +251,7 @@ export function create(host, app) {
       h("b", null, app.t("rules.keptAt")),
       nodes.map(({ name }, node) => {
         const [key, keeps] = [`rule-${rule}-${node}`, on && !offAt.includes(node)];
-        doer.add(key, () => app.act({ type: "rule", rule, on: !keeps, node }));
+        doer.add(key, () => app.run.act({ type: "rule", rule, on: !keeps, node }));
         return h(
           "button",
           {
@@ -271,8 +272,7 @@ export function create(host, app) {
   function findButton(rule, on) {
     const key = `find-${rule}`;
     doer.add(key, () => {
-      app.exploreWithout = rule;
-      app.showTab("explore");
+      app.panels.show("explore", { without: rule });
     });
     const words = app.t("rules.explore");
     return h(

@@ -4,7 +4,6 @@
 
 import { fill, h, icon } from "../../lib/dom.js";
 import { fetchMore } from "../../core/engine.js";
-import { hasText } from "../../pages/main/edit-button.js";
 import { brokenPromise, toldClients } from "./violation.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -31,22 +30,22 @@ export function createCard(host, app) {
   host.setAttribute("role", "region");
 
   const present = () => {
-    const { branch, index } = app.frame.cursor;
+    const { branch, index } = app.run.frame.cursor;
     return `${branch} ${index}`;
   };
   const isReplayed = () => {
-    if (replay === null || app.playground !== replay.playground) return false;
-    const { branch, index, length, nowMs } = app.frame.cursor;
+    if (replay === null || app.run.playground !== replay.playground) return false;
+    const { branch, index, length, nowMs } = app.run.frame.cursor;
     const { until } = replay;
     // By time another number of actions may lead to the same moment.
-    return branch === replay.branch && (app.byHand ? index >= Math.min(until.index, length) : nowMs >= until.nowMs);
+    return branch === replay.branch && (app.run.byHand ? index >= Math.min(until.index, length) : nowMs >= until.nowMs);
   };
 
   function update() {
     const here = present();
     if (answered !== here) answered = "";
-    const isBroken = app.frame.last.violated.length > 0 && app.toldUntil === Infinity;
-    const what = app.playing || answered === here ? "" : isBroken ? "broken" : isReplayed() ? "kept" : "";
+    const isBroken = app.run.frame.last.violated.length > 0 && app.lesson.revealedUntil === Infinity;
+    const what = app.playback.playing || answered === here ? "" : isBroken ? "broken" : isReplayed() ? "kept" : "";
     const key = what && `${what} ${here} ${app.language}`;
     if (key === shown) return;
     shown = key;
@@ -58,8 +57,7 @@ export function createCard(host, app) {
 
   /** @param {string} words in the place of the sentence @param {"bad" | "ok"} [mood] */
   function tell(words, mood) {
-    app.headline = mood ? { words, mood } : null;
-    app.emit("headline");
+    app.run.setHeadline(mood ? { words, mood } : null);
   }
 
   function answer() {
@@ -70,7 +68,7 @@ export function createCard(host, app) {
   function showBroken() {
     const broken = brokenPromise(app);
     // The form of the action that broke it makes room.
-    if (GIVE_WAY.includes(app.tab)) app.showTab("");
+    if (GIVE_WAY.includes(app.panels.current)) app.panels.show("");
     tell(app.t("card.broken", { why: broken.why }), "bad");
     host.className = "card";
     host.setAttribute("aria-label", app.t("card.label"));
@@ -100,7 +98,7 @@ export function createCard(host, app) {
                 ? formulas.map(({ filled, meaning }) =>
                     h("p", null, h("b", null, filled), app.t("page.colon"), meaning),
                   )
-                : app.t(hasText(app) ? "card.allOnText" : "card.allOn"),
+                : app.t(app.run.hasSource ? "card.allOnText" : "card.allOn"),
             ),
       ),
       h(
@@ -109,23 +107,21 @@ export function createCard(host, app) {
         rule && prevention
           ? way("replay", "restart", "primary", () => playAgain(broken))
           : formulas.length > 0
-            ? way("settings", "timer", "primary", () => app.showTab("settings"))
+            ? way("settings", "timer", "primary", () => app.panels.show("settings"))
             : null,
         way("shortest", "search", "edge", () => {
-          app.exploreWithout = rule?.id ?? "";
-          app.exploresAtOnce = true;
-          app.showTab("explore");
+          app.panels.show("explore", { without: rule?.id ?? "", start: true });
         }),
-        hasText(app) ? way("protocol", "command", "edge", () => app.showTab("protocol")) : null,
+        app.run.hasSource ? way("protocol", "command", "edge", () => app.panels.show("protocol")) : null,
       ),
       h(
         "div",
         { class: "card-end" },
         way("goOn", "", "plain", () => {
           answer();
-          app.play();
+          app.playback.play();
         }),
-        way("share", "", "plain", () => app.showTab("share")),
+        way("share", "", "plain", () => app.panels.show("share")),
       ),
     );
   }
@@ -146,7 +142,7 @@ export function createCard(host, app) {
     fill(
       host,
       // A lesson's sentence stands where it is said else.
-      app.lesson ? h("p", null, h("b", null, app.t("card.kept"))) : null,
+      app.lesson.id ? h("p", null, h("b", null, app.t("card.kept"))) : null,
       h(
         "dl",
         null,
@@ -168,9 +164,9 @@ export function createCard(host, app) {
         way("goOnKept", "play", "primary", () => {
           replay = null;
           answer();
-          app.play();
+          app.playback.play();
         }),
-        way("back", "step-back", "edge", () => app.seek(back.branch, back.index)),
+        way("back", "step-back", "edge", () => app.playback.seek(back.branch, back.index)),
       ),
       h(
         "div",
@@ -179,7 +175,7 @@ export function createCard(host, app) {
           replay = null;
           answer();
         }),
-        way("share", "", "plain", () => app.showTab("share")),
+        way("share", "", "plain", () => app.panels.show("share")),
       ),
     );
   }
@@ -202,23 +198,22 @@ export function createCard(host, app) {
   /** Plays the same run with the rule on, as a branch of its own. @param {Broken} broken */
   function playAgain(broken) {
     const { rule, prevention } = broken;
-    const { branch, index, nowMs } = app.frame.cursor;
+    const { branch, index, nowMs } = app.run.frame.cursor;
     if (!rule || !prevention) return;
     app.guard(() => {
-      app.playground.replayWith(rule.id, prevention.from);
-      app.deeds.keep(() => app.seek(branch, index), app.ownWork);
-      app.ownWork = app.unsafe = true;
-      app.refresh("jump");
-      app.loop.reset();
+      app.run.playground.replayWith(rule.id, prevention.from);
+      app.undo.push(() => app.playback.seek(branch, index), app.run.isModified);
+      app.run.markModified();
+      app.playback.jump();
       // The rule was switched on by an action of its own.
       replay = {
-        playground: app.playground,
-        branch: app.frame.cursor.branch,
+        playground: app.run.playground,
+        branch: app.run.frame.cursor.branch,
         until: { index: index + 1, nowMs },
         broken,
         back: { branch, index },
       };
-      app.play();
+      app.playback.play();
     });
   }
 
@@ -226,7 +221,7 @@ export function createCard(host, app) {
   app.on("play", update);
   app.on("language", update);
   app.on("refresh", ({ kind }) => {
-    if (kind === "play" && isReplayed()) app.pause();
+    if (kind === "play" && isReplayed()) app.playback.pause();
   });
   app.on("open", () => {
     replay = null;

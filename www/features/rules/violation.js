@@ -23,7 +23,7 @@ const CLIENTS_MAX = 2;
  * @returns {Broken}
  */
 export function brokenPromise(app) {
-  const { frame, sheet, playground } = app;
+  const { frame, sheet, playground } = app.run;
   const [id] = frame.last.violated;
   const why = frame.checks.find((check) => check.id === id)?.violated?.why ?? "";
   const promise = sheet.invariants.find((invariant) => invariant.id === id)?.text ?? "";
@@ -47,7 +47,7 @@ export function brokenPromise(app) {
  * @param {App} app
  */
 export function toldClients(app) {
-  const told = app.frame.clients.filter(({ last }) => last?.outcome);
+  const told = app.run.frame.clients.filter(({ last }) => last?.outcome);
   return told
     .slice(0, CLIENTS_MAX)
     .map(({ name, last }) => app.t("card.told", { name, text: last?.text ?? "", outcome: last?.outcome ?? "" }))

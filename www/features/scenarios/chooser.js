@@ -2,8 +2,7 @@
 // each subject, of which the present one stands open.
 
 import { closePopover, openPanel, standBelow } from "../../ui/popover.js";
-import { isCoreError } from "../../core/errors.js";
-import { openCourse } from "../../pages/main/course-loader.js";
+import { isCoreError, withRetry } from "../../core/errors.js";
 import { fill, h, icon } from "../../lib/dom.js";
 import { scenarioList } from "../../core/engine.js";
 import { finder } from "./finder.js";
@@ -19,17 +18,18 @@ import { ownRuns } from "./saved-list.js";
 /**
  * @param {App} app
  * @param {HTMLElement} button
- * @param {(error: import("../../core/types.js").CoreError) => void} onTrouble
+ * @param {(error: import("../../core/types.js").CoreError) => void} onError
+ * @param {() => unknown} openCourse
  */
-export async function openChooser(app, button, onTrouble) {
+export async function openChooser(app, button, onError, openCourse) {
   /** @type {Guard} */
   const guarded = (run) => async () => {
     closePopover();
     try {
       await run();
     } catch (error) {
-      if (isCoreError(error)) onTrouble(error);
-      else app.onPanic(error);
+      if (isCoreError(error)) onError(error);
+      else app.fail(error);
     }
   };
   /** @type {ScenarioEntry[]} */
@@ -45,8 +45,7 @@ export async function openChooser(app, button, onTrouble) {
     subjects = table.subjects;
     find = finder(list, table.terms, (name) => app.say(name));
   } catch (error) {
-    app.again = () => openChooser(app, button, onTrouble);
-    app.onPanic(error);
+    app.fail(withRetry(error, () => openChooser(app, button, onError, openCourse)));
     return;
   }
   const list = h("div", { class: "chooser-list" });
@@ -68,7 +67,7 @@ export async function openChooser(app, button, onTrouble) {
     const matches = isSearch ? find(search.value) : entries;
     fill(
       list,
-      isSearch ? null : courseEntry(app, button, onTrouble),
+      isSearch ? null : courseEntry(app, openCourse),
       ...(isSearch ? [] : ownRuns(app, guarded)),
       ...(isSearch
         ? matches.map((entry) => entryButton(app, entry, guarded, true))
@@ -98,10 +97,9 @@ export async function openChooser(app, button, onTrouble) {
 
 /**
  * @param {App} app
- * @param {HTMLElement} button
- * @param {(error: import("../../core/types.js").CoreError) => void} onTrouble
+ * @param {() => unknown} openCourse
  */
-function courseEntry(app, button, onTrouble) {
+function courseEntry(app, openCourse) {
   return h(
     "button",
     {
@@ -109,7 +107,7 @@ function courseEntry(app, button, onTrouble) {
       class: "scenario-entry",
       onclick: () => {
         closePopover();
-        void openCourse(app, button, onTrouble);
+        void openCourse();
       },
     },
     h("b", null, icon("steps", 14), app.t("header.course")),
@@ -127,13 +125,17 @@ function groups(app, entries, subjects, guarded) {
   const bySubject = subjects.map(({ title, runs }) => ({
     title: app.words(title),
     runs: runs.flatMap((id) => entries.find((entry) => entry.id === id) ?? []),
-    isOpen: runs.includes(app.scenarioId ?? ""),
+    isOpen: runs.includes(app.run.scenarioId ?? ""),
   }));
   const isInSubject = bySubject.some(({ isOpen }) => isOpen);
   const rest = entries.filter(({ id }) => !subjects.some(({ runs }) => runs.includes(id)));
   const byProtocol = [...new Set(rest.map(({ protocol }) => protocol))].map((protocol) => {
     const runs = rest.filter((entry) => entry.protocol === protocol);
-    return { title: app.say(runs[0].protocolTitle), runs, isOpen: !isInSubject && protocol === app.about?.protocol };
+    return {
+      title: app.say(runs[0].protocolTitle),
+      runs,
+      isOpen: !isInSubject && protocol === app.run.about?.protocol,
+    };
   });
   const section = (/** @type {string} */ heading, /** @type {Group[]} */ all) => [
     all.length > 0 ? h("p", { class: "pop-note" }, heading) : null,
@@ -174,8 +176,8 @@ function entryButton(app, entry, guarded, isAlone) {
     {
       type: "button",
       class: "scenario-entry",
-      "aria-current": entry.id === app.scenarioId ? "true" : undefined,
-      onclick: guarded(() => app.openScenario(entry.id)),
+      "aria-current": entry.id === app.run.scenarioId ? "true" : undefined,
+      onclick: guarded(() => app.run.openScenario(entry.id)),
     },
     h("b", null, app.words(entry.title)),
     h("span", null, isAlone ? `${app.say(entry.protocolTitle)} · ` : "", app.words(entry.about)),

@@ -4,7 +4,7 @@
 /** @typedef {import("../../core/types.js").ScenarioEntry} ScenarioEntry */
 /**
  * People's own words, and the runs that show them, the best first.
- * @typedef {{said: string[], shown: string[]}} Term
+ * @typedef {import("../../core/search-terms.js").Term} Term
  */
 
 /** The weight of a word, by the place that it stands in. */

@@ -10,17 +10,17 @@ import { tellerOf } from "../../run/annotations.js";
 let closeFormer = null;
 
 /** @param {App} app */
-export function openWriting(app) {
+export function openNotesForm(app) {
   closeFormer?.();
   const host = /** @type {HTMLElement} */ (document.getElementById("words"));
   const teller = tellerOf(app);
-  const { index } = app.frame.cursor;
-  const shown = app.frame.note;
+  const { index } = app.run.frame.cursor;
+  const shown = app.run.frame.note;
   /** The sentence that is changed; none where a new one is written. */
   let old = shown?.index === index ? shown : null;
   /** @type {Language} */
   let language = app.language;
-  const drafts = { title: { ...app.about.title }, words: { ...old } };
+  const drafts = { title: { ...app.run.about.title }, words: { ...old } };
   const before = JSON.stringify(drafts);
 
   const title = h("input", { type: "text", class: "write-title", autocomplete: "off" });
@@ -96,7 +96,7 @@ export function openWriting(app) {
     remove.hidden = shown === null;
   }
 
-  const goOn = app.hold(app.t("write.holds"));
+  const goOn = app.playback.hold(app.t("write.holds"));
   const off = app.on("closing", () => close());
   function close() {
     if (closeFormer !== close) return;

@@ -71,7 +71,7 @@ export function reference(app) {
         .flat(),
     ),
   ];
-  const { sheet } = app;
+  const { sheet } = app.run;
   const words = (/** @type {string} */ title, /** @type {string[]} */ names) =>
     names.length === 0
       ? []

@@ -1,7 +1,6 @@
 // One's own runs, as they are listed where runs are chosen: by name, the last first.
 
 import { h, icon } from "../../lib/dom.js";
-import { restoreSession, savedSessions } from "../../run/saved-runs.js";
 
 /** The most that are in sight at once; the others are folded below them. */
 const SHOWN = 3;
@@ -12,7 +11,7 @@ const SHOWN = 3;
  * @returns {HTMLElement[]} nothing where nothing is kept
  */
 export function ownRuns(app, guarded) {
-  const saved = savedSessions();
+  const saved = app.savedRuns.list();
   if (saved.length === 0) return [];
   const entries = saved.map((run) => {
     const when = new Date(run.savedAt).toLocaleString(app.language, { dateStyle: "medium", timeStyle: "short" });
@@ -21,8 +20,8 @@ export function ownRuns(app, guarded) {
       {
         type: "button",
         class: "scenario-entry own-run",
-        "aria-current": app.work === run.name ? "true" : undefined,
-        onclick: guarded(() => restoreSession(app, run)),
+        "aria-current": app.savedRuns.name === run.name ? "true" : undefined,
+        onclick: guarded(() => app.savedRuns.restore(run)),
       },
       h("b", null, icon("history", 14), app.words(run.title) || app.t("header.untitled")),
       h("span", null, when),

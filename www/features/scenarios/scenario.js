@@ -53,12 +53,12 @@ export function create(host, app) {
 
   const off = app.on("open", onOpen);
   if (kept) editor.text = kept.draft;
-  else if (app.playground) setBase(presentText());
+  else if (app.run.playground) setBase(presentText());
   show();
 
   /** The opened text: a shipped scenario as its author wrote it, anything else as the core prints it. */
   function presentText() {
-    return app.scenarioId === null ? app.playground.text() : app.scenarioText;
+    return app.run.scenarioId === null ? app.run.playground.text() : app.run.scenarioText;
   }
 
   /** @param {string} text */
@@ -81,7 +81,7 @@ export function create(host, app) {
     const { text } = editor;
     applying = true;
     try {
-      await app.openText(text);
+      await app.run.openText(text);
       base = text;
       error = null;
       app.toast(app.t("scenario.applied"));
@@ -99,7 +99,7 @@ export function create(host, app) {
   }
 
   function load() {
-    const text = app.playground.text();
+    const text = app.run.playground.text();
     const former = editor.text;
     if (former !== base && former !== text) {
       // The undo of the text field itself brings the former text back.

@@ -1,7 +1,7 @@
 // The draft of a new run, as the lines of a scenario's header; and what the core says of it.
 
 import { loaded } from "../../core/engine.js";
-import { teach, translate } from "../../i18n/i18n.js";
+import { attachTranslator, translate } from "../../i18n/i18n.js";
 import { readWorkload, workloadLine } from "../../run/setting-lines.js";
 import { workloadChoices } from "../../run/workloads.js";
 
@@ -31,7 +31,7 @@ export class Draft {
 
   /** @param {App} app whose run it begins with */
   constructor(app) {
-    const { about, sheet } = app;
+    const { about, sheet } = app.run;
     this.app = app;
     this.sheet = sheet;
     this.about = about;
@@ -50,7 +50,7 @@ export class Draft {
       protocol: about.protocol,
       network: about.network,
       rulesOff: about.rulesOff,
-      program: app.playground.program(),
+      program: app.run.playground.program(),
     };
   }
 
@@ -100,7 +100,7 @@ export class Draft {
   workloads() {
     const { app, about } = this;
     const texts = new Map(about.workloads.map(({ id, text }) => [id, text]));
-    return workloadChoices({ t: app.t.bind(app), about }).map(({ value, words }) => ({
+    return workloadChoices(app, about).map(({ value, words }) => ({
       value,
       words: value === "" ? app.t("new.askByHand") : words,
       text: texts.get(value) ?? app.t("new.askByHandText"),
@@ -155,7 +155,7 @@ export class Draft {
    */
   async #ask(text, protocol, question) {
     const playground = await loaded(() => this.app.engine.Playground.fromText(text));
-    await teach(this.app, playground, protocol);
+    await attachTranslator(this.app, playground, protocol);
     try {
       return question(playground);
     } finally {

@@ -63,8 +63,8 @@ function sentence(words, end) {
  * @param {number} place
  */
 function picture(app, quorums, place) {
-  const { nodes } = app.about;
-  const nameOf = (/** @type {number} */ node) => app.frame.nodes[node]?.name ?? "?";
+  const { nodes } = app.run.about;
+  const nameOf = (/** @type {number} */ node) => app.run.frame.nodes[node]?.name ?? "?";
   const found = quorumSets(quorums, nodes);
   const words = sharedWords(app, found, nameOf);
   const label = [...found.sets.map(({ name, members }) => `${name}: ${namesOf(members, nameOf)}`), words].join(". ");

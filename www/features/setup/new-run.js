@@ -1,40 +1,41 @@
 // A new run: the protocol, how many nodes and clients, what these ask for and how messages travel, each with what
 // it means, from the core's own words. The form is filled with the run that is open, whose script stays behind.
 
+import { prefersReducedMotion } from "../../lib/theme.js";
+import { termTable } from "../../core/search-terms.js";
+import { closePopover } from "../../ui/popover.js";
 import { fill, h, icon } from "../../lib/dom.js";
-import { isCoreError } from "../../core/errors.js";
+import { isCoreError, withRetry } from "../../core/errors.js";
 import { fetchMore, scenarioList } from "../../core/engine.js";
-import { closePopover, opened } from "../../ui/overlay-loader.js";
-import { keepSettings } from "../../run/saved-runs.js";
+import { pageSettings } from "../../lib/query.js";
 import { Draft } from "./draft.js";
 import { counter, select, settingFields } from "./new-run-fields.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {(error: import("../../core/types.js").CoreError) => void} OnTrouble */
+/** @typedef {(error: import("../../core/types.js").CoreError) => void} OnError */
 
 /** The form that stands open. @type {HTMLDialogElement | null} */
 let present = null;
 
 /**
  * @param {App} app
- * @param {OnTrouble} onTrouble
+ * @param {OnError} onError
  */
-export async function openNewRun(app, onTrouble) {
+export async function openNewRun(app, onError) {
   closePopover();
   /** @type {[import("../../core/types.js").ScenarioEntry[], import("../../core/search-terms.js").Terms, void]} */
   let found;
   try {
-    found = await Promise.all([scenarioList(), opened(app).then(({ termTable }) => termTable()), fetchMore()]);
+    found = await Promise.all([scenarioList(), termTable(), fetchMore()]);
   } catch (error) {
-    app.again = () => openNewRun(app, onTrouble);
-    app.onPanic(error);
+    app.fail(withRetry(error, () => openNewRun(app, onError)));
     return;
   }
   const [entries, { protocols, texts }] = found;
   present?.close();
   const draft = new Draft(app);
   // Nothing moves behind a form.
-  const goOn = app.hold();
+  const goOn = app.playback.hold();
   const dialog = h("dialog", { class: "new-run", "aria-labelledby": "new-run-title" });
   present = dialog;
   const titles = new Map(entries.map(({ protocol, protocolTitle }) => [protocol, protocolTitle]));
@@ -62,14 +63,14 @@ export async function openNewRun(app, onTrouble) {
   const compare = h("a", { class: "new-kind", href: "compare.html" }, h("b", null, app.t("new.compare")));
   compare.append(h("small", null, app.t("new.compareAbout")));
   try {
-    compare.href = `compare.html${keepSettings()}#${app.playground.link(true).replace(/^#/, "")}`;
+    compare.href = `compare.html${pageSettings()}#${app.run.playground.link(true).replace(/^#/, "")}`;
   } catch {
     // A run beyond what a link holds: the comparison opens with its own.
-    compare.href = `compare.html${keepSettings()}`;
+    compare.href = `compare.html${pageSettings()}`;
   }
   const programs = h(
     "a",
-    { class: "new-kind", href: `programs.html${keepSettings()}` },
+    { class: "new-kind", href: `programs.html${pageSettings()}` },
     h("b", null, app.t("new.programs")),
     h("small", null, app.t("new.programsAbout")),
   );
@@ -151,7 +152,7 @@ export async function openNewRun(app, onTrouble) {
       if (mine !== ticket) return;
       if (!isCoreError(error)) {
         dialog.close();
-        app.onPanic(error);
+        app.fail(error);
         return;
       }
       problem.textContent = app.say(error.message);
@@ -179,16 +180,16 @@ export async function openNewRun(app, onTrouble) {
     if (start.getAttribute("aria-disabled") === "true") return;
     const text = draft.text();
     const isText = texts[draft.protocol] !== undefined;
-    app.pause();
+    app.playback.pause();
     dialog.close();
     try {
-      if (!(await app.openText(text))) return;
-      if (!app.stillness && !app.byHand) app.play();
+      if (!(await app.run.openText(text))) return;
+      if (!prefersReducedMotion() && !app.run.byHand) app.playback.play();
       // It is there to be changed.
-      if (isText) app.showTab("protocol");
+      if (isText) app.panels.show("protocol");
     } catch (error) {
-      if (isCoreError(error)) onTrouble(error);
-      else app.onPanic(error);
+      if (isCoreError(error)) onError(error);
+      else app.fail(error);
     }
   }
 

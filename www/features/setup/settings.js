@@ -87,7 +87,7 @@ export function create(host, app) {
 
   /** @param {import("../../core/types.js").Setting} setting */
   function settingField({ id, text, range }) {
-    const about = { id: `setting-${id}`, label: plain(id, app.sheet), text };
+    const about = { id: `setting-${id}`, label: plain(id, app.run.sheet), text };
     return bind(
       (commit) =>
         range.choice
@@ -96,13 +96,13 @@ export function create(host, app) {
               range.choice.map((value) => ({ value, words: value })),
             )
           : numberField({ ...about, commit }, number(...(range.number ?? [0, 0]))),
-      () => app.about.settings.find((setting) => setting.id === id)?.value ?? "",
+      () => app.run.about.settings.find((setting) => setting.id === id)?.value ?? "",
       (value) => `set ${id} ${value}`,
     );
   }
 
   function clusterFields() {
-    const [low, high] = app.sheet.nodes_range;
+    const [low, high] = app.run.sheet.nodes_range;
     const about = (/** @type {string} */ name) => ({
       id: `start-${name}`,
       label: app.t(`settings.${name}`),
@@ -114,12 +114,12 @@ export function create(host, app) {
           { ...about("nodes"), text: app.t("settings.nodes.text", { low, high }), commit },
           number(low, high),
         ),
-      () => String(app.about.nodes),
+      () => String(app.run.about.nodes),
       (value) => `nodes ${value}`,
     );
     const clients = bind(
       (commit) => numberField({ ...about("clients"), commit }, number(0, null)),
-      () => String(app.about.clients),
+      () => String(app.run.about.clients),
       (value) => `clients ${value}`,
     );
     const seed = bind(
@@ -131,14 +131,14 @@ export function create(host, app) {
             run: () => commit(String(1 + Math.floor(Math.random() * SEEDS))),
           },
         ),
-      () => app.about.seed,
+      () => app.run.about.seed,
       (value) => `seed ${value}`,
     );
     return [nodes, clients, seed];
   }
 
   function networkFields() {
-    const now = () => readNetwork(app.about.network);
+    const now = () => readNetwork(app.run.about.network);
     const about = (/** @type {string} */ name, /** @type {string} */ unit) => ({
       id: `network-${name}`,
       label: app.t(`settings.${name}`),
@@ -171,7 +171,7 @@ export function create(host, app) {
   }
 
   function workloadFields() {
-    const now = () => readWorkload(app.about.workload);
+    const now = () => readWorkload(app.run.about.workload);
     const label = app.t("settings.workload");
     const choice = bind(
       (commit) => choiceField({ id: "workload", label, text: " ", commit }, workloadChoices(app)),
@@ -194,15 +194,15 @@ export function create(host, app) {
 
   /** Made anew only when other fields are needed; what has the focus gets it again. */
   function makeFields() {
-    const { id, settings } = app.sheet;
-    const key = `${id} ${app.language} ${app.about.workload === null}`;
+    const { id, settings } = app.run.sheet;
+    const key = `${id} ${app.language} ${app.run.about.workload === null}`;
     if (key === made) return;
     made = key;
     bound = [];
     const focused = root.contains(document.activeElement) ? document.activeElement?.id : "";
     fill(
       controls,
-      heading(app.t("settings.protocol", { title: app.sheet.title })),
+      heading(app.t("settings.protocol", { title: app.run.sheet.title })),
       settings.length > 0 ? settings.map(settingField) : h("p", { class: "quiet" }, app.t("settings.none")),
       heading(app.t("settings.clientsAsk")),
       workloadFields(),
@@ -221,7 +221,7 @@ export function create(host, app) {
   }
 
   function showFormulas() {
-    present = app.playground.formulas();
+    present = app.run.playground.formulas();
     patch(formulas, formulaSection(app, present));
     if (shown >= 0) showOnStage(shown);
     const count = formerCount(app);
@@ -243,7 +243,7 @@ export function create(host, app) {
   /** @param {number} place */
   function showOnStage(place) {
     shown = present[place]?.quorums.length ? place : -1;
-    app.emit("quorums", shown < 0 ? null : quorumSets(present[shown].quorums, app.about.nodes));
+    app.emit("quorums", shown < 0 ? null : quorumSets(present[shown].quorums, app.run.about.nodes));
   }
   const follow = (/** @type {Event} */ event) => {
     const figure = /** @type {Element} */ (event.target).closest("[data-formula]");
@@ -259,7 +259,7 @@ export function create(host, app) {
   });
 
   const render = () => {
-    if (!app.playground) return;
+    if (!app.run.playground) return;
     makeFields();
     showValues();
     showFormulas();
@@ -273,7 +273,7 @@ export function create(host, app) {
     }),
     app.on("pace", render),
     app.on("line", render),
-    app.on("tab", (id) => {
+    app.on("panel", (id) => {
       if (id !== "settings") showOnStage(-1);
     }),
   ];
@@ -281,7 +281,7 @@ export function create(host, app) {
   return {
     update() {
       // Nothing here changes while the run plays; what somebody types must not be overwritten.
-      const key = `${app.language} ${app.sheet?.id} ${app.frame?.cursor.branch}`;
+      const key = `${app.language} ${app.run.sheet?.id} ${app.run.frame?.cursor.branch}`;
       if (key === seen) return;
       seen = key;
       render();

@@ -15,7 +15,7 @@ const SEEDS = 1000;
 const CONDITIONS = /^(?:link|waiting|start-clock|without) .*/gm;
 
 /** The conditions of a measurement in words, by name. @param {App} app @param {string} text the scenario */
-function factsOf({ sheet, about }, text) {
+function factsOf({ run: { sheet, about } }, text) {
   return {
     protocol: sheet.title,
     nodes: `nodes ${about.nodes}`,
@@ -50,7 +50,7 @@ export function createSurvey(app) {
   let problem = "";
 
   async function measure() {
-    const text = app.playground.text();
+    const text = app.run.playground.text();
     const facts = factsOf(app, text);
     [running, problem] = [new AbortController(), ""];
     show();
@@ -65,7 +65,7 @@ export function createSurvey(app) {
   }
 
   function show() {
-    root.hidden = !app.about.workloads.some(({ id }) => id === "register");
+    root.hidden = !app.run.about.workloads.some(({ id }) => id === "register");
     summary.textContent = app.t("survey.title");
     about.textContent = app.t("survey.about");
     button.textContent = app.t(running ? "survey.stop" : "survey.measure");

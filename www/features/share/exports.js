@@ -37,13 +37,13 @@ export function makers(app) {
     language: app.language,
   });
   const moment = () =>
-    momentOf(app.playground, app.frame, {
-      about: app.about,
-      sheet: app.sheet,
-      nowMs: app.nowMs,
-      selection: app.selection,
+    momentOf(app.run.playground, app.run.frame, {
+      about: app.run.about,
+      sheet: app.run.sheet,
+      nowMs: app.playback.viewMs,
+      selection: app.run.selection,
     });
-  const title = () => titleOf(app, words);
+  const title = () => titleOf(app.run, words);
   const description = () => {
     const present = moment();
     return `${sentenceOf(present, words)} (${momentWords(present, t, app.language)})`;
@@ -55,7 +55,7 @@ export function makers(app) {
     description,
     stretch,
     /** The name of the files, without an ending. */
-    name: () => fileName(app.about.title.en ?? "", app.sheet.id.replaceAll("_", "-")),
+    name: () => fileName(app.run.about.title.en ?? "", app.run.sheet.id.replaceAll("_", "-")),
     /** @returns {Theme} that of the page */
     theme: () =>
       getComputedStyle(document.documentElement).colorScheme === "dark" ||
@@ -74,16 +74,16 @@ export function makers(app) {
     png: (theme) => makePng(SIZE.width, SIZE.height, (canvas) => drawPicture(canvas, moment(), style(theme))),
 
     /** @param {string | null} link */
-    json: (link) => `${JSON.stringify(runJson(app.playground, link), null, 1)}\n`,
+    json: (link) => `${JSON.stringify(runJson(app.run.playground, link), null, 1)}\n`,
 
-    mermaid: () => mermaid(runJson(app.playground, null)),
+    mermaid: () => mermaid(runJson(app.run.playground, null)),
 
     /**
      * Films the run from a copy of it, so that the page may go on.
      * @param {{link: string | null, signal: AbortSignal, onProgress: (part: number) => void}} options
      */
     async film({ link, signal, onProgress }) {
-      const { sheet } = app;
+      const { sheet } = app.run;
       const copy = await copyOf(app);
       try {
         const made = await film(copy, { measure, t, words, language: app.language, onProgress, signal });
@@ -114,8 +114,8 @@ export function makers(app) {
  */
 async function copyOf(app) {
   const { Playground } = engine;
-  const { playground } = app;
-  const { index } = app.frame.cursor;
+  const { playground } = app.run;
+  const { index } = app.run.frame.cursor;
   let make;
   try {
     const link = playground.link(true);

@@ -1,7 +1,7 @@
 // A run as a film: key pictures of the stage, made with its own code, and what is said at each moment. Between
 // two key pictures of the same moment things move in straight lines, which is all that a player has to know.
 
-import { pictureOf } from "../../core/frame.js";
+import { frameOf } from "../../core/frame.js";
 import { Motion } from "../../stage/motion.js";
 import { NO_LABEL } from "../../stage/place.js";
 import { COLOUR_NAMES } from "../../lib/theme.js";
@@ -168,7 +168,7 @@ export async function film(playground, { measure, t, words, language, onProgress
       sliceBegan = performance.now();
     }
     playground.seek(branch, at);
-    const frame = pictureOf(playground);
+    const frame = frameOf(playground);
     /** @type {Map<number, import("../../stage/place.js").Label>} */
     const labels = new Map();
     const labelOf = (/** @type {number} */ id) => {

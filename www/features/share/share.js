@@ -1,13 +1,13 @@
 // The run as a link, in documents, as pictures, as a film and as data: everything in it, nothing on a server.
 
-import { tellNotFetched, whyOf } from "../../core/errors.js";
+import { whyOf } from "../../core/errors.js";
 import { h, icon } from "../../lib/dom.js";
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.share.js";
 import { makers } from "./exports.js";
 import { elementMarkup, frameMarkup, markdownLink, markdownPicture } from "./markup.js";
 import { EASY_SIDE, qrCode, qrSvg } from "./qr.js";
-import { canCopyPictures, copyPng, copyText, fileName, saveFile } from "../../lib/save.js";
+import { canCopyPictures, copyPng, copyText, saveFile } from "../../lib/save.js";
 import { pageAddress } from "../../lib/root.js";
 import { heading } from "../../ui/parts.js";
 import { Doer, patch } from "../../ui/patch.js";
@@ -58,16 +58,16 @@ export function create(host, app) {
   function render() {
     const began = performance.now();
     timer = 0;
-    if (!app.frame) return;
+    if (!app.run.frame) return;
     doer.begin();
     /** @type {{ link: string } | { trouble: string }} */
     let made;
     try {
-      made = { link: app.playground.link(whole).replace(/^#/, "") };
+      made = { link: app.run.playground.link(whole).replace(/^#/, "") };
     } catch (error) {
       made = { trouble: whyOf(app, error) };
     }
-    const isShipped = app.scenarioId !== null && !app.ownWork;
+    const isShipped = app.run.scenarioId !== null && !app.run.isModified;
     // If nobody else can open this page, a link is its text.
     const canLead = pageAddress() !== "";
     const url = "link" in made ? `${pageAddress()}#${made.link}` : "";
@@ -101,7 +101,7 @@ export function create(host, app) {
   }
 
   function choice() {
-    const [index, length] = [app.frame.cursor.index, app.frame.cursor.length].map((count) =>
+    const [index, length] = [app.run.frame.cursor.index, app.run.frame.cursor.length].map((count) =>
       count.toLocaleString(app.language),
     );
     return radios(
@@ -212,7 +212,7 @@ export function create(host, app) {
     } catch (error) {
       code = null;
       wantsCode = false;
-      tellNotFetched(app, error);
+      app.reportNotFetched(error);
     }
     render();
   }
@@ -220,11 +220,11 @@ export function create(host, app) {
   // ---- in words, in documents
 
   /** A shipped scenario by its name, as its author opens it. */
-  const named = () => `${pageAddress()}?scenario=${app.scenarioId}`;
+  const named = () => `${pageAddress()}?scenario=${app.run.scenarioId}`;
 
   /** @param {boolean} isShipped a shipped scenario that nobody has changed has a short name */
   function readable(isShipped) {
-    const query = isShipped ? undefined : app.playground.query();
+    const query = isShipped ? undefined : app.run.playground.query();
     if (!isShipped && !query) return [];
     const address = isShipped ? named() : `${pageAddress()}?${query?.replace(/^\?/, "")}`;
     return [heading(app.t("share.query"), app.t("share.queryHint")), field("query", app.t("share.query"), address)];
@@ -232,8 +232,8 @@ export function create(host, app) {
 
   /** The source of an embedded run. @param {boolean} isShipped @param {string} url */
   const sourceOf = (isShipped, url) =>
-    isShipped && app.scenarioId !== null
-      ? { scenario: app.scenarioId, at: app.frame.cursor.index }
+    isShipped && app.run.scenarioId !== null
+      ? { scenario: app.run.scenarioId, at: app.run.frame.cursor.index }
       : { scenario: url.slice(url.indexOf("#") + 1), at: null };
 
   /** @param {ReturnType<typeof sourceOf>} source @param {string} url */
@@ -306,7 +306,7 @@ export function create(host, app) {
   /** @param {string} url */
   function filmPart(url) {
     const isBusy = filming !== null;
-    const { index, length } = app.frame.cursor;
+    const { index, length } = app.run.frame.cursor;
     const { from, to } = make.stretch(length, index);
     const number = (/** @type {number} */ count) => count.toLocaleString(app.language);
     const hint =
@@ -370,10 +370,10 @@ export function create(host, app) {
       h(
         "div",
         { class: "buttons", "data-key": "text" },
-        copyButton("copy-text", () => app.playground.text(), app.t("share.copyText"), app.t("share.text")),
+        copyButton("copy-text", () => app.run.playground.text(), app.t("share.copyText"), app.t("share.text")),
         saveButton("save-text", ".txt", () => ({
           name: `${make.name()}.txt`,
-          content: app.playground.text(),
+          content: app.run.playground.text(),
           type: "text/plain",
         })),
       ),
@@ -502,7 +502,7 @@ export function create(host, app) {
 
   return {
     update() {
-      const wait = last + Math.max(app.playing ? PACE_MS : 0, cost * COST_FACTOR) - performance.now();
+      const wait = last + Math.max(app.playback.playing ? PACE_MS : 0, cost * COST_FACTOR) - performance.now();
       if (wait <= 0) {
         clearTimeout(timer);
         render();

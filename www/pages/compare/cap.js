@@ -90,7 +90,7 @@ export function createCap(host, page) {
     slider.setAttribute("aria-valuetext", words);
   };
   slider.addEventListener("input", () => {
-    page.cut = cut();
+    page.setCut(cut());
     showCount();
     ask(WAIT_MS);
   });
@@ -101,7 +101,7 @@ export function createCap(host, page) {
     slider.disabled = nodes < 2;
     // A minority, where nobody has said: there the difference begins.
     slider.value = String(page.cut ?? Math.max(1, Math.floor((nodes - 1) / 2)));
-    page.cut = cut();
+    page.setCut(cut());
     relabel();
     ask(OPENING_MS);
   });

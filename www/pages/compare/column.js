@@ -1,110 +1,35 @@
-// One of the two runs: its playground and the page's copy of its picture, in the shape in which the
-// stage draws it. It has no clock of its own.
+// One of the two runs, with its metrics. It has no clock of its own.
 
-import { Emitter } from "../../lib/events.js";
-import { pictureOf } from "../../core/frame.js";
-import { wantsStillness } from "../../lib/theme.js";
+import { Simulation } from "../../run/simulation.js";
 
-/** @typedef {import("./comparison.js").Comparison} Comparison */
 /** @typedef {import("../../core/types.js").Metrics} Metrics */
 
 const MEASURED_EVERY_MS = 200;
 
-export class Column extends Emitter {
-  /** Null where it could not be made. @type {import("../../core/types.js").Playground} */
-  playground = /** @type {any} */ (null);
-  /** @type {import("../../core/types.js").Sheet} */
-  sheet = /** @type {any} */ (null);
-  /** @type {import("../../core/types.js").About} */
-  about = /** @type {any} */ (null);
-  /** @type {import("../../core/types.js").Frame} */
-  frame = /** @type {any} */ (null);
-
-  // Further questions of the stage: nothing is selected here, and everything happens by time.
-  selection = null;
-  byHand = false;
-  loop = { beat: null };
-
+export class Column extends Simulation {
   /** @type {Metrics | null} */
   #metrics = null;
   #measuredMs = 0;
 
-  /** @param {Comparison} page */
+  /** @param {import("../../run/page.js").Page} page */
   constructor(page) {
-    super();
-    this.page = page;
-    for (const event of ["theme", "language", "play"])
-      page.on(event, (detail) => this.playground && this.emit(event, detail));
-    page.on("play", () => {
-      this.#metrics = null;
-    });
+    super(page);
+    page.on("play", () => (this.#metrics = null));
   }
 
-  get language() {
-    return this.page.language;
-  }
-
-  get stillness() {
-    return wantsStillness();
-  }
-
-  get playing() {
-    return this.page.clock.playing;
-  }
-
-  get nowMs() {
-    return this.page.clock.ms;
-  }
-
-  /**
-   * @param {string} key
-   * @param {Record<string, string | number>} [parameters]
-   */
-  t(key, parameters) {
-    return this.page.t(key, parameters);
-  }
-
-  /** @param {import("../../core/types.js").Words | null | undefined} words */
-  words(words) {
-    return this.page.words(words);
-  }
-
-  invalidate() {
-    this.page.invalidate();
-  }
-
-  changed() {
-    this.page.changed();
-  }
-
-  /** @param {import("../../core/types.js").Playground | null} playground null for none */
+  /** @param {import("../../core/types.js").Playground | null} playground null if it could not be made */
   adopt(playground) {
-    const former = this.playground;
-    this.playground = /** @type {any} */ (playground);
-    try {
-      former?.free();
-    } catch {
-      // A playground that went down with a panic cannot be freed any more.
-    }
-    if (!playground) return;
     // Two runs have one clock only where time passes by itself.
-    playground.setPace("by-time");
-    this.sheet = playground.sheet();
-    this.about = playground.about();
-  }
-
-  /** Goes back to the beginning of the present branch. */
-  rewind() {
-    this.playground?.seek(this.playground.cursor().branch, 0);
+    playground?.setPace("by-time");
+    super.adopt(playground);
   }
 
   /**
-   * Plays on until everything due by a moment has happened, broken invariants or not.
+   * Applies every action that is due by a time, violations or not.
    * @param {number} ms
-   * @returns {number} how many actions that were
+   * @returns {number} how many there were
    */
   runTo(ms) {
-    if (!this.playground) return 0;
     let applied = 0;
     for (let more = 1; more > 0; applied += more) more = this.playground.runUntil(ms);
     return applied;
@@ -116,23 +41,15 @@ export class Column extends Emitter {
     return (this.#metrics ??= this.playground.metrics());
   }
 
-  /** @returns {number | null} when the next action is due */
-  nextMs() {
-    return this.playground?.nextMs() ?? null;
-  }
-
-  /** @returns {string[]} the invariants that are broken */
+  /** @returns {string[]} the violated invariants */
   violated() {
     return this.frame.checks.flatMap(({ id, violated }) => (violated ? [this.sheet.names?.[id] ?? id] : []));
   }
 
-  /** @param {import("../../run/app.js").ChangeKind} kind */
+  /** @param {import("../../run/page.js").ChangeKind} kind */
   refresh(kind) {
-    const { playground, frame: former } = this;
-    if (!playground) return;
-    this.frame = pictureOf(playground);
-    // The whole history is judged anew each time: while it plays, at the pace of the eye.
+    // The metrics check the whole history each time: while it plays, only as often as the eye can follow.
     if (kind !== "play" || performance.now() - this.#measuredMs > MEASURED_EVERY_MS) this.#metrics = null;
-    this.emit("refresh", { kind, former });
+    super.refresh(kind);
   }
 }

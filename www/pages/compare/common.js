@@ -61,7 +61,7 @@ export function createCommon(host, page) {
     refill(body, () => (left.playground ? fields(page) : []));
   };
   page.on("open", update);
-  page.on("kept", update);
+  page.on("unchanged", update);
   page.on("language", update);
 }
 

@@ -1,10 +1,10 @@
 // The state of the comparison: two runs, the clock they share, and what can be done to both at once.
 // Whatever happens to one happens to the other at the same millisecond, or to neither.
 
-import { isCoreError, reasonWords } from "../../core/errors.js";
-import { teach } from "../../i18n/i18n.js";
+import { isCoreError, reasonWords, withRetry } from "../../core/errors.js";
+import { attachTranslator } from "../../i18n/i18n.js";
 import { Page } from "../../run/page.js";
-import { Clock } from "./playback.js";
+import { PairPlayback } from "./playback.js";
 import { Column } from "./column.js";
 import { USUAL_PACE } from "./common.js";
 import { faultsOf } from "./faults.js";
@@ -23,7 +23,10 @@ import { readyText } from "./partners.js";
  *   nothing changes unless both can be opened
  */
 
+/** @extends {Page<{act: void, unchanged: void}>} `unchanged` follows a change that was refused */
 export class Comparison extends Page {
+  /** @type {PairPlayback} */
+  playback = new PairPlayback(this);
   /** @type {import("./ready.js").Ready | null} the ready comparison that is open, if it is one */
   ready = null;
   /** @type {string} the protocol that was asked for on the right */
@@ -40,14 +43,13 @@ export class Comparison extends Page {
   constructor(engine) {
     super();
     this.engine = engine;
-    this.clock = new Clock(this);
-    /** The left run and the right one. */
+    /** The left run and the right one. @type {Column[]} */
     this.columns = [new Column(this), new Column(this)];
   }
 
   // ---- opening
 
-  /** The columns that have a run. */
+  /** The columns that have a run. @returns {Column[]} */
   runs() {
     return this.columns.filter(({ playground }) => playground !== null);
   }
@@ -58,15 +60,16 @@ export class Comparison extends Page {
    */
   async open(request) {
     const { make, right, settings = {}, atMs = null, ready = null, cut = null, whole = false } = request;
-    this.again = () => this.open(request);
     const turn = ++this.#turn;
     const { left, partner, transferred, problem } = await makePair(
       this.engine,
       { make, right, settings, whole },
       (key) => this.t(key),
-    );
+    ).catch((error) => Promise.reject(withRetry(error, () => this.open(request))));
     await Promise.all(
-      [left, partner].map((playground) => playground && teach(this, playground, playground.about().protocol)),
+      [left, partner].map(
+        (playground) => playground && attachTranslator(this, playground, playground.about().protocol),
+      ),
     );
     if (turn !== this.#turn) {
       left.free();
@@ -75,16 +78,15 @@ export class Comparison extends Page {
     }
     const divergence = left.divergence();
     const moment = atMs ?? left.cursor().nowMs;
-    this.clock.pause();
+    this.playback.pause();
     this.columns[0].adopt(left);
     this.columns[1].adopt(partner);
     Object.assign(this, { problem, ready });
     this.#transferred = transferred;
     this.right = partner ? this.columns[1].about.protocol : (right ?? "");
     this.cut = cut ?? this.cut;
-    this.goTo(moment);
-    this.emit("open");
-    for (const run of this.runs()) run.emit("open");
+    this.playback.goTo(moment);
+    this.emit("open", {});
     if (divergence) this.toast(divergence, "bad");
   }
 
@@ -121,7 +123,7 @@ export class Comparison extends Page {
    * @returns {Promise<boolean>} whether it was done
    */
   async remake(write, { right = this.right, settings = this.rightSettings() } = {}) {
-    const wasPlaying = this.clock.playing;
+    const wasPlaying = this.playback.playing;
     const { Playground } = this.engine;
     const [left] = this.columns;
     const present = left.playground.text();
@@ -133,17 +135,17 @@ export class Comparison extends Page {
         make: () => Playground.fromText(text),
         right,
         settings,
-        atMs: this.clock.wholeMs,
+        atMs: this.playback.wholeMs,
         ready: this.ready,
         whole,
       });
     } catch (error) {
-      this.complain(error);
+      this.reportError(error);
       // Fields show what is, not what was wished.
-      this.emit("kept");
+      this.emit("unchanged");
       return false;
     }
-    if (wasPlaying) this.clock.play();
+    if (wasPlaying) this.playback.play();
     return true;
   }
 
@@ -191,9 +193,14 @@ export class Comparison extends Page {
     ];
     const text = lines.join("\n");
     return this.open({ make: () => this.engine.Playground.fromText(text), right: null, atMs: 0, whole: true }).then(
-      () => this.play(),
-      (error) => this.complain(error),
+      () => this.playback.play(),
+      (error) => this.reportError(error),
     );
+  }
+
+  /** @param {number} count of the nodes that the slider cuts off */
+  setCut(count) {
+    this.cut = count;
   }
 
   /** @param {string} line a line of the header that both share */
@@ -203,46 +210,9 @@ export class Comparison extends Page {
 
   // ---- time
 
-  play() {
-    this.guard(() => this.clock.play());
-  }
-
-  pause() {
-    this.clock.pause();
-  }
-
-  /** @param {number} ms */
-  goTo(ms) {
-    this.clock.ms = ms;
-    for (const run of this.columns) {
-      run.rewind();
-      run.runTo(ms);
-      run.refresh("jump");
-    }
-    this.changed();
-  }
-
   toStart() {
-    this.pause();
-    this.guard(() => this.goTo(0));
-  }
-
-  /** @param {number} ms */
-  runTo(ms) {
-    for (const run of this.runs()) {
-      const former = run.violated().length;
-      if (run.runTo(ms) === 0) continue;
-      run.refresh("play");
-      const violated = run.violated();
-      if (violated.length > former) {
-        this.pause();
-        this.toast(
-          this.t("compare.violated", { name: run.sheet.title, what: violated.slice(former).join(this.t("page.and")) }),
-          "bad",
-        );
-      }
-      this.changed();
-    }
+    this.playback.pause();
+    this.guard(() => this.playback.goTo(0));
   }
 
   // ---- doing
@@ -267,7 +237,7 @@ export class Comparison extends Page {
    */
   act(action) {
     const done = this.guard(() => {
-      const at = this.clock.wholeMs;
+      const at = this.playback.wholeMs;
       for (const run of this.runs()) run.runTo(at);
       const reason = this.refusal(action);
       if (reason !== null) {
@@ -292,28 +262,12 @@ export class Comparison extends Page {
     return done ?? false;
   }
 
-  // ---- the picture
-
-  get isEmpty() {
-    return this.runs().length === 0;
-  }
-
-  /** @param {number} passedMs */
-  tick(passedMs) {
-    return this.clock.tick(passedMs);
-  }
-
-  tellChange() {
-    for (const run of this.runs()) run.emit("change");
-    super.tellChange();
-  }
-
   /**
-   * Says what is wrong where the core says it in words; anything else is a defect.
+   * Says what is wrong where the core says it in words; anything else is an internal error.
    * @param {unknown} error
    */
-  complain(error) {
+  reportError(error) {
     if (isCoreError(error)) this.toast(reasonWords(this, error), "bad");
-    else this.onPanic(error);
+    else this.fail(error);
   }
 }

@@ -1,7 +1,7 @@
 // The notice when a comparison cannot be opened or the core went down: what is wrong, and a way
 // on. Nothing else is opened in its place in silence.
 
-import { isCoreError, isLost } from "../../core/errors.js";
+import { isCoreError, isLost, retry } from "../../core/errors.js";
 import { fill, h, icon } from "../../lib/dom.js";
 
 /** @typedef {import("./comparison.js").Comparison} Comparison */
@@ -11,14 +11,14 @@ import { fill, h, icon } from "../../lib/dom.js";
  * @param {Comparison} page
  * @param {() => Promise<void>} openDefault
  */
-export function createTrouble(host, page, openDefault) {
+export function createErrorDialog(host, page, openDefault) {
   const hide = () => {
     host.hidden = true;
     fill(host);
   };
   /** @param {unknown} error */
   const show = (error) => {
-    if (isLost(error)) return showLost();
+    if (isLost(error)) return showLost(error);
     const isOurs = isCoreError(error);
     const said = isOurs
       ? page.say(error.message)
@@ -55,7 +55,7 @@ export function createTrouble(host, page, openDefault) {
     host.hidden = false;
     openIt.focus({ preventScroll: true });
   };
-  const showLost = () => {
+  const showLost = (/** @type {unknown} */ lost) => {
     const again = h(
       "button",
       {
@@ -64,7 +64,7 @@ export function createTrouble(host, page, openDefault) {
         onclick: async () => {
           hide();
           try {
-            await page.again();
+            await retry(lost);
           } catch (error) {
             show(error);
           }

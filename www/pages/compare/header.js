@@ -46,7 +46,7 @@ export function createHeader(host, page) {
         history.replaceState(null, "", copy.dataset.address);
         page.toast(page.t("compare.inAddressBar"));
       } else {
-        page.complain(error);
+        page.reportError(error);
       }
     }
   }
@@ -70,5 +70,5 @@ export function createHeader(host, page) {
     theme.title = words;
   };
   relabel();
-  for (const event of ["open", "language", "theme"]) page.on(event, relabel);
+  page.on(["open", "language", "theme"], relabel);
 }

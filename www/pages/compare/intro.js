@@ -39,13 +39,13 @@ export function createIntro(host, page, open) {
           if (event.ctrlKey || event.metaKey || event.shiftKey) return;
           event.preventDefault();
           history.replaceState(null, "", address);
-          open(ready).catch((error) => page.complain(error));
+          open(ready).catch((error) => page.reportError(error));
         },
       },
       page.t(`compare.ready.${ready.id}`),
     );
   };
   page.on("open", relabel);
-  page.on("kept", relabel);
+  page.on("unchanged", relabel);
   page.on("language", relabel);
 }

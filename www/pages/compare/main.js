@@ -2,10 +2,10 @@
 // address asks for.
 
 import { fill, h } from "../../lib/dom.js";
-import { applyLanguage, fetchWords, teach } from "../../i18n/i18n.js";
-import { breath } from "../../run/page.js";
+import { applyLanguage, fetchWords, attachTranslator } from "../../i18n/i18n.js";
+import { yieldToBrowser } from "../../run/page.js";
 import { popoverIsOpen } from "../../ui/popover.js";
-import { applyTheme, watchSystemTheme, wantsStillness } from "../../lib/theme.js";
+import { applyTheme, watchSystemTheme, prefersReducedMotion } from "../../lib/theme.js";
 import { createToasts } from "../../ui/toast.js";
 import { readAddress } from "./url.js";
 import { createCap } from "./cap.js";
@@ -19,9 +19,7 @@ import { offered } from "./partners.js";
 import { READY } from "./ready.js";
 import { createSide } from "./side.js";
 import { createTransport } from "./transport.js";
-import { createTrouble } from "./error-dialog.js";
-
-/** @typedef {import("../../run/app.js").App} App */
+import { createErrorDialog } from "./error-dialog.js";
 
 /** The interval at which figures are read out while the runs play. */
 const SPOKEN_EVERY_MS = 8000;
@@ -34,39 +32,38 @@ applyTheme(page.theme);
 boot();
 
 async function boot() {
-  const { show } = createToasts(part("toasts"), /** @type {App} */ (/** @type {unknown} */ (page)));
-  page.toast = show;
-  const trouble = createTrouble(part("trouble"), page, openDefault);
-  page.onPanic = (error) => {
+  createToasts(part("toasts"), page);
+  const errorDialog = createErrorDialog(part("trouble"), page, openDefault);
+  page.on("failure", (error) => {
     console.error(error);
-    page.pause();
-    trouble.show(error);
-  };
+    page.playback.pause();
+    errorDialog.show(error);
+  });
   // English stands in if they cannot be fetched.
-  const words = Promise.all([fetchWords(page.language).catch(() => {}), teach(page, page)]).then(() =>
+  const words = Promise.all([fetchWords(page.language).catch(() => {}), attachTranslator(page, page)]).then(() =>
     applyLanguage(page.language),
   );
   try {
     // Errors are told in the person's language, too.
     await start().finally(() => words);
   } catch (error) {
-    trouble.show(error);
+    errorDialog.show(error);
     return;
   }
   // A debugging handle, for the console and for tests; nothing of the page depends on it.
   Object.assign(globalThis, { consensusComparison: page });
-  await breath();
+  await yieldToBrowser();
   createHeader(part("header"), page);
   createIntro(part("intro"), page, openReady);
   createTransport(part("bar"), part("faults"), page);
   createCommon(part("common"), page);
-  const sides = [createSide(part("left"), page, 0), createSide(part("right"), page, 1)];
+  createSide(part("left"), page, 0);
+  createSide(part("right"), page, 1);
   createCap(part("cap"), page);
   createSpeech(part("spoken"));
   createKeys();
-  page.draw = (wallMs) => sides.map((side) => side.draw(wallMs)).includes(true);
   page.on("open", () => {
-    trouble.hide();
+    errorDialog.hide();
     document.body.classList.add("ready");
   });
   page.on("language", () => applyLanguage(page.language));
@@ -75,7 +72,7 @@ async function boot() {
   window.addEventListener("hashchange", () => {
     if (location.hash.length > 1) openAddress();
   });
-  await breath();
+  await yieldToBrowser();
   await openAddress();
 
   async function openAddress() {
@@ -88,9 +85,9 @@ async function boot() {
       }
       await page.open(asked);
       // A link stands still at its moment: that is what it is about.
-      if (page.clock.ms === 0) playIfMoving();
+      if (page.playback.simMs === 0) playIfMoving();
     } catch (error) {
-      trouble.show(error);
+      errorDialog.show(error);
     }
   }
 }
@@ -107,7 +104,7 @@ async function openDefault() {
 }
 
 function playIfMoving() {
-  if (!wantsStillness()) page.play();
+  if (!prefersReducedMotion()) page.playback.play();
 }
 
 /** @param {HTMLElement} host an element that is read out politely */
@@ -115,7 +112,7 @@ function createSpeech(host) {
   let spokenMs = 0;
   const speak = () => {
     const now = performance.now();
-    if (page.clock.playing && now - spokenMs < SPOKEN_EVERY_MS) return;
+    if (page.playback.playing && now - spokenMs < SPOKEN_EVERY_MS) return;
     spokenMs = now;
     const sentences = page.runs().map(figuresSentence);
     if (host.textContent === sentences.join("")) return;
@@ -137,8 +134,7 @@ function createKeys() {
     const ownsKeys = target instanceof HTMLElement && target.matches("textarea, select, input, button, a, summary");
     if (event.key === " " && !ownsKeys) {
       event.preventDefault();
-      if (page.clock.playing) page.pause();
-      else page.play();
+      page.playback.toggle();
     }
     if (event.key === "Home" && !ownsKeys) {
       event.preventDefault();

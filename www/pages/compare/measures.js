@@ -18,19 +18,24 @@ const NOTHING = "–";
 export function figures(run) {
   const { messages, called, answered, hops, latencyMs, reads, stale, behindMost } = run.metrics;
   const number = (/** @type {number} */ value, /** @type {number} */ digits) =>
-    value.toLocaleString(run.language, { minimumFractionDigits: digits, maximumFractionDigits: digits });
+    value.toLocaleString(run.page.language, { minimumFractionDigits: digits, maximumFractionDigits: digits });
   const each = (/** @type {number} */ sum, /** @type {number} */ digits) =>
     answered > 0 ? number(sum / answered, digits) : NOTHING;
-  const unit = answered > 0 ? run.t("compare.unit.ms") : "";
+  const unit = answered > 0 ? run.page.t("compare.unit.ms") : "";
   return [
     { key: "messages", value: each(messages, 1), of: "", bad: false },
     { key: "trips", value: each(hops / 2, 1), of: "", bad: false },
     { key: "latency", value: each(latencyMs, 0), of: unit, bad: false },
-    { key: "answered", value: number(answered, 0), of: run.t("compare.of", { count: number(called, 0) }), bad: false },
+    {
+      key: "answered",
+      value: number(answered, 0),
+      of: run.page.t("compare.of", { count: number(called, 0) }),
+      bad: false,
+    },
     {
       key: "stale",
       value: reads > 0 ? number(stale, 0) : NOTHING,
-      of: reads > 0 ? run.t("compare.of", { count: number(reads, 0) }) : "",
+      of: reads > 0 ? run.page.t("compare.of", { count: number(reads, 0) }) : "",
       bad: stale > 0,
     },
     { key: "behind", value: reads > 0 ? number(behindMost, 0) : NOTHING, of: "", bad: behindMost > 0 },
@@ -43,7 +48,7 @@ export function figures(run) {
  */
 export function showFigures(host, run) {
   const shown = figures(run);
-  const key = `${run.language} ${shown.map(({ value, of }) => value + of).join("|")}`;
+  const key = `${run.page.language} ${shown.map(({ value, of }) => value + of).join("|")}`;
   if (host.dataset.shown === key) return;
   host.dataset.shown = key;
   fill(
@@ -54,9 +59,9 @@ export function showFigures(host, run) {
         {
           class: `figure${figure.bad ? " bad" : ""}`,
           data: { figure: figure.key },
-          title: run.t(`compare.figure.${figure.key}Hint`),
+          title: run.page.t(`compare.figure.${figure.key}Hint`),
         },
-        h("dt", null, run.t(`compare.figure.${figure.key}`)),
+        h("dt", null, run.page.t(`compare.figure.${figure.key}`)),
         h("dd", null, h("b", null, figure.value), figure.of ? h("span", null, ` ${figure.of}`) : null),
       ),
     ),
@@ -70,7 +75,7 @@ export function showFigures(host, run) {
 export function figuresSentence(run) {
   const { answered, called, stale, reads } = run.metrics;
   const [messages, trips, latency] = figures(run);
-  return run.t("compare.figuresSentence", {
+  return run.page.t("compare.figuresSentence", {
     name: run.sheet.title,
     answered,
     called,

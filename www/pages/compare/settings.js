@@ -74,7 +74,7 @@ export function createSettings(page, place) {
   };
 
   page.on("open", update);
-  page.on("kept", update);
+  page.on("unchanged", update);
   page.on("language", update);
   return { summary, body };
 }

@@ -1,7 +1,7 @@
 // One side of the comparison as it is seen: which protocol, what it promises, its settings, the
 // stage, what happened last, the figures, and the invariants that are broken.
 
-import { nodeName } from "../../stage/buttons.js";
+import { nodeName } from "../../stage/names.js";
 import { fill, h, icon } from "../../lib/dom.js";
 import { Stage } from "../../stage/stage.js";
 import { protocols } from "./load.js";
@@ -10,7 +10,6 @@ import { createSettings } from "./settings.js";
 
 /**
  * @typedef {import("./comparison.js").Comparison} Comparison
- * @typedef {import("../../run/app.js").App} App
  */
 
 /** Figures that change with every message are shown at the pace of the eye. */
@@ -22,7 +21,6 @@ const NODES_EVERY_MS = 1500;
  * @param {HTMLElement} host
  * @param {Comparison} page
  * @param {number} place 0 for left, 1 for right
- * @returns {{draw(wallMs: number): boolean}}
  */
 export function createSide(host, page, place) {
   const run = page.columns[place];
@@ -52,11 +50,7 @@ export function createSide(host, page, place) {
     nodes,
   );
 
-  // The stage asks an app for its picture and its words; a column answers the same.
-  const stage = new Stage(picture, /** @type {App} */ (/** @type {unknown} */ (run)), {
-    watched: true,
-    label: "compare.stage",
-  });
+  new Stage(picture, page, run, { watched: true, label: "compare.stage" });
   let shownLastMs = 0,
     namedMs = 0;
 
@@ -65,7 +59,7 @@ export function createSide(host, page, place) {
       alone.href = `./#${run.playground.link(true).replace(/^#/, "")}`;
     } catch (error) {
       event.preventDefault();
-      page.complain(error);
+      page.reportError(error);
     }
   });
 
@@ -124,26 +118,23 @@ export function createSide(host, page, place) {
       fill(broken, icon("warning", 15), words);
     }
     const now = performance.now();
-    if (!page.clock.playing || now - shownLastMs > LAST_EVERY_MS) {
+    if (!page.playback.playing || now - shownLastMs > LAST_EVERY_MS) {
       shownLastMs = now;
-      const text = run.words(run.frame.note) || run.frame.last.text || page.t("compare.nothingYet");
+      const text = page.words(run.frame.note) || run.frame.last.text || page.t("compare.nothingYet");
       if (last.textContent !== text) last.textContent = text;
     }
-    if (!page.clock.playing || now - namedMs > NODES_EVERY_MS) {
+    if (!page.playback.playing || now - namedMs > NODES_EVERY_MS) {
       namedMs = now;
-      const app = /** @type {App} */ (/** @type {unknown} */ (run));
       fill(
         nodes,
-        run.frame.nodes.map((_, node) => h("li", null, nodeName(app, node))),
+        run.frame.nodes.map((_, node) => h("li", null, nodeName(page, run, node))),
       );
     }
   };
   page.on("open", relabel);
-  page.on("kept", relabel);
+  page.on("unchanged", relabel);
   page.on("language", relabel);
   page.on("change", update);
-  page.on("play", () => page.changed());
-  return { draw: (wallMs) => (run.playground ? stage.draw(wallMs) : false) };
 }
 
 /** @param {string} message */

@@ -24,13 +24,13 @@ export function createTransport(host, list, page) {
   const playWords = h("span", { class: "wide-only" });
   const play = h(
     "button",
-    { type: "button", class: "play", onclick: () => (page.clock.playing ? page.pause() : page.play()) },
+    { type: "button", class: "play", onclick: () => page.playback.toggle() },
     playIcon,
     playWords,
   );
   const speed = h(
     "select",
-    { class: "edge", onchange: () => page.clock.setSpeed(Number(speed.value)) },
+    { class: "edge", onchange: () => page.playback.setSpeed(Number(speed.value)) },
     SPEEDS.map((value) => h("option", { value: String(value) }, `${value === 0.5 ? "½" : value}×`)),
   );
   const clock = h("span", { class: "num position" });
@@ -71,13 +71,13 @@ export function createTransport(host, list, page) {
     showScenario();
   };
   const showPlaying = () => {
-    const { playing } = page.clock;
+    const { playing } = page.playback;
     fill(playIcon, icon(playing ? "pause" : "play", 15));
     playWords.textContent = page.t(playing ? "bar.pause" : "bar.play");
     play.classList.toggle("playing", playing);
     play.setAttribute("aria-label", playWords.textContent);
     play.title = page.t("bar.playHint");
-    speed.value = String(page.clock.speed);
+    speed.value = String(page.playback.speed);
   };
   const showScenario = () => {
     const [left] = page.columns;
@@ -95,17 +95,17 @@ export function createTransport(host, list, page) {
     showFaults(list, page);
   };
   const showMoment = () => {
-    const text = page.t("bar.ms", { ms: page.clock.wholeMs.toLocaleString("en") });
+    const text = page.t("bar.ms", { ms: page.playback.wholeMs.toLocaleString("en") });
     if (clock.textContent !== text) clock.textContent = text;
-    start.disabled = page.clock.ms === 0;
+    start.disabled = page.playback.simMs === 0;
     const isWhole = page.columns[0].frame?.cuts.every((row) => row.length === 0) ?? true;
     heal.button.setAttribute("aria-disabled", String(isWhole));
     for (const item of list.children) {
-      item.classList.toggle("past", Number(item.getAttribute("data-at")) <= page.clock.wholeMs);
+      item.classList.toggle("past", Number(item.getAttribute("data-at")) <= page.playback.wholeMs);
     }
   };
   page.on("open", relabel);
-  page.on("kept", relabel);
+  page.on("unchanged", relabel);
   page.on("language", relabel);
   page.on("play", showPlaying);
   page.on("act", showScenario);

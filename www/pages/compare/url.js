@@ -2,7 +2,7 @@
 // the right, its settings, the moment, and the slider's place.
 
 import { pageAddress } from "../../lib/root.js";
-import { decodeHash } from "../../run/saved-runs.js";
+import { decodeHash } from "../../lib/query.js";
 import { READY } from "./ready.js";
 
 /** @typedef {import("./comparison.js").Comparison} Comparison */
@@ -79,7 +79,7 @@ function wrong(message) {
  */
 export function addressOf(page) {
   const [left] = page.columns;
-  const query = new URLSearchParams({ with: page.right, at: String(page.clock.wholeMs) });
+  const query = new URLSearchParams({ with: page.right, at: String(page.playback.wholeMs) });
   if (page.cut !== null) query.set("cut", String(page.cut));
   for (const [id, value] of Object.entries(page.rightSettings())) query.set(SETTING + id, value);
   return `${pageAddress()}?${query}#${left.playground.link(true).replace(/^#/, "")}`;

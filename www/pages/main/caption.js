@@ -1,9 +1,8 @@
 // The sentence above the stage: the narration of the moment, or what to watch. Its letters get smaller where it is
 // long; its place stays as high as it is.
 
-import { deedWords } from "../../run/undo.js";
+import { actionWords } from "../../run/undo.js";
 import { fill, h, icon } from "../../lib/dom.js";
-import { whenOpened } from "../../ui/overlay-loader.js";
 
 /** The number of font sizes in the sheet. */
 const SIZES = 3;
@@ -11,11 +10,12 @@ const SIZES = 3;
 /**
  * @param {HTMLElement} host
  * @param {import("../../run/app.js").App} app
+ * @param {import("./overlays.js").Overlays} overlays
  */
-export function createSentence(host, app) {
+export function createCaption(host, app, overlays) {
   const said = h("span");
   const pen = h("button", { type: "button", class: "plain square pen" }, icon("pen", 15));
-  pen.addEventListener("click", () => whenOpened(app, ({ openWriting }) => openWriting(app)));
+  pen.addEventListener("click", () => overlays.open(({ openNotesForm }) => openNotesForm(app)));
   const words = h("p", { class: "sentence-words" }, said, " ", pen);
   fill(host, words);
   const fit = () => {
@@ -25,14 +25,14 @@ export function createSentence(host, app) {
     }
   };
   const update = () => {
-    const { headline } = app;
-    const { note } = app.frame;
-    const { last } = app.deeds;
+    const { headline } = app.run;
+    const { note } = app.run.frame;
+    const { last } = app.undo;
     // A narration that was written for another course of things does not hold after it was changed.
     const isChanged = last !== null && (note === null || note.index < last.index);
     const told = isChanged
-      ? deedWords(app, last.action)
-      : app.words(note) || app.words(app.about.about) || app.t("sentence.nothing");
+      ? actionWords(app, last.action)
+      : app.words(note) || app.words(app.run.about.about) || app.t("sentence.nothing");
     const text = headline?.words ?? told;
     const className = `sentence-words ${headline?.mood ?? ""}`;
     if (words.className !== className) words.className = className;
@@ -44,7 +44,7 @@ export function createSentence(host, app) {
     pen.setAttribute("aria-label", app.t("sentence.write"));
     pen.title = app.t("sentence.write");
   };
-  for (const event of ["open", "language"]) app.on(event, relabel);
+  app.on(["open", "language"], relabel);
   app.on("change", update);
   app.on("headline", update);
   new ResizeObserver(fit).observe(host);

@@ -1,6 +1,6 @@
-// The way to the course, which is fetched when somebody asks for it.
+// Loads the course when it is first asked for.
 
-import { isCoreError, isLost, whyOf } from "../../core/errors.js";
+import { isCoreError, isLost, whyOf, withRetry } from "../../core/errors.js";
 import { fetchWords } from "../../i18n/i18n.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -26,25 +26,24 @@ async function course(app) {
  * Opens the list of lessons below a button.
  * @param {App} app
  * @param {HTMLElement} button
- * @param {(error: import("../../core/types.js").CoreError) => void} onTrouble
+ * @param {(error: import("../../core/types.js").CoreError) => void} onError
  */
-export async function openCourse(app, button, onTrouble) {
+export async function openCourse(app, button, onError) {
   try {
-    await (await course(app)).openList(app, button, onTrouble);
+    await (await course(app)).openList(app, button, onError);
   } catch (error) {
-    app.again = () => openCourse(app, button, onTrouble);
+    withRetry(error, () => openCourse(app, button, onError));
     if (isCoreError(error)) app.toast(error.message, "bad");
-    else app.onPanic(error);
+    else app.fail(error);
   }
 }
 
 /** Begins the questions in free play. @param {App} app */
 export async function openQuiz(app) {
   try {
-    if (app.playground) (await course(app)).openQuiz(app);
+    if (app.run.playground) (await course(app)).openQuiz(app);
   } catch (error) {
-    app.again = () => openQuiz(app);
-    app.complain(error);
+    app.reportError(withRetry(error, () => openQuiz(app)));
   }
 }
 
@@ -58,7 +57,6 @@ export async function openLesson(app, id, step = 0) {
   try {
     await (await course(app)).openItem(app, id, step);
   } catch (error) {
-    app.again = () => openLesson(app, id, step);
-    throw error;
+    throw withRetry(error, () => openLesson(app, id, step));
   }
 }

@@ -1,24 +1,16 @@
-// The way to the text of the protocol that is shown, beside the run's name; there is none where it is built in.
+// The button beside the run's name that opens the source of a user-defined protocol.
 
 import { h, icon } from "../../lib/dom.js";
-import { fetchMore, isMoreThere } from "../../core/engine.js";
+import { fetchMore } from "../../core/engine.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
-/**
- * True if the protocol that is shown is a text.
- * @param {App} app
- */
-export function hasText(app) {
-  return isMoreThere() && app.playground?.program() !== undefined;
-}
-
 /** @param {App} app */
-export function showWay(app) {
+export function createEditButton(app) {
   const words = h("span", { class: "wide-only" });
   const button = h(
     "button",
-    { type: "button", class: "plain with-icon to-text", hidden: true, onclick: () => app.showTab("protocol") },
+    { type: "button", class: "plain with-icon to-text", hidden: true, onclick: () => app.panels.show("protocol") },
     icon("command", 14),
     words,
   );
@@ -26,8 +18,8 @@ export function showWay(app) {
   const show = () => {
     words.textContent = button.title = app.t("protocol.edit");
     button.setAttribute("aria-label", button.title);
-    button.hidden = !hasText(app) || app.tab === "protocol";
+    button.hidden = !app.run.hasSource || app.panels.current === "protocol";
   };
-  for (const event of ["open", "language", "tab"]) app.on(event, show);
+  app.on(["open", "language", "panel"], show);
   fetchMore().then(show, () => {});
 }

@@ -1,11 +1,11 @@
-// The notice when a link cannot be opened or the core went down: what happened, and ways on. It
-// stands in the place of the stage; nothing else is opened in silence.
+// The dialog for a link that cannot be opened, a lost connection or a panic of the core: what happened, and what the
+// user can do. It covers the stage; nothing else is opened silently.
 
 import { fill, h, icon } from "../../lib/dom.js";
-import { isCoreError, isLost } from "../../core/errors.js";
+import { isCoreError, isLost, retry } from "../../core/errors.js";
 import { fetchMore } from "../../core/engine.js";
 import { pageAddress } from "../../lib/root.js";
-import { openDefault, restoreSession, savedSession } from "../../run/saved-runs.js";
+import { DEFAULT_SCENARIO } from "./url.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
@@ -14,7 +14,7 @@ import { openDefault, restoreSession, savedSession } from "../../run/saved-runs.
  * @param {App} app
  * @returns {{showRefusal(error: import("../../core/types.js").CoreError): void, showPanic(error: unknown): Promise<void>, hide(): void}}
  */
-export function createTrouble(host, app) {
+export function createErrorDialog(host, app) {
   const hide = () => {
     host.hidden = true;
     fill(host);
@@ -25,7 +25,7 @@ export function createTrouble(host, app) {
     const first = host.querySelector("button");
     if (first instanceof HTMLElement) first.focus({ preventScroll: true });
   };
-  const way = (/** @type {string} */ words, /** @type {() => unknown} */ run, primary = false) =>
+  const button = (/** @type {string} */ words, /** @type {() => unknown} */ run, primary = false) =>
     h(
       "button",
       {
@@ -57,16 +57,16 @@ export function createTrouble(host, app) {
       h(
         "div",
         { class: "buttons" },
-        way(
+        button(
           app.t("trouble.openDefault"),
           () => {
             history.replaceState(null, "", location.pathname);
-            return openDefault(app);
+            return app.run.openScenario(DEFAULT_SCENARIO);
           },
           true,
         ),
-        savedSession() ? way(app.t("trouble.restore"), () => restoreSession(app)) : null,
-        app.playground ? way(app.t("trouble.stay"), () => {}) : null,
+        app.savedRuns.list().length > 0 ? button(app.t("trouble.restore"), () => app.savedRuns.restore()) : null,
+        app.run.playground ? button(app.t("trouble.stay"), () => {}) : null,
       ),
     );
   };
@@ -88,21 +88,21 @@ export function createTrouble(host, app) {
         h(
           "div",
           { class: "buttons" },
-          way(app.t("trouble.again"), () => app.again(), true),
-          app.playground ? way(app.t("trouble.stay"), () => {}) : null,
+          button(app.t("trouble.again"), () => retry(error), true),
+          app.run.playground ? button(app.t("trouble.stay"), () => {}) : null,
         ),
       );
       return;
     }
     await fetchMore().catch(() => {});
     const message = panicMessage() ?? (error instanceof Error ? error.message : String(error));
-    const { safeText } = app;
+    const { recoveryText } = app.run;
     /** @type {any} */
     let recovered = null;
-    let safeLink = app.safeLink;
+    let link = app.run.recoveryLink;
     try {
-      recovered = app.recover();
-      safeLink = recovered.link(true);
+      recovered = app.run.recover();
+      link = recovered.link(true);
     } catch (again) {
       // It goes down again on the way: what was kept safe must do.
       console.error(again);
@@ -126,19 +126,19 @@ export function createTrouble(host, app) {
       title(app.t("trouble.panic")),
       h("p", null, app.t("trouble.panicWhat")),
       h("pre", { class: "panic", lang: "en" }, message),
-      safeLink ? box(app.t("trouble.momentBefore"), linkAddress(safeLink)) : null,
-      safeText ? box(app.t("trouble.text2"), safeText) : null,
+      link ? box(app.t("trouble.momentBefore"), linkAddress(link)) : null,
+      recoveryText ? box(app.t("trouble.text2"), recoveryText) : null,
       h(
         "div",
         { class: "buttons" },
         recovered
-          ? way(app.t("trouble.goOn"), () => app.goOnWith(recovered), true)
-          : safeLink
-            ? way(app.t("trouble.goOn"), () => app.openLink(safeLink), true)
-            : safeText
-              ? way(app.t("trouble.goOn"), () => app.openText(safeText), true)
+          ? button(app.t("trouble.goOn"), () => app.run.resume(recovered), true)
+          : link
+            ? button(app.t("trouble.goOn"), () => app.run.openLink(link), true)
+            : recoveryText
+              ? button(app.t("trouble.goOn"), () => app.run.openText(recoveryText), true)
               : null,
-        way(app.t("trouble.openDefault"), () => openDefault(app)),
+        button(app.t("trouble.openDefault"), () => app.run.openScenario(DEFAULT_SCENARIO)),
       ),
     );
   };

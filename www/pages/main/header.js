@@ -1,32 +1,32 @@
 // The header: a new run, the course, the share panel, and what is asked for rarely behind one button.
 
 import { fill, h, icon } from "../../lib/dom.js";
-import { whenOpened } from "../../ui/overlay-loader.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
 /**
  * @param {HTMLElement} host
  * @param {App} app
- * @param {(error: import("../../core/types.js").CoreError) => void} onTrouble
+ * @param {import("./overlays.js").Overlays} overlays
+ * @param {(error: import("../../core/types.js").CoreError) => void} onError
  * @returns {{more: HTMLElement}} the button that the help opens at
  */
-export function createHeader(host, app, onTrouble) {
+export function createHeader(host, app, overlays, onError) {
   const about = h("span", { class: "header-about wide-only" });
   const newRun = h("button", {
     type: "button",
     id: "new-run",
     class: "edge with-icon",
     "aria-haspopup": "dialog",
-    onclick: () => whenOpened(app, ({ forms }) => void forms(app).then(({ openNewRun }) => openNewRun(app, onTrouble))),
+    onclick: () => overlays.open(({ forms }) => void forms(app).then(({ openNewRun }) => openNewRun(app, onError))),
   });
   const course = h("button", { type: "button", class: "plain wide-only", "aria-haspopup": "dialog" });
-  course.addEventListener("click", () => whenOpened(app, ({ openCourse }) => openCourse(app, course, onTrouble)));
+  course.addEventListener("click", () => overlays.open(({ openCourse }) => openCourse(app, course, onError)));
   const share = h("button", {
     type: "button",
     id: "share",
     class: "plain with-icon",
-    onclick: () => app.showTab("share"),
+    onclick: () => app.panels.show("share"),
   });
   const language = h("button", {
     type: "button",
@@ -34,7 +34,7 @@ export function createHeader(host, app, onTrouble) {
     onclick: () => app.setLanguage(app.language === "zh" ? "en" : "zh"),
   });
   const more = h("button", { type: "button", class: "plain square", "aria-haspopup": "dialog" }, icon("more"));
-  more.addEventListener("click", () => whenOpened(app, ({ openMore }) => openMore(app, more, onTrouble)));
+  more.addEventListener("click", () => overlays.open(({ openOverflowMenu }) => openOverflowMenu(app, more, onError)));
   fill(
     host,
     h("h1", null, "Consensus Playground"),

@@ -1,6 +1,5 @@
 // The keyboard: single keys that act while focus is not in a field. The help lists them.
 
-import { popoverIsOpen, whenOpened } from "../../ui/overlay-loader.js";
 import { inboxes, takeItem } from "../../stage/inbox.js";
 import { askAsClient } from "./transport.js";
 
@@ -11,20 +10,21 @@ const DELAY_MS = 50;
 
 /**
  * @param {App} app
- * @param {import("../../stage/stage.js").Stage} stage
+ * @param {import("../../stage/controls.js").StageControls} controls
+ * @param {import("./overlays.js").Overlays} overlays
  * @param {HTMLElement} helpButton
  */
-export function createKeys(app, stage, helpButton) {
+export function createKeys(app, controls, overlays, helpButton) {
   document.addEventListener("keydown", (event) => {
-    if (event.defaultPrevented || event.altKey || !app.playground || popoverIsOpen() || ownsKeys(event)) return;
+    if (event.defaultPrevented || event.altKey || !app.run.playground || overlays.isOpen || ownsKeys(event)) return;
     if (event.ctrlKey || event.metaKey) {
       if (event.key !== "z") return;
       event.preventDefault();
-      void app.deeds.undo().then((isDone) => isDone || app.toast(app.t("toast.nothingDone")));
+      void app.undo.pop().then((isDone) => isDone || app.toast(app.t("toast.nothingDone")));
       return;
     }
-    if (event.key === "Escape" && stage.gestures.cutting) return stage.gestures.setCutting(false);
-    const run = handler(app, stage, helpButton, event);
+    if (event.key === "Escape" && controls.gestures.cutting) return controls.gestures.setCutting(false);
+    const run = handler(app, controls, () => overlays.open(({ openHelp }) => openHelp(app, helpButton)), event);
     if (!run) return;
     event.preventDefault();
     run();
@@ -51,37 +51,37 @@ function ownsKeys(event) {
 
 /**
  * @param {App} app
- * @param {import("../../stage/stage.js").Stage} stage
- * @param {HTMLElement} helpButton
+ * @param {import("../../stage/controls.js").StageControls} controls
+ * @param {() => void} help
  * @param {KeyboardEvent} event
  * @returns {(() => void) | undefined}
  */
-function handler(app, stage, helpButton, event) {
-  const node = app.selection?.type === "node" ? app.selection.node : -1;
-  const { nodes, cursor } = app.frame;
+function handler(app, controls, help, event) {
+  const node = app.run.selection?.type === "node" ? app.run.selection.node : -1;
+  const { nodes, cursor } = app.run.frame;
   const state = nodes[node];
   if (/^[1-9]$/.test(event.key)) return () => selectNode(app, Number(event.key) - 1);
   switch (event.key) {
     case " ":
-      return () => (app.playing ? app.pause() : app.play());
+      return () => app.playback.toggle();
     case "ArrowRight":
-      return () => app.step(1);
+      return () => app.playback.step(1);
     case "ArrowLeft":
-      return () => app.step(-1);
+      return () => app.playback.step(-1);
     case "Home":
-      return () => app.seek(cursor.branch, 0);
+      return () => app.playback.seek(cursor.branch, 0);
     case "End":
-      return () => app.seek(cursor.branch, cursor.length);
+      return () => app.playback.seek(cursor.branch, cursor.length);
     case "ArrowDown":
       return () => selectNode(app, (node + 1) % nodes.length);
     case "ArrowUp":
       return () => selectNode(app, (Math.max(0, node) + nodes.length - 1) % nodes.length);
     case "Enter":
-      return node >= 0 ? () => stage.openNode(node) : undefined;
+      return node >= 0 ? () => controls.openNode(node) : undefined;
     case "c":
-      return needNode(app, state, () => app.act({ type: state.status === "down" ? "restart" : "crash", node }));
+      return needNode(app, state, () => app.run.act({ type: state.status === "down" ? "restart" : "crash", node }));
     case "p":
-      return needNode(app, state, () => app.act({ type: state.status === "paused" ? "resume" : "pause", node }));
+      return needNode(app, state, () => app.run.act({ type: state.status === "paused" ? "resume" : "pause", node }));
     case "d":
       return needNode(app, state, () => takeNext(app, node, "deliver"));
     case "x":
@@ -93,14 +93,14 @@ function handler(app, stage, helpButton, event) {
     case "t":
       return needNode(app, state, () => takeNext(app, node, "timer"));
     case "r":
-      return () => askAsClient(app, stage);
+      return () => askAsClient(app, controls);
     case "b":
       return () => nextBranch(app);
     case "s":
-      return () => app.showTab("share");
+      return () => app.panels.show("share");
     case "?":
     case "/":
-      return () => help(app, helpButton);
+      return help;
     default:
       return undefined;
   }
@@ -120,9 +120,9 @@ function needNode(app, state, run) {
  * @param {number} node
  */
 function selectNode(app, node) {
-  if (node < 0 || node >= app.frame.nodes.length) return;
-  app.select({ type: "node", node });
-  app.showTab("inspector");
+  if (node < 0 || node >= app.run.frame.nodes.length) return;
+  app.run.select({ type: "node", node });
+  app.panels.show("inspector");
   const button = document.querySelector(`[data-endpoint="${node}"]`);
   if (button instanceof HTMLElement && document.activeElement?.matches("[data-endpoint]"))
     button.focus({ preventScroll: true });
@@ -138,25 +138,17 @@ function takeNext(app, node, what) {
   const item = items.find(({ type }) => type === (what === "timer" ? "timer" : "message"));
   if (!item) app.toast(app.t(what === "timer" ? "toast.noTimer" : "toast.noMessage"));
   else if (item.type !== "message" || what === "deliver") takeItem(app, item);
-  else if (what === "delay") app.act({ type: "delay", message: item.id, byMs: DELAY_MS });
-  else app.act({ type: what === "duplicate" ? "duplicate" : "drop", message: item.id });
+  else if (what === "delay") app.run.act({ type: "delay", message: item.id, byMs: DELAY_MS });
+  else app.run.act({ type: what === "duplicate" ? "duplicate" : "drop", message: item.id });
 }
 
 /** @param {App} app */
 function nextBranch(app) {
-  const { branch, branches, index } = app.frame.cursor;
+  const { branch, branches, index } = app.run.frame.cursor;
   if (branches < 2) {
     app.toast(app.t("toast.oneBranch"));
     return;
   }
-  const ids = app.playground.branches().map((/** @type {{id: number}} */ { id }) => id);
-  app.seek(ids[(ids.indexOf(branch) + 1) % ids.length], index);
-}
-
-/**
- * @param {App} app
- * @param {HTMLElement} button
- */
-function help(app, button) {
-  whenOpened(app, ({ openHelp }) => openHelp(app, button));
+  const ids = app.run.playground.branches().map((/** @type {{id: number}} */ { id }) => id);
+  app.playback.seek(ids[(ids.indexOf(branch) + 1) % ids.length], index);
 }

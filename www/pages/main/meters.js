@@ -28,11 +28,7 @@ export function createMeters(host, app) {
       meters.map((meter) => meterRow(meter, app.t("meters.of", { value: meter.value, of: meter.of }))),
     );
   });
-  for (const event of ["refresh", "language"]) {
-    app.on(event, () => {
-      isNew = true;
-    });
-  }
+  app.on(["refresh", "language"], () => (isNew = true));
   app.on("change", update);
 }
 
@@ -43,7 +39,7 @@ export function createMeters(host, app) {
  */
 function measured(app) {
   try {
-    return app.playground?.meters() ?? null;
+    return app.run.playground?.meters() ?? null;
   } catch {
     return null;
   }

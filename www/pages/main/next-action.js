@@ -1,6 +1,6 @@
 // The next action, in a few words: the recorded action, or else what is due first by itself.
 
-import { endpointName } from "../../stage/buttons.js";
+import { endpointName } from "../../stage/names.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -15,15 +15,15 @@ const FATES = new Map([
 
 /** @param {App} app @returns {string} nothing where nothing is left to happen */
 export function nextWords(app) {
-  const { branch, index, length } = app.frame.cursor;
+  const { branch, index, length } = app.run.frame.cursor;
   // While a lesson tells a run, what comes is to be guessed.
-  if (app.toldUntil <= index) return "";
+  if (app.lesson.revealedUntil <= index) return "";
   if (index < length) {
-    const row = app.playground.diagram(branch, index, index + 1);
+    const row = app.run.playground.diagram(branch, index, index + 1);
     const fate = FATES.get(row[CODE]);
-    return (fate && flight(app, MESSAGE.id, row[MESSAGE_ID], fate)) || app.playground.describe(branch, index);
+    return (fate && flight(app, MESSAGE.id, row[MESSAGE_ID], fate)) || app.run.playground.describe(branch, index);
   }
-  const due = app.playground.nextMs();
+  const due = app.run.playground.nextMs();
   return due === undefined ? "" : flight(app, MESSAGE.dueMs, due) || timeout(app, due);
 }
 
@@ -35,13 +35,13 @@ export function nextWords(app) {
  * @param {string} [fate]
  */
 function flight(app, column, wanted, fate) {
-  const { messages } = app.frame;
+  const { messages } = app.run.frame;
   for (let at = 0; at < messages.length; at += MESSAGE_STRIDE) {
     if (messages[at + column] !== wanted) continue;
     const words = {
-      from: endpointName(app, messages[at + MESSAGE.from]),
-      to: endpointName(app, messages[at + MESSAGE.to]),
-      what: app.playground.label(messages[at + MESSAGE.id])?.short ?? "",
+      from: endpointName(app.run, messages[at + MESSAGE.from]),
+      to: endpointName(app.run, messages[at + MESSAGE.to]),
+      what: app.run.playground.label(messages[at + MESSAGE.id])?.short ?? "",
     };
     return app.t(fate ?? (messages[at + MESSAGE.lost] ? "bar.isLost" : "bar.arrives"), words);
   }
@@ -53,7 +53,7 @@ function flight(app, column, wanted, fate) {
  * @param {number} due
  */
 function timeout(app, due) {
-  for (const { name, timers } of app.frame.nodes) {
+  for (const { name, timers } of app.run.frame.nodes) {
     const timer = timers.find(({ dueMs }) => dueMs === due);
     if (timer) return app.t("bar.runsOut", { node: name, timer: timer.name });
   }

@@ -1,44 +1,43 @@
 // Rare commands, behind one button of the header: comparing, the run's settings and text, a history
 // to be judged, keys, colours and language.
 
-import { tellNotFetched } from "../../core/errors.js";
 import { openCourse, openQuiz } from "./course-loader.js";
 import { h, icon } from "../../lib/dom.js";
 import { fetchMore, isMoreThere } from "../../core/engine.js";
 import { openHelp } from "./help.js";
-import { openPace } from "./speed-menu.js";
+import { openSpeedMenu } from "./speed-menu.js";
 import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
-import { keepSettings } from "../../run/saved-runs.js";
+import { pageSettings } from "../../lib/query.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
 /**
  * @param {App} app
  * @param {HTMLElement} button
- * @param {(error: import("../../core/types.js").CoreError) => void} onTrouble
+ * @param {(error: import("../../core/types.js").CoreError) => void} onError
  */
-export function openMore(app, button, onTrouble) {
+export function openOverflowMenu(app, button, onError) {
   const panel = openMenu(button.getBoundingClientRect(), { title: app.t("header.more") }, [
     { content: compareRow(app) },
     {
       label: app.t("header.course"),
       icon: "steps",
       hint: app.t("header.courseHint"),
-      run: () => void openCourse(app, button, onTrouble),
+      run: () => void openCourse(app, button, onError),
     },
     {
       label: app.t("more.history"),
       icon: "check",
       hint: app.t("more.historyHint"),
-      run: () => app.showTab("consistency"),
+      run: () => app.panels.show("consistency"),
     },
     { heading: app.t("more.run") },
-    { label: app.t("more.nodes"), icon: "inbox", run: () => app.showTab("inspector") },
-    { label: app.t("tabs.settings"), icon: "timer", run: () => app.showTab("settings") },
-    { label: app.t("more.text"), icon: "command", run: () => app.showTab("scenario") },
-    { label: app.t("more.protocol"), icon: "pen", run: () => app.showTab("protocol") },
+    { label: app.t("more.nodes"), icon: "inbox", run: () => app.panels.show("inspector") },
+    { label: app.t("tabs.settings"), icon: "timer", run: () => app.panels.show("settings") },
+    { label: app.t("more.text"), icon: "command", run: () => app.panels.show("scenario") },
+    { label: app.t("more.protocol"), icon: "pen", run: () => app.panels.show("protocol") },
     { label: app.t("more.quiz"), icon: "help", run: () => void openQuiz(app) },
-    { label: app.t("bar.speed"), icon: "step-forward", run: () => openPace(app, button) },
+    { label: app.t("bar.speed"), icon: "step-forward", run: () => openSpeedMenu(app, button) },
     { heading: app.t("more.page") },
     { label: app.t("header.help"), icon: "help", hint: "?", run: () => openHelp(app, button) },
     ...["auto", "light", "dark"].map((theme) => ({
@@ -72,10 +71,10 @@ function compareRow(app) {
   );
   const setHref = () => {
     try {
-      row.href = `compare.html${keepSettings()}#${app.playground.link(true).replace(/^#/, "")}`;
+      row.href = `compare.html${pageSettings()}#${app.run.playground.link(true).replace(/^#/, "")}`;
     } catch {
       // A run beyond what a link holds: the comparison opens with its own.
-      row.href = `compare.html${keepSettings()}`;
+      row.href = `compare.html${pageSettings()}`;
     }
   };
   if (isMoreThere()) setHref();
@@ -92,7 +91,7 @@ function compareRow(app) {
         setHref();
         window.open(row.href, isBeside ? "_blank" : "_self");
       },
-      (error) => tellNotFetched(app, error),
+      (error) => app.reportNotFetched(error),
     );
   });
   return row;

@@ -1,10 +1,10 @@
-// Everything that opens when somebody asks for it, fetched together with its words.
+// Everything on the main page that opens on request. It is loaded at the first sign of the user.
 
-import { addWords, fetchWords } from "../../i18n/i18n.js";
-import english from "../../locale/en.opened.js";
+import { fetchWords } from "../../i18n/i18n.js";
 import { submits } from "../../ui/popover.js";
 
-addWords(english, () => import("../../locale/zh.opened.js"));
+/** @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./overlays.js")>} Overlays */
+
 // The forms of panels and lessons, too, in a page that a sandboxed frame has opened.
 document.addEventListener("click", submits);
 
@@ -18,19 +18,16 @@ export async function forms(app) {
   return module;
 }
 
+export * from "../../stage/menus-and-forms.js";
+export { createRunDiagram } from "../../diagram/run-source.js";
 export { openChooser } from "../../features/scenarios/chooser.js";
-export { openCourse, openLesson } from "./course-loader.js";
-export { termTable } from "../../core/search-terms.js";
-export { openHelp } from "./help.js";
-export { openMore } from "./overflow-menu.js";
-export { openPace } from "./speed-menu.js";
-export { nodePanel } from "../../features/inspector/node.js";
-export { clientPanel, messagePanel, newDraft } from "../../features/inspector/message-and-client.js";
-export { anchorAt, anchorOf, closePopover, openPanel, popoverIsOpen, standBelow, standIn } from "../../ui/popover.js";
-export { openClientForm, openPartitionForm } from "../../stage/forms.js";
-export { openMessageMenu, openNodeMenu, openTimerMenu } from "../../stage/menus.js";
-export { showWay } from "./edit-button.js";
+export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { tellerOf } from "../../run/annotations.js";
-export { openWriting } from "../../features/scenarios/notes-form.js";
+export { openPartitionForm } from "../../stage/forms.js";
+export { anchorOf, standBelow } from "../../ui/popover.js";
+export { openCourse, openLesson } from "./course-loader.js";
+export { createEditButton } from "./edit-button.js";
+export { openHelp } from "./help.js";
+export { openOverflowMenu } from "./overflow-menu.js";
+export { openSpeedMenu } from "./speed-menu.js";
 export { createTabs } from "./tabs.js";
-export { create as createDiagram } from "../../diagram/diagram.js";

@@ -1,30 +1,29 @@
 // The panel that opens beside the stage: one panel at a time, fetched with all that opens.
 
-import { tellNotFetched } from "../../core/errors.js";
-import { opened } from "../../ui/overlay-loader.js";
-
 /**
  * Lets panels be shown by name, and closed by none.
  * @param {HTMLElement} host
  * @param {import("../../run/app.js").App} app
+ * @param {import("./overlays.js").Overlays} overlays
  */
-export function prepareSide(host, app) {
+export function prepareSide(host, app, overlays) {
   /** @type {ReturnType<typeof import("./tabs.js").createTabs> | null} */
   let tabs = null;
-  let wanted = "";
-  app.showTab = (id) => {
-    wanted = id;
+  /** @type {unknown} */
+  let latest = null;
+  app.on("panel-request", (wanted) => {
+    latest = wanted;
     if (tabs) {
-      tabs.show(id);
+      tabs.show(wanted.id, wanted.request);
       return;
     }
-    opened(app).then(
+    overlays.load().then(
       ({ createTabs }) => {
         tabs ??= createTabs(host, app);
         // Only the last that was asked for opens.
-        if (wanted === id) tabs.show(id);
+        if (wanted === latest) tabs.show(wanted.id, wanted.request);
       },
-      (error) => tellNotFetched(app, error),
+      (error) => app.reportNotFetched(error),
     );
-  };
+  });
 }

@@ -9,8 +9,8 @@ import { SPEED_WORDS } from "./transport.js";
  * @param {import("../../run/app.js").App} app
  * @param {HTMLElement} button
  */
-export function openPace(app, button) {
-  const { pace } = app.about;
+export function openSpeedMenu(app, button) {
+  const { pace } = app.run.about;
   const speeds = h(
     "div",
     { class: "targets speeds", role: "group", "aria-label": app.t("bar.speed") },
@@ -21,9 +21,9 @@ export function openPace(app, button) {
           type: "button",
           class: "target",
           role: "menuitemradio",
-          "aria-checked": String(speed === app.loop.speed),
+          "aria-checked": String(speed === app.playback.speed),
           onclick: () => {
-            app.loop.setSpeed(speed);
+            app.playback.setSpeed(speed);
             closePopover();
           },
         },
@@ -37,7 +37,7 @@ export function openPace(app, button) {
     checked: pace === wanted,
     reason: pace === "at-random" && wanted !== pace ? app.t("bar.staysRandom") : null,
     run: () => {
-      if (pace !== wanted) app.togglePace();
+      if (pace !== wanted) app.playback.togglePace();
     },
   });
   const panel = openMenu(button.getBoundingClientRect(), { title: app.t("bar.speed") }, [
@@ -50,7 +50,7 @@ export function openPace(app, button) {
     {
       label: app.t("bar.start"),
       icon: "start",
-      run: () => app.seek(app.frame.cursor.branch, 0),
+      run: () => app.playback.seek(app.run.frame.cursor.branch, 0),
     },
   ]);
   standBelow(panel, button);

@@ -6,11 +6,11 @@ import { fill, h, icon } from "../../lib/dom.js";
 import { fetchMore, fetchPart } from "../../core/engine.js";
 import { fetchWords } from "../../i18n/i18n.js";
 import { create as inspector } from "../../features/inspector/inspector.js";
-import { hasText } from "./edit-button.js";
 import { createSheet } from "../../ui/bottom-sheet.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {{update(): void, destroy?(): void}} Panel */
+/** @typedef {{update(request?: PanelRequest): void}} Panel */
+/** @typedef {import("../../run/panels.js").PanelRequest} PanelRequest */
 /** @typedef {{id: string, group: string, load: () => Promise<(host: HTMLElement, app: App) => Panel>}} TabModule */
 
 const more = async () => (await Promise.all([import("./panels.js"), fetchMore()]))[0].panels;
@@ -21,7 +21,7 @@ const TABS = [
   {
     id: "protocol",
     group: "run",
-    load: async () => (await Promise.all([import("../../features/editor/editor.js"), fetchMore()]))[0].create,
+    load: async () => (await Promise.all([import("../../features/editor/editor.js"), more()]))[0].create,
   },
   { id: "settings", group: "run", load: async () => (await more()).settings },
   { id: "rules", group: "rules", load: async () => (await more()).rules },
@@ -31,7 +31,7 @@ const TABS = [
     id: "explore",
     group: "rules",
     load: async () =>
-      (await Promise.all([import("../../features/explore/explore.js"), fetchMore(), fetchPart("explore")]))[0].create,
+      (await Promise.all([import("../../features/explore/explore.js"), more(), fetchPart("explore")]))[0].create,
   },
   { id: "scenario", group: "run", load: async () => (await more()).scenario },
   {
@@ -48,11 +48,11 @@ const ARRIVES_MS = 350;
 /**
  * @param {HTMLElement} host
  * @param {App} app
- * @returns {{show(id: string): void}} shows a panel by name; none closes the side
+ * @returns {{show(id: string, request?: PanelRequest): void}} shows a panel by name; none closes the side
  */
 export function createTabs(host, app) {
   const list = h("div", { role: "tablist", class: "tabs" });
-  /** @type {{id: string, tab: HTMLButtonElement, body: HTMLElement, panel: Panel | null, loading: boolean, failed: boolean, load: TabModule["load"], group: string}[]} */
+  /** @type {{id: string, tab: HTMLButtonElement, body: HTMLElement, panel: Panel | null, loading: boolean, failed: boolean, load: TabModule["load"], group: string, request?: PanelRequest}[]} */
   const entries = TABS.map(({ id, group, load }) => ({
     id,
     group,
@@ -96,8 +96,8 @@ export function createTabs(host, app) {
 
   const update = () => {
     const entry = entries.find(({ id }) => id === present);
-    // A file is judged also where no run could be opened.
-    if (!entry || (!app.playground && !app.dropped)) return;
+    // A file is checked also where no run could be opened.
+    if (!entry || (!app.run.playground && !entry.request?.file)) return;
     if (!entry.panel && !entry.loading) {
       entry.loading = true;
       entry.load().then(
@@ -106,7 +106,7 @@ export function createTabs(host, app) {
           await fetchWords(app.language).catch(() => {});
           fill(entry.body);
           entry.panel = create(entry.body, app);
-          entry.panel.update();
+          updatePanel(entry);
         },
         (error) => {
           entry.failed = true;
@@ -118,7 +118,14 @@ export function createTabs(host, app) {
         },
       );
     }
-    entry.panel?.update();
+    updatePanel(entry);
+  };
+  /** A request waits until its panel has been loaded. @param {typeof entries[number]} entry */
+  const updatePanel = (entry) => {
+    const { panel, request } = entry;
+    if (!panel) return;
+    entry.request = undefined;
+    panel.update(request);
   };
   const refresh = () => {
     clearTimeout(timer);
@@ -132,10 +139,11 @@ export function createTabs(host, app) {
     if (host.contains(document.activeElement)) document.getElementById("bar")?.focus({ preventScroll: true });
     host.hidden = true;
     sheet.lower();
-    present = app.tab = "";
-    app.emit("tab", "");
+    present = "";
+    app.panels.markShown("");
   };
-  const show = (/** @type {string} */ id) => {
+  /** @param {string} id @param {PanelRequest} [request] */
+  const show = (id, request) => {
     if (id === "") {
       hide();
       return;
@@ -145,21 +153,22 @@ export function createTabs(host, app) {
       host.classList.add("arriving");
       window.setTimeout(() => host.classList.remove("arriving"), ARRIVES_MS);
     }
-    present = app.tab = id;
+    present = id;
     const group = entries.filter((entry) => entry.group === entries.find((one) => one.id === id)?.group);
     for (const entry of entries) {
       const selected = entry.id === id;
       // Most protocols have no text.
-      entry.tab.hidden = !group.includes(entry) || (entry.id === "protocol" && !selected && !hasText(app));
+      entry.tab.hidden = !group.includes(entry) || (entry.id === "protocol" && !selected && !app.run.hasSource);
       entry.tab.classList.toggle("alone", group.length === 1);
       entry.tab.setAttribute("aria-selected", String(selected));
       entry.tab.tabIndex = selected ? 0 : -1;
       entry.body.hidden = !selected;
+      if (selected && request) entry.request = request;
       // Asked for again, it may come.
       if (selected && entry.failed) entry.failed = entry.loading = false;
     }
+    app.panels.markShown(id);
     update();
-    app.emit("tab", id);
   };
   list.addEventListener("keydown", (event) => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
@@ -173,7 +182,7 @@ export function createTabs(host, app) {
   });
 
   const relabel = () => {
-    const { selection, frame } = app;
+    const { selection, frame } = app.run;
     list.setAttribute("aria-label", app.t("tabs.label"));
     close.setAttribute("aria-label", app.t("tabs.close"));
     sheet.edge.setAttribute("aria-label", app.t("tabs.high"));
@@ -204,12 +213,11 @@ export function createTabs(host, app) {
   };
   app.on("change", () => {
     relabel();
-    const wait = app.playing ? updatedAt + UPDATE_EVERY_MS - performance.now() : 0;
+    const wait = app.playback.playing ? updatedAt + UPDATE_EVERY_MS - performance.now() : 0;
     // A postponed update is not left out: the next action may be a second away.
     if (wait > 0) timer ||= window.setTimeout(refresh, wait);
     else refresh();
   });
-  app.on("play", () => app.changed());
   app.on("selection", () => {
     relabel();
     update();

@@ -3,7 +3,6 @@
 
 import { fill, h, icon } from "../../lib/dom.js";
 import { nextWords } from "./next-action.js";
-import { whenOpened } from "../../ui/overlay-loader.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
@@ -15,23 +14,24 @@ const PACE_KEYS = { "by-hand": "bar.byHand", "at-random": "bar.atRandom" };
 /**
  * @param {HTMLElement} host
  * @param {App} app
- * @param {import("../../stage/stage.js").Stage} stage
+ * @param {import("./overlays.js").Overlays} overlays
+ * @param {import("../../stage/controls.js").StageControls} controls
  */
-export function createTransport(host, app, stage) {
+export function createTransport(host, app, overlays, controls) {
   const step = (/** @type {string} */ name, /** @type {() => void} */ onclick) =>
     h("button", { type: "button", class: "edge square", onclick }, icon(name));
-  const back = step("step-back", () => app.step(-1));
-  const forward = step("step-forward", () => app.step(1));
+  const back = step("step-back", () => app.playback.step(-1));
+  const forward = step("step-forward", () => app.playback.step(1));
   const playIcon = h("span", { class: "play-icon" });
   const playWords = h("span", { class: "wide-only" });
   const play = h(
     "button",
-    { type: "button", class: "play", onclick: () => (app.playing ? app.pause() : app.play()) },
+    { type: "button", class: "play", onclick: () => app.playback.toggle() },
     playIcon,
     playWords,
   );
   const pace = h("button", { type: "button", class: "plain with-icon wide-only", "aria-haspopup": "dialog" });
-  pace.addEventListener("click", () => whenOpened(app, ({ openPace }) => openPace(app, pace)));
+  pace.addEventListener("click", () => overlays.open(({ openSpeedMenu }) => openSpeedMenu(app, pace)));
   const moment = h("span", { class: "position" });
   const next = h("span");
   const now = h("span", { class: "now wide-only" }, moment, next);
@@ -50,16 +50,16 @@ export function createTransport(host, app, stage) {
   const rules = opens("rule", "rules");
   const off = h("span", { class: "off-count" });
   rules.button.append(off);
-  ask.button.addEventListener("click", () => askAsClient(app, stage));
+  ask.button.addEventListener("click", () => askAsClient(app, controls));
   cut.button.addEventListener("click", () => {
-    whenOpened(app, ({ anchorOf, openPartitionForm, standBelow }) => {
+    overlays.open(({ anchorOf, openPartitionForm, standBelow }) => {
       standBelow(
-        openPartitionForm(app, anchorOf(cut.button), () => stage.gestures.setCutting(true)),
+        openPartitionForm(app, anchorOf(cut.button), () => controls.gestures.setCutting(true)),
         cut.button,
       );
     });
   });
-  rules.button.addEventListener("click", () => app.showTab("rules"));
+  rules.button.addEventListener("click", () => app.panels.show("rules"));
   fill(host, back, play, forward, pace, now, ask.button, cut.button, rules.button);
 
   const relabel = () => {
@@ -73,53 +73,51 @@ export function createTransport(host, app, stage) {
     ask.words.textContent = app.t("bar.ask");
     cut.words.textContent = app.t("bar.cut");
     rules.words.textContent = app.t("tabs.rules");
-    ask.button.hidden = app.about.clients === 0 || app.sheet.operations.length === 0;
-    cut.button.hidden = app.about.nodes < 2;
+    ask.button.hidden = app.run.about.clients === 0 || app.run.sheet.operations.length === 0;
+    cut.button.hidden = app.run.about.nodes < 2;
     told = "";
     showPlaying();
     show();
   };
   const showPlaying = () => {
-    fill(playIcon, icon(app.playing ? "pause" : "play", 15));
-    playWords.textContent = app.t(app.playing ? "bar.pause" : "bar.play");
-    play.classList.toggle("playing", app.playing);
-    // Somebody has sent this moment, and nobody has touched it yet.
-    if (app.playing || app.ownWork) app.isSent = false;
-    play.classList.toggle("invites", app.isSent);
+    fill(playIcon, icon(app.playback.playing ? "pause" : "play", 15));
+    playWords.textContent = app.t(app.playback.playing ? "bar.pause" : "bar.play");
+    play.classList.toggle("playing", app.playback.playing);
+    play.classList.toggle("invites", app.playback.isInvited);
     // At the end of the recording, playing starts again.
-    if (app.isSent && (!app.byHand || app.frame.cursor.index < app.frame.cursor.length))
+    if (app.playback.isInvited && (!app.run.byHand || app.run.frame.cursor.index < app.run.frame.cursor.length))
       playWords.textContent = app.t("bar.playSent");
     play.setAttribute("aria-label", playWords.textContent);
     play.title = app.t("bar.playHint");
-    const key = PACE_KEYS[app.about?.pace];
-    const speed = app.t("bar.times", { speed: SPEED_WORDS[app.loop.speed] ?? app.loop.speed });
+    const key = PACE_KEYS[app.run.about?.pace];
+    const speed = app.t("bar.times", { speed: SPEED_WORDS[app.playback.speed] ?? app.playback.speed });
     fill(pace, key ? `${app.t(key)} · ${speed}` : speed, icon("down", 14));
     pace.title = app.t("bar.speed");
   };
   let told = "";
   let toldAt = 0;
   const show = () => {
-    const { index, length, branch } = app.frame.cursor;
-    const words = app.byHand
+    const { index, length, branch } = app.run.frame.cursor;
+    const words = app.run.byHand
       ? app.t(index < length ? "bar.actionOf" : "bar.action", { index, length })
-      : app.t("bar.ms", { ms: Math.floor(app.nowMs).toLocaleString("en") });
+      : app.t("bar.ms", { ms: Math.floor(app.playback.viewMs).toLocaleString("en") });
     if (moment.textContent !== words) moment.textContent = words;
     back.disabled = index === 0;
     const key = `${branch} ${index} ${length}`;
-    if (key === told || (app.playing && performance.now() - toldAt < TOLD_EVERY_MS)) return;
+    if (key === told || (app.playback.playing && performance.now() - toldAt < TOLD_EVERY_MS)) return;
     told = key;
     toldAt = performance.now();
     const ahead = wordsAhead(app);
     fill(next, ahead ? [app.t("bar.next"), h("b", null, ahead)] : []);
   };
   const countRules = () => {
-    const count = app.frame.rules.filter(({ on }) => !on).length;
+    const count = app.run.frame.rules.filter(({ on }) => !on).length;
     const words = count > 0 ? app.t("tabs.off", { count }) : "";
     if (off.title === words) return;
     off.title = words;
     fill(off, count > 0 ? [h("span", { class: "wide-only" }, words), h("span", { class: "narrow-only" }, count)] : []);
   };
-  for (const event of ["open", "pace", "language"]) app.on(event, relabel);
+  app.on(["open", "pace", "language"], relabel);
   app.on("play", showPlaying);
   app.on("tick", show);
   app.on("change", countRules);
@@ -143,15 +141,15 @@ export const SPEED_WORDS = { 0.25: "¼", 0.5: "½" };
 /**
  * Opens the form of the client that can ask: the selected one, else the first that waits for nothing.
  * @param {App} app
- * @param {import("../../stage/stage.js").Stage} stage
+ * @param {import("../../stage/controls.js").StageControls} controls
  */
-export function askAsClient(app, stage) {
-  const { clients } = app.frame;
+export function askAsClient(app, controls) {
+  const { clients } = app.run.frame;
   if (clients.length === 0) {
     app.toast(app.t("client.none"));
     return;
   }
-  const selected = app.selection?.type === "client" ? app.selection.client : -1;
+  const selected = app.run.selection?.type === "client" ? app.run.selection.client : -1;
   const free = clients.findIndex(({ open }) => !open);
-  stage.openClient(selected >= 0 ? selected : Math.max(0, free));
+  controls.openClient(selected >= 0 ? selected : Math.max(0, free));
 }

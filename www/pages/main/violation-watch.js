@@ -1,24 +1,24 @@
-// A broken promise brings its card, which is fetched when the first one breaks.
-
-import { opened } from "../../ui/overlay-loader.js";
+// Fetches the card that explains a violation, when the first one occurs.
 
 /**
  * @param {HTMLElement} host
  * @param {import("../../run/app.js").App} app
+ * @param {import("./overlays.js").Overlays} overlays
  */
-export function watchPromises(host, app) {
+export function watchViolations(host, app, overlays) {
   const off = app.on("change", () => {
-    const { violated } = app.frame.last;
-    if (violated.length === 0 || app.playing) return;
+    const { violated } = app.run.frame.last;
+    if (violated.length === 0 || app.playback.playing) return;
     off();
-    opened(app)
+    overlays
+      .load()
       .then(({ forms }) => forms(app))
       .then(
         ({ createCard }) => createCard(host, app),
         () => {
-          // The broken promise is told even so.
-          app.toast(app.t("toast.violated", { what: app.named(violated) }), "bad");
-          watchPromises(host, app);
+          // The violation is reported even so.
+          app.toast(app.t("toast.violated", { what: app.run.named(violated) }), "bad");
+          watchViolations(host, app, overlays);
         },
       );
   });

@@ -1,4 +1,4 @@
-// The bar: deeds that concern the whole run. Its messages are held, one goes back in it, ends it, keeps it.
+// The bar: commands that concern the whole run. Its messages are held, one goes back in it, ends it, keeps it.
 
 import { fill, h, icon } from "../../lib/dom.js";
 import { saveMermaid, saveText } from "./recorded-files.js";
@@ -17,7 +17,7 @@ export function createBar(host, run) {
   let asks = true;
   const button = (/** @type {() => void} */ onclick, primary = false) =>
     h("button", { type: "button", class: `${primary ? "primary" : "edge"} with-icon`, onclick });
-  const play = button(() => (run.playing ? run.pause() : run.play()));
+  const play = button(() => run.playback.toggle());
   const back = h("button", { type: "button", class: "edge square", onclick: () => run.seek(run.index - 1) });
   const on = h("button", { type: "button", class: "edge square", onclick: () => run.seek(run.index + 1) });
   const slider = h("input", {
@@ -59,7 +59,7 @@ export function createBar(host, run) {
     const { t } = { t: (/** @type {string} */ key) => run.t(`programs.${key}`) };
     const isPast = moment !== null;
     host.hidden = !recording.header;
-    fill(play, icon(run.playing ? "pause" : "play", 15), t(run.playing ? "pause" : "play"));
+    fill(play, icon(run.playback.playing ? "pause" : "play", 15), t(run.playback.playing ? "pause" : "play"));
     play.hidden = !isPast;
     fill(back, icon("step-back", 15));
     fill(on, icon("step-forward", 15));
@@ -104,6 +104,6 @@ export function createBar(host, run) {
     fill(save, icon("download", 15), t("save"));
     fill(end, t("end"));
   };
-  for (const event of ["open", "play", "moment", "heard", "language"]) run.on(event, update);
+  run.on(["open", "play", "moment", "heard", "language"], update);
   update();
 }

@@ -275,8 +275,8 @@ export function createDetails(host, run) {
     host.replaceChildren(...next.childNodes);
     if (words) [...host.querySelectorAll("button")].find(({ textContent }) => textContent === words)?.focus();
   };
-  for (const event of ["open", "moment", "heard", "language", "play"])
-    run.on(event, () => update(event !== "heard" && event !== "moment"));
+  run.on(["open", "language", "play"], () => update(true));
+  run.on(["moment", "heard"], () => update(false));
   host.addEventListener("pointerdown", () => {
     presses++;
     afterClick(() => {

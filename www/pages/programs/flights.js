@@ -1,7 +1,7 @@
 // Messages as they are seen to fly. Real ones are often quicker than the eye, so each takes a moment here, and an answer
 // leaves when its question has been seen to arrive.
 
-import { ease } from "../../run/run-playback.js";
+import { ease } from "../../run/playback.js";
 import { MESSAGE_STRIDE } from "../../core/types.js";
 
 /** @typedef {{id: number, from: number, to: number, period: number, fromPart: number, toPart: number, startMs: number,

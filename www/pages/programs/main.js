@@ -4,18 +4,17 @@ import { fill, h, icon } from "../../lib/dom.js";
 import { takeDrops } from "../../lib/drop.js";
 import { addWords, applyLanguage, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.programs.js";
+import { Diagram } from "../../diagram/diagram.js";
 import { Stage } from "../../stage/stage.js";
 import { applyTheme, watchSystemTheme } from "../../lib/theme.js";
 import { createToasts } from "../../ui/toast.js";
 import { createBar } from "./bar.js";
 import { Connection } from "./connection.js";
 import { createDetails } from "./details.js";
-import { createDiagram } from "./diagram.js";
+import { diagramSource } from "./diagram-source.js";
 import { DROPPED, exchange } from "../../lib/handover.js";
 import { chooseFile, openFile } from "./recorded-files.js";
 import { OwnRun } from "./run.js";
-
-/** @typedef {import("../../run/app.js").App} App */
 
 const REACH = 14;
 /** Messages that may be left out of the picture without a word. */
@@ -32,20 +31,23 @@ applyTheme(run.theme);
 boot();
 
 async function boot() {
-  const asApp = /** @type {App} */ (/** @type {unknown} */ (run));
-  run.toast = createToasts(part("toasts"), asApp).show;
+  createToasts(part("toasts"), run);
+  run.on("failure", reportError);
   // English stands in for words that cannot be fetched.
   await fetchWords(run.language).catch(() => {});
   applyLanguage(run.language);
   Object.assign(globalThis, { consensusPrograms: run });
   createHeader(part("header"));
-  const stage = new Stage(part("stage"), asApp, { watched: true, label: "programs.stage" });
-  run.draw = (wallMs) => {
-    const flies = run.fly();
-    return stage.draw(wallMs) || flies;
-  };
+  const stage = new Stage(part("stage"), run, run, { watched: true, label: "programs.stage" });
+  run.on("tick", () => run.fly() && run.invalidate());
   const { choose } = createDetails(part("details"), run);
-  createDiagram(part("time"), run);
+  const diagram = new Diagram(part("time"), run, diagramSource(run));
+  run.on("change", () => diagram.update());
+  run.on("replaced", () => run.frame && diagram.onOpen());
+  run.on("choose", (chosen) => {
+    if (chosen?.type === "node") choose({ type: "node", name: run.frame.nodes[chosen.node].name });
+    if (chosen?.type === "client") choose({ type: "client", name: run.frame.clients[chosen.client].name });
+  });
   createBar(part("bar"), run);
   createWelcome(part("welcome"));
   takeClicks(part("stage"), stage, choose);
@@ -64,7 +66,7 @@ async function boot() {
       (run.recording.header ? run.t(run.isPresent ? "programs.watch" : "programs.look") : "");
     if (part("told").textContent !== text) part("told").textContent = text;
   };
-  for (const event of ["open", "heard", "moment", "play", "language"]) run.on(event, tell);
+  run.on(["open", "heard", "moment", "play", "language"], tell);
   run.on("open", () => {
     document.body.classList.add("ready");
     part("welcome").hidden = true;

@@ -1,9 +1,11 @@
 // The run that is shown: what the stage draws of it, at its end or at a moment before, and what one can ask of it.
 
 import { Page } from "../../run/page.js";
-import { wantsStillness } from "../../lib/theme.js";
+import { prefersReducedMotion } from "../../lib/theme.js";
 import { CLIENT_BASE } from "../../core/types.js";
 import { Flights, row } from "./flights.js";
+import { RATE } from "../../run/playback.js";
+import { RecordingPlayback } from "./playback.js";
 import { isClient, Recording, take } from "./recording.js";
 
 /**
@@ -14,9 +16,7 @@ import { isClient, Recording, take } from "./recording.js";
  */
 
 /** Milliseconds of a recording that pass in one of whoever watches. */
-const PACE = 0.04;
-/** Quiet times pass so many times faster. */
-const QUIET = 10;
+const PACE = RATE / 1000;
 /** Shorter texts than this are read at a glance. */
 const BRIEF = 26;
 
@@ -42,13 +42,24 @@ export function outcome(body) {
   return inShort({ ...body, type: undefined }).trim() || "ok";
 }
 
+/**
+ * @typedef {object} RecordingEvents
+ * @property {void} replaced another recording is shown
+ * @property {void} heard the command has sent events
+ * @property {void} replayed a replay has reached its moment
+ * @property {void} moment another moment is shown
+ * @property {import("../../core/types.js").Selection} choose a node or client was chosen in the diagram
+ */
+
+/** @extends {Page<RecordingEvents>} */
 export class OwnRun extends Page {
+  /** @type {RecordingPlayback} */
+  playback = new RecordingPlayback(this);
   recording = new Recording();
   /** @type {import("./connection.js").Connection | null} */
   connection = null;
   /** After how many events it is shown; null while it follows what happens. @type {number | null} */
   moment = null;
-  playing = false;
   /** The state that is shown. @type {State} */
   state = this.recording.now;
   /** True while the command that runs the programs answers. */
@@ -56,28 +67,19 @@ export class OwnRun extends Page {
   /** The run before the last replay. @type {Recording | null} */
   earlier = null;
 
-  // The stage asks for these: it draws this run as it draws all others.
+  // The stage's source.
   /** @type {any} */
   selection = null;
   byHand = false;
-  loop = { beat: null };
-  nowMs = 0;
-  toldUntil = Infinity;
+  next = null;
   /** @type {Frame} */
   frame = /** @type {any} */ (null);
-  sheet = /** @type {any} */ ({ title: "", period: "", messages: [] });
-  playground = /** @type {any} */ ({ label: (/** @type {number} */ id) => this.#label(id) });
+  sheet = { title: "", period: "", operations: [], timers: [] };
 
   #flights = new Flights();
-  /** The time of the recording, while it is played. */
-  #playedMs = 0;
 
   get isEmpty() {
     return !this.frame;
-  }
-
-  get stillness() {
-    return wantsStillness();
   }
 
   /** The number of events before the moment that is shown. */
@@ -104,13 +106,14 @@ export class OwnRun extends Page {
 
   /** Shows a recording where it breaks a property, or else when its nodes have started. @param {Recording} recording */
   open(recording) {
-    Object.assign(this, { recording, selection: null, connection: null, isLive: false, playing: false, earlier: null });
+    this.playback.pause();
+    Object.assign(this, { recording, selection: null, connection: null, isLive: false, earlier: null });
     const { events } = recording;
     this.seek(
       events.findIndex(({ holds }) => holds === false) + 1 || events.findIndex((event) => event.do !== "start"),
     );
     this.emit("replaced");
-    this.emit("open");
+    this.emit("open", {});
     this.emit("play");
   }
 
@@ -119,7 +122,8 @@ export class OwnRun extends Page {
     // A replay is a new recording, with a first line of its own.
     for (const part of text.split(/(?<=\n)(?=\{"trace":)/)) {
       if (this.recording.header && part.startsWith('{"trace":')) {
-        Object.assign(this, { earlier: this.recording, recording: new Recording(), moment: null, playing: false });
+        Object.assign(this, { earlier: this.recording, recording: new Recording(), moment: null });
+        this.playback.pause();
         this.#flights.clear();
         this.emit("replaced");
       }
@@ -137,7 +141,7 @@ export class OwnRun extends Page {
       else if (!this.recording.isReplaying) for (const event of events) this.#see(event);
     }
     this.#draw();
-    if (isFirst) this.emit("open");
+    if (isFirst) this.emit("open", {});
     this.emit("heard");
     if (events.some((event) => event.do === "replayed")) this.emit("replayed");
   }
@@ -150,7 +154,7 @@ export class OwnRun extends Page {
     this.moment = Math.max(0, Math.min(index, events.length));
     if (this.isLive && this.moment === events.length) return this.follow();
     this.state = this.recording.after(this.moment);
-    this.#playedMs = this.state.nowMs;
+    this.playback.setTime(this.state.nowMs);
     this.#flights.clear();
     this.#draw();
     this.emit("moment");
@@ -159,7 +163,7 @@ export class OwnRun extends Page {
   /** Shows what happens as it happens. */
   follow() {
     this.moment = null;
-    this.playing = false;
+    this.playback.pause();
     this.state = this.recording.now;
     this.#flights.clear();
     const now = performance.now();
@@ -169,43 +173,19 @@ export class OwnRun extends Page {
     this.emit("play");
   }
 
-  /** Plays what was recorded, from the moment that is shown. */
-  play() {
-    if (this.moment === null) return;
-    if (this.moment === this.recording.events.length) this.seek(0);
-    this.playing = true;
-    this.emit("play");
-    this.invalidate();
-  }
-
-  pause() {
-    this.playing = false;
-    this.emit("play");
-  }
-
-  /** @param {number} passedMs */
-  tick(passedMs) {
+  /** Shows the recorded events that are due by a time. @param {number} ms */
+  playUntil(ms) {
     const { events } = this.recording;
-    if (!this.playing || this.moment === null) return false;
-    const next = events[this.moment];
-    if (!next) {
-      if (this.isLive) this.follow();
-      else this.pause();
-      return false;
-    }
-    const isQuiet = this.frame.messages.length === 0;
-    this.#playedMs += passedMs * PACE * (isQuiet ? Math.max(QUIET, (next.at - this.#playedMs) / 12) : 1);
-    let at = this.moment;
-    for (; at < events.length && events[at].at <= this.#playedMs; at++) {
+    let at = this.index;
+    for (; at < events.length && events[at].at <= ms; at++) {
       take(this.state, events[at]);
       this.#see(events[at]);
     }
-    if (at > this.moment) {
+    if (at > this.index) {
       this.moment = at;
       this.#draw();
       this.emit("moment");
     }
-    return true;
   }
 
   // ---- orders
@@ -227,10 +207,20 @@ export class OwnRun extends Page {
 
   // ---- the picture
 
-  /** @param {string} name */
-  #place(name) {
+  /** The number by which the stage and the diagram know a node or client. @param {string} name */
+  endpoint(name) {
     if (!isClient(name)) return this.recording.nodes.indexOf(name);
-    return CLIENT_BASE + [...this.recording.now.clients.keys()].indexOf(name);
+    return CLIENT_BASE + this.clientIndex(name);
+  }
+
+  /** @param {string} name */
+  clientIndex(name) {
+    return [...this.recording.now.clients.keys()].indexOf(name);
+  }
+
+  /** The flights fade by themselves (flights.js). */
+  droppedSince() {
+    return new Set();
   }
 
   /**
@@ -242,12 +232,12 @@ export class OwnRun extends Page {
    * @param {number} nowMs
    */
   #send(id, from, to, body, spanMs, nowMs) {
-    this.#flights.send({ id, from: this.#place(from), to: this.#place(to), period: periodOf(body) }, spanMs, nowMs);
+    this.#flights.send({ id, from: this.endpoint(from), to: this.endpoint(to), period: periodOf(body) }, spanMs, nowMs);
   }
 
   /** Lets an event be seen. @param {Event} event */
   #see(event) {
-    if (this.stillness) return;
+    if (prefersReducedMotion()) return;
     const now = performance.now();
     const { msg = 0 } = event;
     if (event.do === "say" || event.do === "copy") {
@@ -279,7 +269,7 @@ export class OwnRun extends Page {
   }
 
   /** @param {number} id */
-  #label(id) {
+  label(id) {
     const body = this.bodyOf(id)?.body;
     return { short: brief(body?.type ?? ""), period: body ? periodOf(body) : 0 };
   }
@@ -325,19 +315,19 @@ export class OwnRun extends Page {
       next: null,
     });
     // The stage keeps what its words are until something opens.
-    if (isRenamed) this.emit("open");
-    this.emit("refresh", { kind: "jump", former: null });
+    if (isRenamed) this.emit("open", {});
+    this.emit("refresh", { source: this, kind: "jump", former: null });
     this.changed();
   }
 
   /** The messages that are seen now. */
   #rows() {
     const { state } = this;
-    const isStill = this.stillness || (this.moment !== null && !this.playing);
+    const isStill = prefersReducedMotion() || (this.moment !== null && !this.playback.playing);
     if (!isStill) return this.#flights.rows(performance.now());
     const rows = [...state.flights.values()].flatMap(({ id, from, to, sentMs, dueMs }) => {
       const part = dueMs === null ? 0.5 : (state.nowMs - sentMs) / Math.max(1, dueMs - sentMs);
-      return row({ id, from: this.#place(from), to: this.#place(to) }, Math.min(0.85, Math.max(0.3, part)), false);
+      return row({ id, from: this.endpoint(from), to: this.endpoint(to) }, Math.min(0.85, Math.max(0.3, part)), false);
     });
     return { rows: Int32Array.from(rows), moves: false };
   }

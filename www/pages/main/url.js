@@ -1,0 +1,122 @@
+// The page's address. It opens what the address names, and follows the run: a short name for a built-in scenario, a
+// link otherwise. So a reload, the browser's back button and a copied address all lead to the run.
+
+import { isCoreError } from "../../core/errors.js";
+import { decodeHash, pageSettings } from "../../lib/query.js";
+import { prefersReducedMotion } from "../../lib/theme.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+/** @typedef {{work?: string, plays?: boolean}} State kept by the browser beside an address; `work` names a saved run */
+
+export const DEFAULT_SCENARIO = "raft/leader-election";
+/** Browsers refuse more than about three changes a second. */
+const FOLLOWS_MS = 400;
+const FOLLOWS_PLAYING_MS = 1000;
+
+/** The protocol that the address probably needs, so that it can be fetched early. */
+export function likelyProtocol() {
+  if (location.hash.length > 1) return null;
+  const query = new URLSearchParams(location.search);
+  return query.get("protocol") ?? (query.get("scenario") ?? DEFAULT_SCENARIO).split("/")[0];
+}
+
+/**
+ * Opens what the address names. A link wins over a query; an invalid address is refused, never replaced silently.
+ * @param {App} app
+ * @param {import("./overlays.js").Overlays} overlays
+ */
+async function openFromAddress(app, overlays) {
+  const { run, playback, savedRuns } = app;
+  /** @type {State} */
+  const { work, plays } = history.state ?? {};
+  const resumes = plays && !prefersReducedMotion();
+  // A link must not cost the user the run that they had.
+  if (location.hash.startsWith("#v") && !work) savedRuns.offerLatest();
+  // A saved run may hold more than its link.
+  const saved = work ? savedRuns.list().find(({ name }) => name === work) : undefined;
+  const query = new URLSearchParams(location.search);
+  const [lesson, id, at] = ["lesson", "scenario", "at"].map((name) => query.get(name) ?? "");
+  if (saved && location.hash.length > 1 === saved.link.length > 0) {
+    await savedRuns.restore(saved);
+    if (resumes) playback.play();
+  } else if (/^[#\s<(]*v\d+\./.test(decodeHash())) await run.openLink(decodeHash());
+  else if (query.has("protocol")) await run.openQuery(location.search);
+  else if (lesson) {
+    const step = Number(query.get("step"));
+    await (await overlays.load()).openLesson(app, lesson, Number.isInteger(step) && step > 0 ? step - 1 : 0);
+  } else if (id) {
+    const hasStep = /^\d{1,6}$/.test(at);
+    if (!(await run.openScenario(id, hasStep ? Number(at) : null)) || !hasStep) return;
+    if (resumes) playback.play();
+    else playback.invite();
+  } else if (location.hash.length > 1) throw { kind: "link", code: "not-a-link", message: app.t("trouble.notALink") };
+  else await run.openScenario(DEFAULT_SCENARIO);
+}
+
+/** @param {App} app */
+function addressOf({ run, lesson }) {
+  const { index } = run.frame.cursor;
+  const query = new URLSearchParams(pageSettings());
+  let hash = "";
+  if (lesson.id) {
+    query.set("lesson", lesson.id);
+    if (lesson.step > 0) query.set("step", String(lesson.step + 1));
+  } else if (run.scenarioId && !run.isModified) {
+    query.set("scenario", run.scenarioId);
+    if (index !== run.about.openAt) query.set("at", String(index));
+  } else hash = `#${run.recoveryLink.replace(/^#/, "")}`;
+  const text = String(query).replaceAll("%2F", "/");
+  return location.pathname + (text ? `?${text}` : "") + (hash.length > 1 ? hash : "");
+}
+
+/**
+ * Opens the present address, and keeps address and run in step from then on.
+ * @param {App} app
+ * @param {import("./overlays.js").Overlays} overlays
+ * @param {(error: import("../../core/types.js").CoreError) => void} onError
+ */
+export function followAddress(app, overlays, onError) {
+  const { run, playback } = app;
+  /** The address that was last opened or written. */
+  let known = "";
+  let isNavigating = false;
+  let timer = 0;
+
+  const write = (isNew = false) => {
+    clearTimeout(timer);
+    timer = 0;
+    // The last action has no link yet; `saved` follows when it has.
+    if (!run.frame || run.isDirty) return;
+    /** @type {State} */
+    const state = { work: run.isModified ? app.savedRuns.name : "", plays: playback.playing };
+    try {
+      history[isNew ? "pushState" : "replaceState"](state, "", addressOf(app));
+      known = location.href;
+    } catch {
+      // A page from a file or in a sandbox has no address of its own, and one that changes too often must wait.
+    }
+  };
+  // The run that is left keeps its last step.
+  app.on("closing", () => isNavigating || write());
+  // An address that was navigated to is right already.
+  app.on("open", ({ isSame, replaces }) => isNavigating || write(!isSame && !replaces));
+  app.on(["change", "play", "saved"], () => {
+    timer ||= window.setTimeout(write, playback.playing ? FOLLOWS_PLAYING_MS : FOLLOWS_MS);
+  });
+
+  const navigate = async () => {
+    if (location.href === known) return;
+    clearTimeout(timer);
+    timer = 0;
+    known = location.href;
+    isNavigating = true;
+    await openFromAddress(app, overlays).catch((error) => (isCoreError(error) ? onError(error) : app.fail(error)));
+    isNavigating = false;
+    // The link of a task is about its source.
+    if (run.recoveryText.includes("\n#: task ")) app.panels.show("protocol");
+  };
+  // A link that is pasted into the address bar fires both.
+  addEventListener("popstate", navigate);
+  addEventListener("hashchange", navigate);
+  void navigate();
+}

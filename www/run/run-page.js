@@ -1,0 +1,46 @@
+// A page with one run in which the user acts: the playground, or an embedded run. Each part owns its state, and the
+// others change it only through its methods.
+
+import { Lesson } from "./lesson.js";
+import { Page } from "./page.js";
+import { Run } from "./run.js";
+import { RunPlayback } from "./run-playback.js";
+import { UndoStack } from "./undo.js";
+
+/**
+ * @typedef {object} RunEvents
+ * @property {void} closing the run is about to be replaced
+ * @property {import("../core/types.js").Cursor} act the user has acted; the cursor before that
+ * @property {void} undo the undo stack changed
+ * @property {void} pace the scheduling mode changed
+ * @property {void} title
+ * @property {void} headline
+ * @property {string} line a setup line was changed; empty if a change was taken back
+ * @property {void} saved the run has a new recovery point, and a name if it is the user's own
+ * @property {void} restored a saved run was opened
+ * @property {{id: string, request?: import("./panels.js").PanelRequest}} panel-request
+ * @property {string} panel the id of the panel that is now open
+ */
+
+/** @extends {Page<RunEvents>} */
+export class RunPage extends Page {
+  /** @type {Run} */
+  run = new Run(this);
+  /** @type {RunPlayback} */
+  playback = new RunPlayback(this);
+  /** @type {UndoStack} */
+  undo = new UndoStack(this);
+  lesson = new Lesson();
+  /** Null where there is no room for panels: a click on a node opens its menu. @type {import("./panels.js").Panels | null} */
+  panels = null;
+
+  /** @param {import("../core/errors.js").Engine} engine */
+  constructor(engine) {
+    super();
+    this.engine = engine;
+  }
+
+  runs() {
+    return this.run.playground ? [this.run] : [];
+  }
+}

@@ -1,0 +1,297 @@
+// The run that a user works with: opening it, acting in it, and rebuilding it after a panic of the core.
+
+import { fetchMore, fetchProtocol, isMoreThere, loaded, now, scenarioText } from "../core/engine.js";
+import { isCoreError, reasonWords, withRetry } from "../core/errors.js";
+import { attachTranslator } from "../i18n/i18n.js";
+import { Simulation } from "./simulation.js";
+
+/** @typedef {import("../core/types.js").Action} Action */
+/** @typedef {import("../core/types.js").Playground} Playground */
+/** @typedef {import("../core/types.js").Selection} Selection */
+/** @typedef {{words: string, mood: "bad" | "ok"}} Headline */
+/**
+ * @typedef {object} OpenOptions
+ * @property {boolean} [isModified] whether it is the user's own work, to be saved
+ * @property {string | null} [scenarioId] the built-in scenario that it comes from
+ * @property {boolean} [replaces] whether it replaces the present run in the browser's history, too
+ */
+
+/** @extends {Simulation<import("./run-page.js").RunPage>} */
+export class Run extends Simulation {
+  /** The built-in scenario that is open, if it is one. @type {string | null} */
+  scenarioId = null;
+  /** Its text, as its author wrote it. */
+  scenarioText = "";
+  /** True if the user has done or written something that no built-in scenario holds. */
+  isModified = false;
+  /** True if it was changed since the last recovery point. */
+  isDirty = false;
+  /** The last recovery point: a link, and the text for runs that no link holds. */
+  recoveryLink = "";
+  recoveryText = "";
+  /** Replaces the note while a violation's card is open. @type {Headline | null} */
+  headline = null;
+  /** Counts requests to open a run: only the last one opens. */
+  #ticket = 0;
+
+  /** True if the protocol is user-defined. */
+  get hasSource() {
+    return isMoreThere() && this.playground?.program() !== undefined;
+  }
+
+  /** In a lesson the next action is to be guessed. */
+  get next() {
+    return this.page.lesson.revealedUntil <= this.frame.cursor.index ? null : super.next;
+  }
+
+  readFrame() {
+    const frame = super.readFrame();
+    // A lesson has its own words.
+    if (this.page.lesson.revealedUntil !== Infinity) frame.note = null;
+    return frame;
+  }
+
+  // ---- opening; each returns false if something else was opened meanwhile
+
+  /**
+   * @param {string} text
+   * @param {OpenOptions} [options]
+   * @returns {Promise<boolean>}
+   */
+  openText(text, options) {
+    return this.#open(
+      () => this.page.engine.Playground.fromText(text),
+      { isModified: true, ...options },
+      () => this.openText(text, options),
+    );
+  }
+
+  /**
+   * Opens a link, paused at the step at which it was shared.
+   * @param {string} link
+   * @param {OpenOptions} [options]
+   * @returns {Promise<boolean>}
+   */
+  async openLink(link, options) {
+    const { page } = this;
+    const make = () => page.engine.Playground.fromLink(link);
+    if (!(await this.#open(make, { ...options, plays: false }, () => this.openLink(link, options)))) return false;
+    const divergence = this.playground.divergence();
+    if (divergence) page.toast(divergence, "bad");
+    if (this.frame.cursor.index === 0) page.playback.autoplay();
+    if (!page.playback.playing) page.playback.invite();
+    return true;
+  }
+
+  /**
+   * @param {string} id
+   * @param {number | null} [at] the step to pause at; without one it plays
+   * @returns {Promise<boolean>}
+   */
+  async openScenario(id, at = null) {
+    const { page } = this;
+    const retry = () => this.openScenario(id, at);
+    // The code is fetched while the text is.
+    fetchProtocol(id.split("/")[0]).catch(() => {});
+    const ticket = ++this.#ticket;
+    const text = await scenarioText(id).catch((error) => Promise.reject(withRetry(error, retry)));
+    if (ticket !== this.#ticket) return false;
+    if (text === null) throw { kind: "link", code: "no-such-scenario", message: page.t("trouble.noScenario", { id }) };
+    const make = () => page.engine.Playground.fromText(text);
+    const isOpen = await this.#open(make, { scenarioId: id, text, plays: at === null }, retry);
+    if (isOpen && at !== null) page.playback.goTo({ index: at });
+    return isOpen;
+  }
+
+  /** @param {string} query which names a protocol @returns {Promise<boolean>} */
+  openQuery(query) {
+    const make = () => {
+      const playground = this.page.engine.Playground.fromQuery(query);
+      if (!playground) throw new TypeError("the query names no protocol");
+      return playground;
+    };
+    return this.#open(make, {}, () => this.openQuery(query));
+  }
+
+  /**
+   * @param {() => Playground} make
+   * @param {OpenOptions & {text?: string, plays?: boolean}} options
+   * @param {() => unknown} retry
+   */
+  async #open(make, { scenarioId = null, isModified = false, replaces, text, plays = true }, retry) {
+    const { page } = this;
+    const ticket = ++this.#ticket;
+    let playground;
+    try {
+      playground = await loaded(make);
+      await attachTranslator(page, playground, playground.about().protocol);
+    } catch (error) {
+      if (ticket !== this.#ticket) return false;
+      withRetry(error, retry);
+      if (!isCoreError(error)) page.fail(error);
+      throw error;
+    }
+    if (ticket !== this.#ticket) {
+      playground.free();
+      return false;
+    }
+    // Listeners still see the former run.
+    if (this.playground) page.emit("closing");
+    this.setOrigin({ scenarioId, isModified });
+    this.scenarioText = text ?? this.scenarioText;
+    this.#show(playground, { replaces });
+    if (plays) page.playback.autoplay();
+    return true;
+  }
+
+  /**
+   * Continues with another playground of the same run.
+   * @param {Playground} playground
+   * @param {boolean} [saves] false to leave the recovery point for later, since it takes time
+   */
+  resume(playground, saves) {
+    this.#show(playground, { isSame: true }, saves);
+  }
+
+  /**
+   * @param {Playground} playground
+   * @param {import("./page.js").PageEvents["open"]} detail
+   */
+  #show(playground, detail, saves = true) {
+    const { page } = this;
+    page.playback.pause();
+    this.adopt(playground);
+    page.lesson.leave();
+    if (this.about.openAt > 0 && playground.cursor().index === 0) playground.seek(0, this.about.openAt);
+    page.playback.jump();
+    if (saves && !this.saveRecoveryPoint())
+      fetchMore().then(
+        () => this.saveRecoveryPoint(),
+        () => {},
+      );
+    page.emit("open", detail);
+    page.playback.invite(false);
+    page.emit("selection");
+  }
+
+  /** @param {Pick<OpenOptions, "scenarioId" | "isModified">} origin what is left out stays */
+  setOrigin({ scenarioId = this.scenarioId, isModified = this.isModified }) {
+    this.scenarioId = scenarioId;
+    this.isModified = isModified;
+  }
+
+  /** Makes the run the user's own. @param {boolean} [isDirty] false if saving may wait */
+  markModified(isDirty = true) {
+    this.isModified = true;
+    this.isDirty = isDirty;
+  }
+
+  // ---- acting
+
+  /**
+   * Applies an action at the present time; a refusal is shown as a toast.
+   * @param {Action} action
+   * @returns {boolean} whether it was applied
+   */
+  act(action) {
+    const { page, isModified } = this;
+    const before = this.frame.cursor;
+    try {
+      if (!this.byHand) this.playground.setNow(Math.floor(page.playback.simMs));
+      this.playground.act(action);
+    } catch (error) {
+      if (isCoreError(error)) page.toast(reasonWords(page, error), "bad");
+      else page.fail(error);
+      return false;
+    }
+    this.markModified();
+    this.refresh("act");
+    page.undo.record(action, before, isModified);
+    page.playback.settle();
+    page.emit("act", before);
+    return true;
+  }
+
+  /**
+   * Why an action is impossible now; null if it is possible.
+   * @param {Action} action
+   * @returns {string | null}
+   */
+  refusal(action) {
+    const { page } = this;
+    try {
+      const reason = this.playground.can(action);
+      return reason ? reasonWords(page, reason) : null;
+    } catch (error) {
+      if (isCoreError(error)) return page.say(error.message);
+      page.fail(error);
+      return "";
+    }
+  }
+
+  /** @param {Selection} selection */
+  select(selection) {
+    this.selection = selection;
+    this.page.emit("selection");
+    this.page.invalidate();
+  }
+
+  /** Selects the node or client that was selected in a former run, if this one has it. @param {Selection} selection */
+  reselect(selection) {
+    const { nodes, clients } = this.frame;
+    if (selection?.type === "node" ? nodes[selection.node] : selection?.type === "client" && clients[selection.client])
+      this.select(selection);
+  }
+
+  /** Shows a note until the next frame. @param {string} words in the page's language */
+  showNote(words) {
+    this.frame.note = { index: this.frame.note?.index ?? -1, en: words, zh: words };
+    this.page.changed();
+  }
+
+  /** @param {Headline | null} headline */
+  setHeadline(headline) {
+    this.headline = headline;
+    this.page.emit("headline");
+  }
+
+  // ---- recovery
+
+  /**
+   * Keeps a link and the text, from which the run can be rebuilt. An untouched built-in scenario needs no link: it
+   * always plays the same way.
+   * @param {boolean} [exactly] whether to keep the step even then
+   * @returns {boolean} false if the module that makes links must be fetched first
+   */
+  saveRecoveryPoint(exactly = false) {
+    const isBuiltIn = !exactly && !this.isModified && this.scenarioId !== null;
+    if (!isBuiltIn && !isMoreThere()) return false;
+    this.isDirty = false;
+    try {
+      this.recoveryText = isBuiltIn ? this.scenarioText : this.playground.text();
+      this.recoveryLink = "";
+      if (!isBuiltIn) this.recoveryLink = this.playground.link(true);
+    } catch {
+      // The run is longer than a link holds; the text must do.
+    }
+    return true;
+  }
+
+  /**
+   * Rebuilds the run after a panic, from the recovery point up to the step that was shown last.
+   * @returns {Playground} one of the fresh core, for `resume`
+   */
+  recover() {
+    const { index } = this.frame.cursor;
+    const { Playground } = this.page.engine;
+    /** @type {Playground} */
+    const playground = now(() =>
+      this.recoveryLink ? Playground.fromLink(this.recoveryLink) : Playground.fromText(this.recoveryText),
+    );
+    playground.translator = this.playground.translator;
+    const saved = playground.cursor();
+    if (index < saved.index) playground.seek(saved.branch, index);
+    for (let at = saved.index; at < index && playground.forward(); at++);
+    return playground;
+  }
+}

@@ -1,0 +1,45 @@
+// Nodes and clients in words.
+
+import { CLIENT_BASE } from "../core/types.js";
+
+/** @typedef {import("./stage.js").StageSource} StageSource */
+
+/**
+ * @param {Pick<StageSource, "frame">} source
+ * @param {number} endpoint
+ */
+export function endpointName({ frame: { nodes, clients } }, endpoint) {
+  return (endpoint >= CLIENT_BASE ? clients[endpoint - CLIENT_BASE]?.name : nodes[endpoint]?.name) ?? "?";
+}
+
+/**
+ * "Node n3, candidate, term 4, log 2, commit 1".
+ * @param {import("../run/page.js").Page} page
+ * @param {StageSource} source
+ * @param {number} node
+ */
+export function nodeName(page, { frame, sheet }, node) {
+  const { name, status, view, diskHeld, clockRate } = frame.nodes[node];
+  const parts = [page.t("a11y.node", { name })];
+  parts.push(status === "down" ? page.t("node.down") : view.role);
+  if (status === "paused") parts.push(page.t("node.paused"));
+  if (sheet.period) parts.push(`${sheet.period} ${view.period}`);
+  parts.push(...view.badges);
+  if (diskHeld) parts.push(page.t("node.diskHeld"));
+  if (clockRate !== 1000) parts.push(page.t("node.clock", { rate: clockRate / 1000 }));
+  return parts.join(page.language === "zh" ? "，" : ", ");
+}
+
+/**
+ * A client's open operation, or the outcome of its last one.
+ * @param {import("../run/run-page.js").RunPage} page
+ * @param {number} client
+ */
+export function clientSentence(page, client) {
+  const { open, last } = page.run.frame.clients[client];
+  if (open) return page.t("client.waits", { what: open.text });
+  if (!last) return page.t("client.idleSentence");
+  return last.outcome === null
+    ? page.t("client.gaveUp", { what: last.text })
+    : page.t("client.last", { what: last.text, outcome: last.outcome });
+}
