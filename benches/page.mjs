@@ -74,9 +74,7 @@ function watchForMovement() {
 
   /** @param {any} app */
   function watch(app) {
-    const draw = app.draw;
-    app.draw = (/** @type {number} */ wallMs) => {
-      const moving = draw(wallMs);
+    app.on("draw", () => {
       firstDrawMs ||= performance.now();
       const canvas = document.querySelector("canvas.stage-canvas");
       if (!global.movement && canvas && hasMoved(app)) {
@@ -86,17 +84,16 @@ function watchForMovement() {
         if (pixels !== "" && looks !== pixels) global.movement = { firstDrawMs, movedMs: now };
         pixels = looks;
       }
-      return moving;
-    };
+    });
   }
 
   /** @param {any} app */
   function hasMoved(app) {
-    const { messages } = app.frame;
+    const { messages } = app.run.frame;
     let moved = false;
     for (let at = 0; at < messages.length; at += 9) {
       const [id, , , , sentMs, dueMs] = messages.subarray(at, at + 9);
-      const progress = (app.nowMs - sentMs) / Math.max(1, dueMs - sentMs);
+      const progress = (app.playback.viewMs - sentMs) / Math.max(1, dueMs - sentMs);
       const before = seen.get(id);
       if (before === undefined) seen.set(id, progress);
       else if (progress > before && progress > 0) moved = true;
@@ -104,10 +101,10 @@ function watchForMovement() {
     return moved;
   }
 
-  /** The page puts its handle up before it sets its draw function. */
+  /** The stage must listen first, so that it has drawn when the pixels are read. */
   function wait() {
     const app = global.consensusPlayground;
-    if (app && Object.hasOwn(app, "draw") && app.draw.length > 0) watch(app);
+    if (app && document.querySelector("canvas.stage-canvas")) watch(app);
     else requestAnimationFrame(wait);
   }
   requestAnimationFrame(wait);
@@ -144,7 +141,7 @@ async function frames() {
 
   const count = await page.evaluate(playScenario, fifty());
   if (count !== 50) throw new Error(`expected 50 messages under way, found ${count}`);
-  const moment = () => page.evaluate(() => /** @type {any} */ (globalThis).consensusPlayground.frame.cursor.index);
+  const moment = () => page.evaluate(() => /** @type {any} */ (globalThis).consensusPlayground.run.frame.cursor.index);
   const before = await moment();
   await measure(page, session, "frame, 5 nodes and 50 messages");
   if ((await moment()) === before) throw new Error("nothing happened while the frames were measured");
@@ -224,10 +221,10 @@ function timeFrames() {
  */
 async function playScenario(text) {
   const app = /** @type {any} */ (globalThis).consensusPlayground;
-  await app.openText(text);
-  app.seek(0, app.frame.cursor.length);
-  const count = app.frame.messages.length / 9;
-  app.play();
+  await app.run.openText(text);
+  app.playback.seek(0, app.run.frame.cursor.length);
+  const count = app.run.frame.messages.length / 9;
+  app.playback.play();
   return count;
 }
 
@@ -240,17 +237,17 @@ async function playScenario(text) {
 function showCrowd({ nodes, messages, fresh }) {
   const global = /** @type {any} */ (globalThis);
   const app = global.consensusPlayground;
-  app.pause();
-  const real = (global.realFrame ??= app.frame);
+  app.playback.pause();
+  const real = (global.realFrame ??= app.run.frame);
   const pictures = [0, 1].map((turn) => picture(turn * messages));
   const run = (global.crowdRun = (global.crowdRun ?? 0) + 1);
   let frame = 0;
   const next = () => {
     if (run !== global.crowdRun) return;
     frame += 1;
-    app.loop.simMs = app.loop.viewMs = real.cursor.nowMs + (frame % 1000);
+    app.playback.simMs = real.cursor.nowMs + (frame % 1000);
     if (fresh || frame === 1) {
-      app.frame = pictures[frame % 2];
+      app.run.frame = pictures[frame % 2];
       app.changed();
     }
     app.invalidate();

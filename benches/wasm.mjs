@@ -88,7 +88,7 @@ function seeking() {
 }
 
 /**
- * The reads of `App.refresh` in www/run/app.js.
+ * The reads of `frameOf` in www/core/frame.js.
  * @param {any} playground
  */
 function readPicture(playground) {

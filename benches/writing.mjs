@@ -15,7 +15,7 @@ const browser = await chromium.launch({ executablePath: process.env.CHROMIUM_PAT
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
   await page.goto(`${address}?lang=en&scenario=written/election`);
-  await page.waitForFunction(() => /** @type {any} */ (globalThis).consensusPlayground?.frame);
+  await page.waitForFunction(() => /** @type {any} */ (globalThis).consensusPlayground?.run.frame);
   // Keys that belong to the whole page are not the editor's.
   await page.mouse.move(300, 300);
   const open = page.getByRole("button", { name: "Edit protocol" });
@@ -36,10 +36,10 @@ try {
     `${sizes.length} files, most of it CodeMirror`,
   );
 
-  const link = await page.evaluate(() => /** @type {any} */ (globalThis).consensusPlayground.link());
+  const link = await page.evaluate(() => /** @type {any} */ (globalThis).consensusPlayground.run.playground.link(true));
   print("link of an election with its text", link.length, "", "characters; the text has 60 lines");
 
-  await page.evaluate((index) => /** @type {any} */ (globalThis).consensusPlayground.goTo({ index }), ACTIONS);
+  await page.evaluate((index) => /** @type {any} */ (globalThis).consensusPlayground.playback.goTo({ index }), ACTIONS);
   await line.click();
   await page.keyboard.press("End");
   await page.keyboard.press("ArrowLeft");
