@@ -5,7 +5,7 @@ import { applyLanguage, attachTranslator, fetchWords } from "./i18n/i18n.js";
 import { takeDrops } from "./lib/drop.js";
 import { applyTheme, watchSystemTheme } from "./lib/theme.js";
 import { createCaption } from "./pages/main/caption.js";
-import { createErrorDialog } from "./pages/main/error-dialog.js";
+import { errorNotices } from "./pages/main/error-notices.js";
 import { createEventLog } from "./pages/main/event-log.js";
 import { createHeader } from "./pages/main/header.js";
 import { createKeys } from "./pages/main/keys.js";
@@ -20,6 +20,7 @@ import { App } from "./run/app.js";
 import { yieldToBrowser } from "./run/page.js";
 import { StageControls } from "./stage/controls.js";
 import { Stage } from "./stage/stage.js";
+import { createErrorDialog } from "./ui/error-dialog.js";
 import { OverlayLoader } from "./ui/overlay-loader.js";
 import { createToasts } from "./ui/toast.js";
 
@@ -46,7 +47,7 @@ takeDrops((dropped, { dataTransfer }) => {
 
 async function boot() {
   createToasts(part("toasts"), app);
-  const errorDialog = createErrorDialog(part("trouble"), app);
+  const showError = createErrorDialog(part("trouble"), app, errorNotices(app));
   // English stands in if they cannot be fetched.
   const words = Promise.all([fetchWords(app.language).catch(() => {}), attachTranslator(app, app)]).then(() =>
     applyLanguage(app.language),
@@ -62,20 +63,15 @@ async function boot() {
     // Errors are told in the person's language, too.
     await start().finally(() => words);
   } catch (error) {
-    errorDialog.showPanic(error);
+    showError(error);
     return;
   }
   // A debugging handle, for the console and for tests; nothing of the page depends on it.
   Object.assign(globalThis, { consensusPlayground: app });
-  app.on("failure", (error) => {
-    console.error(error);
-    app.playback.pause();
-    errorDialog.showPanic(error);
-  });
 
   await yieldToBrowser();
-  const { more } = createHeader(part("header"), app, overlays, errorDialog.showRefusal);
-  createRunName(part("name"), app, overlays, errorDialog.showRefusal);
+  const { more } = createHeader(part("header"), app, overlays, showError);
+  createRunName(part("name"), app, overlays, showError);
   const controls = new StageControls(new Stage(part("stage"), app, app.run), app, overlays);
   createEventLog(part("log"), app);
   createCaption(part("sentence"), app, overlays);
@@ -95,10 +91,7 @@ async function boot() {
   for (const event of ["pointerdown", "keydown", "popstate"])
     addEventListener(event, () => (part("hint").hidden = true), true);
 
-  app.on("open", () => {
-    errorDialog.hide();
-    document.body.classList.add("ready");
-  });
+  app.on("open", () => document.body.classList.add("ready"));
   app.on("language", () => applyLanguage(app.language));
   watchSystemTheme(() => app.emit("theme"));
   // To go there is no other address.
@@ -107,7 +100,7 @@ async function boot() {
     part("bar").focus();
   });
   await yieldToBrowser();
-  followAddress(app, overlays, errorDialog.showRefusal);
+  followAddress(app, overlays, showError);
 }
 
 /** Once is enough: the time strip shows every branch. */

@@ -6,6 +6,7 @@ import { applyLanguage, fetchWords, attachTranslator } from "../../i18n/i18n.js"
 import { yieldToBrowser } from "../../run/page.js";
 import { popoverIsOpen } from "../../ui/popover.js";
 import { applyTheme, watchSystemTheme, prefersReducedMotion } from "../../lib/theme.js";
+import { createErrorDialog } from "../../ui/error-dialog.js";
 import { createToasts } from "../../ui/toast.js";
 import { readAddress } from "./url.js";
 import { createCap } from "./cap.js";
@@ -19,7 +20,6 @@ import { offered } from "./partners.js";
 import { READY } from "./ready.js";
 import { createSide } from "./side.js";
 import { createTransport } from "./transport.js";
-import { createErrorDialog } from "./error-dialog.js";
 
 /** The interval at which figures are read out while the runs play. */
 const SPOKEN_EVERY_MS = 8000;
@@ -33,11 +33,15 @@ boot();
 
 async function boot() {
   createToasts(part("toasts"), page);
-  const errorDialog = createErrorDialog(part("trouble"), page, openDefault);
-  page.on("failure", (error) => {
-    console.error(error);
-    page.playback.pause();
-    errorDialog.show(error);
+  const leaveAddress = () => {
+    history.replaceState(null, "", location.pathname);
+    return openDefault();
+  };
+  /** @type {(title: string, ...content: HTMLElement[]) => import("../../ui/error-dialog.js").Notice} */
+  const notice = (title, ...content) => ({ title, content, choices: [[page.t("compare.openDefault"), leaveAddress]] });
+  const showError = createErrorDialog(part("trouble"), page, {
+    refusal: (_, message) => notice(page.t("compare.cannotOpen"), h("p", null, message)),
+    panic: (message) => notice(page.t("trouble.panic"), h("p", null, page.t("compare.panicWhat")), message),
   });
   // English stands in if they cannot be fetched.
   const words = Promise.all([fetchWords(page.language).catch(() => {}), attachTranslator(page, page)]).then(() =>
@@ -47,7 +51,7 @@ async function boot() {
     // Errors are told in the person's language, too.
     await start().finally(() => words);
   } catch (error) {
-    errorDialog.show(error);
+    showError(error);
     return;
   }
   // A debugging handle, for the console and for tests; nothing of the page depends on it.
@@ -62,10 +66,7 @@ async function boot() {
   createCap(part("cap"), page);
   createSpeech(part("spoken"));
   createKeys();
-  page.on("open", () => {
-    errorDialog.hide();
-    document.body.classList.add("ready");
-  });
+  page.on("open", () => document.body.classList.add("ready"));
   page.on("language", () => applyLanguage(page.language));
   watchSystemTheme(() => page.emit("theme"));
   // Links that the page itself makes do not come through here: it never writes a fragment.
@@ -87,7 +88,7 @@ async function boot() {
       // A link stands still at its moment: that is what it is about.
       if (page.playback.simMs === 0) playIfMoving();
     } catch (error) {
-      errorDialog.show(error);
+      showError(error);
     }
   }
 }

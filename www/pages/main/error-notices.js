@@ -1,151 +1,62 @@
-// The dialog for a link that cannot be opened, a lost connection or a panic of the core: what happened, and what the
-// user can do. It covers the stage; nothing else is opened silently.
+// What the error dialog says on the main page. After a panic it offers the run as a link and as text, and to continue.
 
-import { fill, h, icon } from "../../lib/dom.js";
-import { isCoreError, isLost, retry } from "../../core/errors.js";
 import { fetchMore } from "../../core/engine.js";
+import { h } from "../../lib/dom.js";
 import { pageAddress } from "../../lib/root.js";
 import { DEFAULT_SCENARIO } from "./url.js";
 
-/** @typedef {import("../../run/app.js").App} App */
-
 /**
- * @param {HTMLElement} host
- * @param {App} app
- * @returns {{showRefusal(error: import("../../core/types.js").CoreError): void, showPanic(error: unknown): Promise<void>, hide(): void}}
+ * @param {import("../../run/app.js").App} app
+ * @returns {Parameters<typeof import("../../ui/error-dialog.js").createErrorDialog>[2]}
  */
-export function createErrorDialog(host, app) {
-  const hide = () => {
-    host.hidden = true;
-    fill(host);
+export function errorNotices(app) {
+  const { run, savedRuns } = app;
+  const openDefault = () => run.openScenario(DEFAULT_SCENARIO);
+  const leaveAddress = () => {
+    history.replaceState(null, "", location.pathname);
+    return openDefault();
   };
-  const show = (/** @type {(Node | null)[]} */ ...content) => {
-    fill(host, h("div", { class: "trouble-card" }, ...content));
-    host.hidden = false;
-    const first = host.querySelector("button");
-    if (first instanceof HTMLElement) first.focus({ preventScroll: true });
+  return {
+    refusal: ({ kind, line, column }, message) => ({
+      title: app.t(kind === "text" ? "trouble.text" : "trouble.link"),
+      content: [h("p", null, message, line ? ` (${app.t("trouble.place", { line, column: column ?? 1 })})` : "")],
+      choices: [
+        [app.t("trouble.openDefault"), leaveAddress],
+        savedRuns.list().length > 0 && [app.t("trouble.restore"), () => savedRuns.restore()],
+      ],
+    }),
+    async panic(message) {
+      await fetchMore().catch(() => {});
+      let { recoveryLink: link, recoveryText: text } = run;
+      /** @type {() => unknown} */
+      let resume = () => (link ? run.openLink(link) : run.openText(text));
+      try {
+        const recovered = run.recover();
+        resume = () => run.resume(recovered);
+        link = recovered.link(true);
+      } catch (again) {
+        // It panics again on the way: the recovery point must do.
+        console.error(again);
+      }
+      return {
+        title: app.t("trouble.panic"),
+        content: [
+          h("p", null, app.t("trouble.panicWhat")),
+          message,
+          link && copyBox(app.t("trouble.momentBefore"), `${pageAddress()}#${link.replace(/^#/, "")}`),
+          text && copyBox(app.t("trouble.text2"), text),
+        ],
+        choices: [
+          Boolean(link || text) && [app.t("trouble.goOn"), resume],
+          [app.t("trouble.openDefault"), openDefault],
+        ],
+      };
+    },
   };
-  const button = (/** @type {string} */ words, /** @type {() => unknown} */ run, primary = false) =>
-    h(
-      "button",
-      {
-        type: "button",
-        class: primary ? "primary" : "edge",
-        onclick: async () => {
-          hide();
-          try {
-            await run();
-          } catch (error) {
-            if (isCoreError(error)) showRefusal(error);
-            else showPanic(error);
-          }
-        },
-      },
-      words,
-    );
-  const title = (/** @type {string} */ words) => h("h2", null, icon("warning", 20), words);
-
-  /** @param {import("../../core/types.js").CoreError} error */
-  const showRefusal = (error) => {
-    const place = error.line ? app.t("trouble.place", { line: error.line, column: error.column ?? 1 }) : null;
-    const message = app.say(error.message);
-    const said = message.slice(0, 1).toUpperCase() + message.slice(1);
-    show(
-      title(app.t(error.kind === "text" ? "trouble.text" : "trouble.link")),
-      h("p", null, said, place ? ` (${place})` : ""),
-      h("p", { class: "soft" }, app.t("trouble.nothingOpened")),
-      h(
-        "div",
-        { class: "buttons" },
-        button(
-          app.t("trouble.openDefault"),
-          () => {
-            history.replaceState(null, "", location.pathname);
-            return app.run.openScenario(DEFAULT_SCENARIO);
-          },
-          true,
-        ),
-        app.savedRuns.list().length > 0 ? button(app.t("trouble.restore"), () => app.savedRuns.restore()) : null,
-        app.run.playground ? button(app.t("trouble.stay"), () => {}) : null,
-      ),
-    );
-  };
-
-  const panicMessage = () => {
-    try {
-      return app.engine.lastPanic();
-    } catch {
-      // The core has not even been loaded.
-      return undefined;
-    }
-  };
-  /** @param {unknown} error */
-  const showPanic = async (error) => {
-    if (isLost(error)) {
-      show(
-        title(app.t("trouble.lost")),
-        h("p", null, app.t("trouble.lostWhat")),
-        h(
-          "div",
-          { class: "buttons" },
-          button(app.t("trouble.again"), () => retry(error), true),
-          app.run.playground ? button(app.t("trouble.stay"), () => {}) : null,
-        ),
-      );
-      return;
-    }
-    await fetchMore().catch(() => {});
-    const message = panicMessage() ?? (error instanceof Error ? error.message : String(error));
-    const { recoveryText } = app.run;
-    /** @type {any} */
-    let recovered = null;
-    let link = app.run.recoveryLink;
-    try {
-      recovered = app.run.recover();
-      link = recovered.link(true);
-    } catch (again) {
-      // It goes down again on the way: what was kept safe must do.
-      console.error(again);
-    }
-    const box = (/** @type {string} */ label, /** @type {string} */ text) =>
-      h(
-        "label",
-        { class: "copy-box" },
-        label,
-        h(
-          "textarea",
-          {
-            readonly: true,
-            rows: "3",
-            onfocus: (/** @type {Event} */ event) => /** @type {HTMLTextAreaElement} */ (event.target).select(),
-          },
-          text,
-        ),
-      );
-    show(
-      title(app.t("trouble.panic")),
-      h("p", null, app.t("trouble.panicWhat")),
-      h("pre", { class: "panic", lang: "en" }, message),
-      link ? box(app.t("trouble.momentBefore"), linkAddress(link)) : null,
-      recoveryText ? box(app.t("trouble.text2"), recoveryText) : null,
-      h(
-        "div",
-        { class: "buttons" },
-        recovered
-          ? button(app.t("trouble.goOn"), () => app.run.resume(recovered), true)
-          : link
-            ? button(app.t("trouble.goOn"), () => app.run.openLink(link), true)
-            : recoveryText
-              ? button(app.t("trouble.goOn"), () => app.run.openText(recoveryText), true)
-              : null,
-        button(app.t("trouble.openDefault"), () => app.run.openScenario(DEFAULT_SCENARIO)),
-      ),
-    );
-  };
-  return { showRefusal, showPanic, hide };
 }
 
-/** @param {string} link */
-function linkAddress(link) {
-  return `${pageAddress()}#${link.replace(/^#/, "")}`;
+/** @param {string} label @param {string} text */
+function copyBox(label, text) {
+  const field = h("textarea", { readonly: true, rows: "3", onfocus: () => field.select() }, text);
+  return h("label", { class: "copy-box" }, label, field);
 }
