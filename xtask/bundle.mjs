@@ -8,7 +8,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
-import { EMBEDDED, LAZY_STYLES, glue, notice, replacing, root, shared } from "./replace.mjs";
+import { EMBEDDED, LAZY_STYLES, glue, licensed, replacing, root, shared } from "./replace.mjs";
 
 const [gluePath, out, what = "page"] = process.argv.slice(2);
 const isEmbed = what === "embed";
@@ -94,15 +94,10 @@ const editor =
         entryPoints: [`www/vendor/${EDITOR}`],
         entryNames: "[name]",
         format: "esm",
-        banner: { js: `/*!\n${notice()}\n*/` },
       });
 const styles = await build({ ...shared, entryPoints: ENTRIES.styles, entryNames: "[name]" });
 
-const files = new Map(
-  [...scripts.outputFiles, ...workers.outputFiles, ...editor.outputFiles, ...styles.outputFiles].map(
-    ({ path, text }) => [basename(path), text],
-  ),
-);
+const files = new Map([scripts, workers, editor, styles].flatMap(licensed));
 const { outputs } = scripts.metafile;
 // A page's script whose code has gone into a chunk, since it is what others stand on, is but an import of
 // it: the chunk takes its place. Not so where others import it by the names that it exports.

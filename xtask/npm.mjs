@@ -4,10 +4,10 @@
 // it an embedded run has no link to one.
 
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { build } from "esbuild";
 import { lettersOf, packedFiles, scenarioTexts, wordTables } from "./letters.mjs";
-import { EMBEDDED, glue, replacing, root, shared } from "./replace.mjs";
+import { EMBEDDED, glue, licensed, replacing, root, shared } from "./replace.mjs";
 
 const [out, site = ""] = process.argv.slice(2);
 for (const folder of ["embed", "scenarios", "words/zh"]) mkdirSync(join(out, folder), { recursive: true });
@@ -71,7 +71,7 @@ const scripts = await build({
     }),
   ],
 });
-for (const { path, text } of scripts.outputFiles) writeFileSync(join(out, "embed", basename(path)), text);
+for (const [name, text] of licensed(scripts)) writeFileSync(join(out, "embed", name), text);
 
 const packed = Object.fromEntries([...packedFiles()].filter(([path]) => isEmbedded(path)).map(lettersOf));
 const inline = await build({
@@ -87,4 +87,4 @@ const inline = await build({
     }),
   ],
 });
-writeFileSync(join(out, "inline.js"), inline.outputFiles[0].text);
+writeFileSync(join(out, "inline.js"), licensed(inline)[0][1]);

@@ -2,7 +2,7 @@
 // is not that of their file.
 
 import { existsSync, readFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { basename, dirname, join, posix, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
@@ -27,9 +27,28 @@ export const LAZY_STYLES = [
   "pages/main/forms.css",
 ];
 
-/** CodeMirror's licence, which must go wherever its code goes; all of its packages have the same. */
-export const notice = () =>
-  `CodeMirror, codemirror.net\n\n${readFileSync(join(root, "node_modules/@codemirror/view/LICENSE"), "utf8").trim()}`;
+/** The libraries that the page ships, by their folder in node_modules. All of CodeMirror's packages have one licence. */
+const LIBRARIES = { "@codemirror/view": "CodeMirror, codemirror.net", "lit-html": "lit-html, lit.dev" };
+
+/** The licences of these libraries, which must go wherever their code goes. */
+export const notice = (folders = Object.keys(LIBRARIES)) =>
+  folders
+    .map(
+      (folder) =>
+        `${LIBRARIES[folder]}\n\n${readFileSync(join(root, "node_modules", folder, "LICENSE"), "utf8").trim()}`,
+    )
+    .join("\n\n");
+
+/** The files of a build as `[name, text]`. One that holds a library's code begins with its licence. */
+export function licensed({ outputFiles, metafile }) {
+  return outputFiles.map(({ path, text }) => {
+    const inputs = Object.entries(metafile.outputs[posix.join(shared.outdir, basename(path))].inputs);
+    const folders = Object.keys(LIBRARIES).filter((folder) =>
+      inputs.some(([input, { bytesInOutput }]) => bytesInOutput > 0 && input.includes(`node_modules/${folder}/`)),
+    );
+    return [basename(path), folders.length > 0 ? `/*!\n${notice(folders)}\n*/\n${text}` : text];
+  });
+}
 
 /**
  * The glue as wasm-bindgen has written it, made so that classes that a part of the page does not use are

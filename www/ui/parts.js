@@ -2,6 +2,7 @@
 // on updates while a run plays.
 
 import { h } from "../lib/dom.js";
+import { pageSettings } from "../lib/query.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
 
@@ -66,4 +67,14 @@ export function showReasons(host) {
  */
 export function plain(id, { names }) {
   return names ? (names[id] ?? id) : id.replaceAll("-", " ");
+}
+
+/** The address of a comparison that starts from the open run. @param {RunPage} app */
+export function comparisonAddress(app) {
+  try {
+    return `compare.html${pageSettings()}#${app.run.playground.link(true).replace(/^#/, "")}`;
+  } catch {
+    // The run is longer than a link holds: the comparison opens with its default.
+    return `compare.html${pageSettings()}`;
+  }
 }

@@ -1,32 +1,29 @@
 // What the panels that show searches share: their catalogue, budgets in words, and buttons that copy a result.
 
 import { addWords } from "../i18n/i18n.js";
+import { copyText } from "../lib/save.js";
 import english from "../locale/en.explore.js";
+import { button } from "./components.js";
+import { html } from "./html.js";
 
 addWords(english, () => import("../locale/zh.explore.js"));
 
 /** @typedef {import("../run/app.js").App} App */
 
 /**
- * Buttons with `data-copy` copy the text of the field before them.
- * @param {HTMLElement} host
+ * A read-only field with a button that copies its text.
  * @param {App} app
+ * @param {import("./html.js").Template} field an `<input>` or a `<textarea>`
+ * @param {string} words on the button
+ * @param {import("./components.js").ButtonOptions} options
  */
-export function showsCopies(host, app) {
-  host.addEventListener("click", async (event) => {
-    const button = /** @type {HTMLElement} */ (event.target).closest("[data-copy]");
-    const field = button?.parentElement?.querySelector("input, textarea");
-    if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return;
-    const done = await navigator.clipboard.writeText(field.value).then(
-      () => true,
-      () => {
-        field.focus();
-        field.select();
-        return document.execCommand("copy");
-      },
-    );
-    app.toast(app.t(done ? "explore.copied" : "explore.notCopied"), done ? undefined : "bad");
-  });
+export function copyField(app, field, words, options) {
+  const copy = async (/** @type {Event} */ { currentTarget }) => {
+    const input = /** @type {HTMLInputElement} */ (/** @type {Element} */ (currentTarget).previousElementSibling);
+    const isCopied = await copyText(input.value, input);
+    app.toast(app.t(isCopied ? "explore.copied" : "explore.notCopied"), isCopied ? undefined : "bad");
+  };
+  return html`<div class="copy-field">${field}${button(words, copy, options)}</div>`;
 }
 
 /**
@@ -40,7 +37,7 @@ export function budgetWords(app, budget) {
   return parts.map(([kind, number]) => `${kindWords(app, kind)} × ${number}`).join(app.t("page.and"));
 }
 
-/** The words of a kind of surprise that the core knows and this page may not. @param {App} app @param {string} kind */
+/** The name of a kind of event; the core may know kinds that the page does not. @param {App} app @param {string} kind */
 export function kindWords(app, kind) {
   const words = app.t(`explore.kind.${kind}`);
   return words.startsWith("explore.") ? kind : words;

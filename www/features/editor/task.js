@@ -2,10 +2,11 @@
 
 import { isCoreError } from "../../core/errors.js";
 import { keepDone } from "../../run/course-progress.js";
-import { h, icon } from "../../lib/dom.js";
+import { h } from "../../lib/dom.js";
+import { icon, link, quiet } from "../../ui/components.js";
+import { html, render } from "../../ui/html.js";
 import { narrate } from "../../ui/search-steps.js";
-import { Doer, patch } from "../../ui/patch.js";
-import { budgetWords, showsCopies } from "../../ui/search-words.js";
+import { budgetWords, copyField } from "../../ui/search-words.js";
 import { pageAddress } from "../../lib/root.js";
 import { isTask } from "./gaps.js";
 import { grades, readTask } from "./grading.js";
@@ -30,8 +31,6 @@ function verdictOf({ task, results }) {
 /** @param {import("../../run/app.js").App} app */
 export function createTask(app) {
   const root = h("div", { class: "task", tabindex: "0", hidden: true });
-  const doer = new Doer(root);
-  showsCopies(root, app);
   let stopping = new AbortController();
   let timer = 0;
   /** The text that is graded; null while the typed one cannot run. @type {string | null} */
@@ -80,61 +79,35 @@ export function createTask(app) {
     narrate(app, story);
   }
 
-  /** @param {Assignment["requirements"][number]} requirement @param {number} place */
-  function row({ isGoal, subject }, place) {
-    const { grade = /** @type {const} */ ("running"), view, story, problem } = grading.results.at(place) ?? {};
+  /** @param {Assignment["requirements"][number]} requirement @param {number} index */
+  function row({ isGoal, subject }, index) {
+    const { grade = /** @type {const} */ ("running"), view, story, problem } = grading.results.at(index) ?? {};
     const demand = isGoal ? "task.reach" : subject === "invariants" ? "task.invariants" : "task.always";
     const states = view?.distinct.toLocaleString(app.language) ?? "";
     const why = problem ?? (isGoal ? null : view?.why);
-    const showRun = story && doer.add(`run-${place}`, () => void play(story).catch((error) => app.reportError(error)));
-    return h(
-      "li",
-      { class: grade, "data-key": `${place} ${grade}` },
-      icon(ICONS[grade], 14),
-      h(
-        "span",
-        null,
-        app.t(demand, { subject }),
-        " ",
-        h("span", { class: "quiet" }, why ? app.say(why) : app.t(`task.row.${story ? "found" : grade}`, { states })),
-        " ",
-        showRun && h("button", { type: "button", class: "link", "data-do": showRun }, app.t("task.showRun")),
-      ),
-    );
-  }
-
-  /** @param {string} link */
-  function linkField(link) {
-    return h(
-      "div",
-      { class: "copy-field", "data-key": link },
-      h("input", { type: "text", readonly: true, value: link, "aria-label": app.t("task.link") }),
-      h("button", { type: "button", class: "strong", "data-copy": "link" }, app.t("task.copy")),
-    );
+    const outcome = why ? app.say(why) : app.t(`task.row.${story ? "found" : grade}`, { states });
+    const showRun = story && link(app.t("task.showRun"), () => play(story).catch((error) => app.reportError(error)));
+    return html`
+      <li class=${grade}>
+        ${icon(ICONS[grade], 14)}
+        <span>${app.t(demand, { subject })} <span class="quiet">${outcome}</span> ${showRun}</span>
+      </li>`;
   }
 
   function show() {
-    const { task, problem, link, isTrivial } = grading;
+    const { task, problem, link: address, isTrivial } = grading;
     const verdict = problem || isTrivial ? "failed" : source === null ? "waiting" : verdictOf(grading);
-    const words = problem?.() ?? app.t(isTrivial ? "task.trivial" : link ? "task.ready" : `task.${verdict}`);
-    doer.begin();
-    patch(root, [
-      task && h("p", { "data-key": "about" }, app.words(task.about)),
-      h("p", { role: "status", class: `task-verdict ${verdict}`, "data-key": "verdict" }, words),
-      task?.isRandomised && !problem && h("p", { "data-key": "randomised" }, app.t("task.randomised")),
-      link && linkField(link),
-      task && !problem && h("ul", { "data-key": "rows" }, task.requirements.map(row)),
-      task &&
-        h(
-          "p",
-          { class: "quiet", "data-key": "scope" },
-          app.t("task.scope", {
-            nodes: task.nodes,
-            budget: budgetWords(app, Object.fromEntries(task.budget)),
-            checksum: task.checksum,
-          }),
-        ),
-    ]);
+    const words = problem?.() ?? app.t(isTrivial ? "task.trivial" : address ? "task.ready" : `task.${verdict}`);
+    const field = html`<input type="text" readonly .value=${address} aria-label=${app.t("task.link")}>`;
+    const budget = budgetWords(app, Object.fromEntries(task?.budget ?? []));
+    const view = html`
+      ${task && html`<p>${app.words(task.about)}</p>`}
+      <p role="status" class="task-verdict ${verdict}">${words}</p>
+      ${task?.isRandomised && !problem && html`<p>${app.t("task.randomised")}</p>`}
+      ${address && copyField(app, field, app.t("task.copy"), { look: "strong" })}
+      ${task && !problem && html`<ul>${task.requirements.map(row)}</ul>`}
+      ${task && quiet(app.t("task.scope", { nodes: task.nodes, budget, checksum: task.checksum }))}`;
+    render(view, root);
   }
 
   return {

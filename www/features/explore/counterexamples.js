@@ -1,192 +1,152 @@
-// A rule and the run that it prevents: for each rule of the protocol what is known to find a run that breaks
-// without it, in words, and one button that opens the empty scenario, fills the form and searches.
+// The known counterexamples: for each rule of the protocol, the search that finds a violation without it, and a button
+// that opens the empty scenario, fills in the form and searches.
 
-import { h } from "../../lib/dom.js";
 import { askedBy, valuesOf } from "../../core/search/request.js";
 import { translate } from "../../i18n/i18n.js";
-import { Doer, budgetWords, patch, propertyWords, subjectOf } from "./parts.js";
-import { heading, plain } from "../../ui/parts.js";
+import { h } from "../../lib/dom.js";
+import { button, buttons, heading, joined, options, quiet, withValue } from "../../ui/components.js";
+import { guard, html, render } from "../../ui/html.js";
+import { plain } from "../../ui/parts.js";
+import { budgetWords } from "../../ui/search-words.js";
+import { propertyWords, subjectOf } from "./parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../../src/page/types.js").Hunt} Hunt */
+/** @typedef {import("../../../src/page/types.js").Hunt} Counterexample */
 
 /**
  * @param {App} app
- * @param {(lines: string[]) => void} ask fills the form and searches, from the moment shown on
- * @param {(rule: string) => void} askWithout searches from the beginning without a rule of which nothing is known
- * @param {() => void} forget removes the last search, while the scenario of the next is opened
+ * @param {object} explorer
+ * @param {(lines: string[]) => void} explorer.searchFor fills in the form and searches from the present step
+ * @param {(rule: string) => void} explorer.searchWithout searches from the start, if no counterexample is known
+ * @param {() => void} explorer.clear removes the last search
  */
-export function createHunts(app, ask, askWithout, forget) {
-  const select = h("select", { id: "explore-rule", onchange: () => choose(select.value) });
-  const label = h("label", { for: select.id });
-  // The choice stays as it is while the rest is described anew: it has the focus of whoever walks through it.
-  const [head, body] = [h("div"), h("div")];
-  const root = h("section", { class: "explore-hunts" }, head, h("div", { class: "explore-row" }, label, select), body);
-  const doer = new Doer(body);
-  /** @type {Hunt[]} */
-  let hunts = [];
-  let knownOf = "",
-    rule = "",
-    shown = "",
-    isChosen = false;
+export function createCounterexamples(app, { searchFor, searchWithout, clear }) {
+  const root = h("section", { class: "explore-hunts" });
+  /** @type {Counterexample[]} */
+  let known = [];
+  let subject = "";
+  let rule = "";
+  let isChosen = false;
 
   /** @param {string} id */
   function choose(id) {
-    rule = id;
-    isChosen = true;
-    render();
+    [rule, isChosen] = [id, true];
+    show();
   }
 
-  function render() {
-    const { rules } = app.run.frame;
-    const { sheet } = app.run;
-    const off = new Set(rules.filter(({ on }) => !on).map(({ id }) => id));
-    const key = [app.language, knownOf, rule, ...off].join(" ");
-    if (key === shown) return;
-    shown = key;
-    doer.begin();
-    const group = (/** @type {boolean} */ isOff) => {
-      const members = sheet.rules.filter(({ id }) => off.has(id) === isOff);
-      return members.length > 0
-        ? h(
-            "optgroup",
-            { label: app.t(isOff ? "explore.hunt.areOff" : "explore.hunt.areOn") },
-            members.map(({ id }) => h("option", { value: id, selected: id === rule }, plain(id, sheet))),
-          )
-        : null;
+  function show() {
+    const { sheet, frame } = app.run;
+    const group = (/** @type {boolean} */ isOn) => {
+      const choices = frame.rules
+        .filter(({ on }) => on === isOn)
+        .map(({ id }) => ({ value: id, words: plain(id, sheet) }));
+      const label = app.t(isOn ? "explore.hunt.areOn" : "explore.hunt.areOff");
+      return choices.length > 0 && html`<optgroup label=${label}>${options(choices, rule)}</optgroup>`;
     };
-    select.replaceChildren(...[group(true), group(false)].filter((entry) => entry !== null));
-    const { text, without } = sheet.rules.find(({ id }) => id === rule) ?? { text: "", without: "" };
-    doer.add("hunt", () => void begin());
-    label.textContent = app.t("explore.hunt.rule");
-    patch(head, [heading(app.t("explore.hunt"))]);
-    patch(body, [
-      h("p", { "data-key": "text" }, text),
-      h("p", { class: "quiet", "data-key": "without" }, h("b", null, app.t("rules.without")), without),
-      ...hunts.filter((one) => one.rule === rule).map((hunt) => wordsOf(hunt)),
-      h(
-        "div",
-        { class: "buttons", "data-key": "go" },
-        h("button", { type: "button", class: "strong", "data-do": "hunt" }, app.t("explore.hunt.go")),
-      ),
-    ]);
+    const { text, without } = sheet.rules.find(({ id }) => id === rule) ?? {};
+    const view = html`
+      <div>${heading(app.t("explore.hunt"))}</div>
+      <div class="explore-row">
+        <label for="explore-rule">${app.t("explore.hunt.rule")}</label>
+        <select id="explore-rule" @change=${withValue(choose)}>${group(false)}${group(true)}</select>
+      </div>
+      <div>
+        <p>${text}</p>
+        ${quiet(html`<b>${app.t("rules.without")}</b>${without}`)}
+        ${guard([known, rule, app.language], () => known.filter((one) => one.rule === rule).map((one) => describe(app, one)))}
+        ${buttons(button(app.t("explore.hunt.go"), search, { look: "strong", name: "search" }))}
+      </div>`;
+    render(view, root);
   }
 
-  /** @param {Hunt} hunt */
-  function wordsOf({ text, request, property, length, isLarger }) {
-    const options = app.run.playground.searchOptions();
-    const { budget, silent, search, asksLeaders, isTimely, waitMs } = askedBy(request, options);
-    const offers = valuesOf("offer", request);
-    const invariant = app.run.sheet.invariants.find(({ id }) => id === property);
-    const isShortest = search === options.searches[0];
-    const timers = options.timers.map((/** @type {string} */ name, /** @type {number} */ place) =>
-      silent.has(name) ? app.run.sheet.timers[place].name : "",
-    );
-    const more = [
-      silent.size > 0 ? app.t("explore.hunt.silent", { names: timers.filter(Boolean).join(app.t("page.and")) }) : null,
-      isTimely ? app.t("explore.hunt.timely") : null,
-      asksLeaders ? app.t("explore.hunt.askLeaders") : null,
-      waitMs === options.waitMs ? null : app.t("explore.hunt.wait", { ms: waitMs }),
-      isShortest ? null : app.t(`explore.search.${search}`),
-    ].filter((words) => words !== null);
-    // Without the protocol, which is open; rules that are off stand together.
-    const [off, other] = [/^without /, /^(?!without )/].map((one) =>
-      text
-        .trim()
-        .split("\n")
-        .slice(1)
-        .filter((line) => one.test(line)),
-    );
-    const header = [...other, `without ${off.map((line) => line.slice("without ".length)).join(" ")}`];
-    /** @type {[string, (Node | string)[]][]} */
-    const rows = [
-      property
-        ? ["breaks", [invariant ? plain(property, app.run.sheet) : propertyWords(app, property)]]
-        : ["reaches", codes(valuesOf("goal", request))],
-      ["from", codes(header)],
-      ["within", [budgetWords(app, budget)]],
-      ...(offers.length > 0 ? [/** @type {[string, (Node | string)[]]} */ (["offers", codes(offers)])] : []),
-      ...(more.length > 0
-        ? [/** @type {[string, string[]]} */ (["also", [more.join(app.t("explore.hunt.and"))]])]
-        : []),
-      [
-        "length",
-        [
-          app.t(isShortest ? "explore.hunt.shortest" : "explore.hunt.atMost", { count: length }),
-          isLarger ? ` ${app.t("explore.hunt.larger")}` : "",
-        ],
-      ],
-    ];
-    return h(
-      "dl",
-      { class: "explore-known", "data-key": "known" },
-      rows.map(([key, words]) =>
-        h("div", { "data-key": key }, h("dt", null, app.t(`explore.hunt.${key}`)), h("dd", null, words)),
-      ),
-    );
-  }
-
-  /** Lines of notation, side by side. @param {string[]} lines @returns {(Node | string)[]} */
-  function codes(lines) {
-    return lines.flatMap((line, at) => [at > 0 ? " · " : "", h("code", null, line)]);
-  }
-
-  /** Opens the empty scenario with the rule off, as any other, and searches from there. */
-  async function begin() {
+  /** Opens the empty scenario with the rule off, and searches from there. */
+  async function search() {
     const hadWork = app.run.isModified;
     isChosen = true;
-    const known = hunts.find((one) => one.rule === rule);
-    if (!known) {
-      askWithout(rule);
-      return;
-    }
-    forget();
+    const counterexample = known.find((one) => one.rule === rule);
+    if (!counterexample) return searchWithout(rule);
+    clear();
     try {
-      const name = plain(rule, app.run.sheet);
-      const title = (/** @type {"en" | "zh"} */ language) => translate(language, "explore.hunt.title", { rule: name });
-      const isChinese = app.language === "zh";
-      const without = app.run.sheet.rules.find(({ id }) => id === rule)?.without ?? "";
-      const told = [
-        `title ${title("en")}`,
-        ...(isChinese ? [`title.zh ${title("zh")}`] : []),
-        ...(without ? [`about${isChinese ? ".zh" : ""} ${without}`] : []),
-      ];
-      const lines = known.text.split("\n").filter((/** @type {string} */ line) => !/^(title|about)[ .]/.test(line));
-      // The protocol's line comes first.
-      if (!(await app.run.openText([lines[0], ...told, ...lines.slice(1)].join("\n"), { isModified: false }))) return;
+      if (!(await app.run.openText(scenarioOf(app, counterexample), { isModified: false }))) return;
       app.playback.pause();
     } catch (error) {
-      app.reportError(error);
-      return;
+      return app.reportError(error);
     }
     if (hadWork) app.savedRuns.offerLatest();
-    ask(known.request);
+    searchFor(counterexample.request);
   }
 
   return {
     root,
-    /** @param {string} asked the rule to choose; empty for none @param {boolean} isAtOnce whether to search at once */
-    update(asked, isAtOnce) {
-      // Runs are known for shipped texts alone, so an edit makes it another subject.
-      const subject = subjectOf(app) + (app.run.playground.program() ?? "");
-      if (knownOf !== subject) {
-        hunts = app.run.playground.hunts();
-        knownOf = subject;
-        rule = "";
-        isChosen = false;
-      }
-      if (asked) [rule, isChosen] = [asked, true];
-      // One that is off, if there is.
+    /** @param {string} wanted the rule to choose; empty for none @param {boolean} startsNow whether to search at once */
+    update(wanted, startsNow) {
+      // Counterexamples are known for built-in sources only, so an edit makes it another subject.
+      const present = subjectOf(app) + (app.run.playground.program() ?? "");
+      if (subject !== present) [subject, known, isChosen] = [present, app.run.playground.hunts(), false];
+      if (wanted) [rule, isChosen] = [wanted, true];
       else if (!isChosen) rule = (app.run.frame.rules.find(({ on }) => !on) ?? app.run.sheet.rules[0])?.id ?? "";
       root.hidden = rule === "";
-      if (!root.hidden) render();
-      if (!asked) return;
-      if (isAtOnce) {
-        void begin();
-        return;
-      }
-      /** @type {HTMLElement | null} */ (body.querySelector('[data-do="hunt"]'))?.focus({ preventScroll: true });
+      if (!root.hidden) show();
+      if (!wanted) return;
+      if (startsNow) return void search();
+      /** @type {HTMLElement | null} */ (root.querySelector('[data-do="search"]'))?.focus({ preventScroll: true });
       root.scrollIntoView({ block: "nearest" });
     },
   };
+}
+
+/** The scenario that a counterexample starts from, with a title. @param {App} app @param {Counterexample} counterexample */
+function scenarioOf(app, { rule, text }) {
+  const name = plain(rule, app.run.sheet);
+  const title = (/** @type {"en" | "zh"} */ language) => translate(language, "explore.hunt.title", { rule: name });
+  const isChinese = app.language === "zh";
+  const without = app.run.sheet.rules.find(({ id }) => id === rule)?.without ?? "";
+  const [protocol, ...rest] = text.split("\n").filter((line) => !/^(title|about)[ .]/.test(line));
+  return [
+    protocol,
+    `title ${title("en")}`,
+    ...(isChinese ? [`title.zh ${title("zh")}`] : []),
+    ...(without ? [`about${isChinese ? ".zh" : ""} ${without}`] : []),
+    ...rest,
+  ].join("\n");
+}
+
+/** @param {App} app @param {Counterexample} counterexample */
+function describe(app, { text, request, property, length, isLarger }) {
+  const { sheet, playground } = app.run;
+  const offered = playground.searchOptions();
+  const { budget, silent, search, asksLeaders, isTimely, waitMs } = askedBy(request, offered);
+  const offers = valuesOf("offer", request);
+  const isShortest = search === offered.searches[0];
+  const timers = sheet.timers.filter((_, index) => silent.has(offered.timers[index])).map(({ name }) => name);
+  const extras = [
+    silent.size > 0 && app.t("explore.hunt.silent", { names: timers.join(app.t("page.and")) }),
+    isTimely && app.t("explore.hunt.timely"),
+    asksLeaders && app.t("explore.hunt.askLeaders"),
+    waitMs !== offered.waitMs && app.t("explore.hunt.wait", { ms: waitMs }),
+    !isShortest && app.t(`explore.search.${search}`),
+  ].filter(Boolean);
+  // The setup without its first line, the protocol; the rules that are off share one line.
+  const lines = text.trim().split("\n").slice(1);
+  const off = lines.filter((line) => line.startsWith("without ")).map((line) => line.slice("without ".length));
+  const setup = [...lines.filter((line) => !line.startsWith("without ")), `without ${off.join(" ")}`];
+  const codes = (/** @type {string[]} */ all) =>
+    joined(
+      all.map((line) => html`<code>${line}</code>`),
+      " · ",
+    );
+  /** @param {"breaks" | "reaches" | "from" | "within" | "offers" | "also" | "length"} name @param {unknown} value */
+  const row = (name, value) => html`<div><dt>${app.t(`explore.hunt.${name}`)}</dt><dd>${value}</dd></div>`;
+  const isInvariant = sheet.invariants.some(({ id }) => id === property);
+  const steps = app.t(isShortest ? "explore.hunt.shortest" : "explore.hunt.atMost", { count: length });
+  return html`
+    <dl class="explore-known">
+      ${property && row("breaks", isInvariant ? plain(property, sheet) : propertyWords(app, property))}
+      ${!property && row("reaches", codes(valuesOf("goal", request)))}
+      ${row("from", codes(setup))}
+      ${row("within", budgetWords(app, budget))}
+      ${offers.length > 0 && row("offers", codes(offers))}
+      ${extras.length > 0 && row("also", extras.join(app.t("explore.hunt.and")))}
+      ${row("length", isLarger ? `${steps} ${app.t("explore.hunt.larger")}` : steps)}
+    </dl>`;
 }

@@ -1,333 +1,235 @@
-// The form of a search: what to look for, from where, and how many surprises of each kind a run may
-// hold. It is made once for each protocol and language, so that what somebody types stays theirs.
+// The form of a search: its goal, its starting point, its budget of events, and its strategy.
 
 import { whyOf } from "../../core/errors.js";
-import { fill, h } from "../../lib/dom.js";
 import { EXPECT, VIOLATION, askedBy, isDrawn, linesOf, usual } from "../../core/search/request.js";
-import { heading, plain } from "../../ui/parts.js";
-import { beginningOf, kindWords, propertyWords, subjectOf } from "./parts.js";
+import { h } from "../../lib/dom.js";
+import { buttons, heading, onSubmit, options, quiet, withValue } from "../../ui/components.js";
+import { guard, html, keyed, render } from "../../ui/html.js";
+import { plain } from "../../ui/parts.js";
+import { kindWords } from "../../ui/search-words.js";
+import { beginningOf, propertyWords, subjectOf } from "./parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../core/search/request.js").Asked} Asked */
-/** @typedef {import("../../core/search/request.js").Options} Options */
+/** @typedef {import("../../ui/html.js").Content} Content */
+/** @typedef {(request: import("../../core/search/search.js").Request) => void} Start */
 
 const BUDGET_MAX = 99;
 const WAIT_MAX_MS = 3_600_000;
 const SEED_MAX = 2 ** 32 - 1;
-/** Kinds that most searches are about; the others are folded away. */
+/** The kinds of events that most searches use; the others are folded away. */
 const USUAL_KINDS = 5;
-
-/** @typedef {(request: import("../../core/search/search.js").Request) => void} Begin */
 
 /**
  * @param {App} app
- * @param {Begin} begin
+ * @param {Start} onStart called when the user submits the form
  */
-export function createForm(app, begin) {
-  const root = h("form", { class: "explore-form" });
-  let options = /** @type {Options} */ (/** @type {unknown} */ (null));
-  let asked = /** @type {Asked} */ (/** @type {unknown} */ (null));
-  let madeFor = "",
-    from = "";
-  const start = h("button", { type: "submit", class: "strong" });
-  const problem = h("p", { class: "warn", role: "alert", hidden: true });
-
-  const startsFrom = h("p", { class: "quiet" });
-
-  /** The search begins where the run stands, and keeps to the rules that hold there. */
-  function showStart() {
-    const { cursor, rules, checks } = app.run.frame;
-    const broken = checks.filter(({ violated }) => violated).map(({ id }) => id);
-    const off = rules.filter(({ on }) => !on).map(({ id }) => plain(id, app.run.sheet));
-    startsFrom.textContent = `${app.t("explore.fromHere", { index: cursor.index })} ${
-      off.length > 0 ? app.t("explore.rulesOff", { names: off.join(app.t("page.and")) }) : app.t("explore.rulesOn")
-    }${broken.length > 0 ? ` ${app.t("explore.brokenAlready", { names: app.run.named(broken) })}` : ""}`;
-  }
-
-  root.addEventListener("submit", (event) => {
-    event.preventDefault();
-    go(begin, false);
-  });
+export function createForm(app, onStart) {
+  const root = h("form", { class: "explore-form", onsubmit: onSubmit(() => submit(onStart, false)) });
+  /** What the protocol offers. @type {import("../../core/search/request.js").Options} */
+  let offered;
+  /** The form's values. @type {import("../../core/search/request.js").Asked} */
+  let values;
+  let subject = "";
+  let problem = "";
 
   /**
-   * @param {Begin} how
-   * @param {boolean} isKnown whether it is known what this budget finds: no smaller one is searched before
-   * @param {string} [beginning] a run's text, from whose beginning it is searched; else from the moment shown
+   * @param {Start} start
+   * @param {boolean} isKnown whether this budget is known to find a run: then no smaller one is searched first
+   * @param {string} [beginning] the scenario to start from, in place of the present step
    */
-  function go(how, isKnown, beginning) {
-    problem.hidden = true;
-    // The moment shown is the one that is meant.
+  function submit(start, isKnown, beginning) {
+    problem = "";
     app.playback.pause();
+    show();
     try {
-      how({
+      start({
         text: beginning ?? app.run.playground.searchText(),
-        lines: linesOf(asked, options),
-        budget: { ...asked.budget },
+        lines: linesOf(values, offered),
+        budget: { ...values.budget },
         from: { sheet: app.run.sheet, title: app.run.about.title, index: beginning ? 0 : app.run.frame.cursor.index },
-        isWhole: isKnown || asked.search !== options.searches[0],
-        seed: isDrawn(asked.search) && !isKnown ? asked.seed : null,
+        isWhole: isKnown || values.search !== offered.searches[0],
+        seed: isDrawn(values.search) && !isKnown ? values.seed : null,
       });
     } catch (error) {
-      problem.hidden = false;
-      problem.textContent = whyOf(app, error);
+      problem = whyOf(app, error);
+      show();
     }
   }
 
-  /** @param {string} id @param {string} label @param {HTMLElement} control @param {string} [hint] */
-  function row(id, label, control, hint) {
-    control.id = id;
-    return h(
-      "div",
-      { class: "explore-row" },
-      h("label", { for: id }, label),
-      control,
-      hint ? h("p", { class: "quiet" }, hint) : null,
-    );
+  /** The search starts at the present step, under the rules that hold there. */
+  function originWords() {
+    const { cursor, rules, checks } = app.run.frame;
+    const violated = checks.filter((check) => check.violated).map(({ id }) => id);
+    const off = rules.filter(({ on }) => !on).map(({ id }) => plain(id, app.run.sheet));
+    return [
+      app.t("explore.fromHere", { index: cursor.index }),
+      off.length > 0 ? app.t("explore.rulesOff", { names: off.join(app.t("page.and")) }) : app.t("explore.rulesOn"),
+      ...(violated.length > 0 ? [app.t("explore.brokenAlready", { names: app.run.named(violated) })] : []),
+    ].join(" ");
   }
 
-  /** @param {[string, string][]} entries @param {string} value @param {(value: string) => void} choose */
-  function select(entries, value, choose) {
-    const element = h(
-      "select",
-      { onchange: () => choose(element.value) },
-      entries.map(([key, words]) => h("option", { value: key, selected: key === value }, words)),
-    );
-    return element;
+  /** @param {string} name @param {string} label @param {Content} control @param {string} [hint] @param {boolean} [isHidden] */
+  const row = (name, label, control, hint, isHidden) => html`
+    <div class="explore-row" ?hidden=${isHidden}>
+      <label for="explore-${name}">${label}</label>${control}${hint && quiet(hint)}
+    </div>`;
+
+  /** @param {"goal" | "search"} name @param {import("../../ui/components.js").Choice[]} choices */
+  function select(name, choices) {
+    const choose = (/** @type {string} */ value) => {
+      values[name] = value;
+      show();
+    };
+    return html`<select id="explore-${name}" @change=${withValue(choose)}>${options(choices, values[name])}</select>`;
   }
 
-  /** @param {string} words @param {boolean} checked @param {(on: boolean) => void} set */
-  function tick(words, checked, set) {
-    const input = h("input", { type: "checkbox", checked, onchange: () => set(input.checked) });
-    return h("label", { class: "explore-tick" }, input, " ", words);
-  }
+  /** @param {string} name @param {"goalText" | "offers"} key @param {number} rows @param {string} [placeholder] */
+  const textArea = (name, key, rows, placeholder) => html`
+    <textarea id="explore-${name}" rows=${rows} spellcheck="false" placeholder=${placeholder} .value=${values[key]}
+      @input=${withValue((text) => (values[key] = text))}></textarea>`;
+
+  /** @param {string} words @param {boolean} isOn @param {(isOn: boolean) => void} set */
+  const checkbox = (words, isOn, set) => html`
+    <label class="explore-tick">
+      <input type="checkbox" .checked=${isOn} @change=${withValue((_, { checked }) => set(checked))}> ${words}
+    </label>`;
+
+  /** A checkbox that is on while a set lacks a member. @param {string} words @param {Set<string>} set @param {string} member */
+  const exclusion = (words, set, member) =>
+    checkbox(words, !set.has(member), (isOn) => (isOn ? set.delete(member) : set.add(member)));
 
   /**
-   * @param {number} value
-   * @param {number} most
-   * @param {(value: number) => void} set
+   * @param {string} name
+   * @param {number | string} value
+   * @param {(entered: string) => number | string} set returns the value that it has taken
+   * @param {{min: number, max?: number, placeholder?: string}} limits
    */
-  function numberField(value, most, set) {
-    const input = h("input", {
-      type: "number",
+  const numberInput = (name, value, set, { min, max, placeholder }) => html`
+    <input type="number" id="explore-${name}" min=${min} max=${max} step="1" inputmode="numeric"
+      placeholder=${placeholder} .value=${value}
+      @change=${withValue((entered, input) => (input.value = String(set(entered))))}>`;
+
+  /** @param {string} name @param {number} value @param {number} max @param {(value: number) => number} set */
+  const bounded = (name, value, max, set) =>
+    numberInput(name, value, (entered) => set(Math.max(0, Math.min(max, Math.floor(Number(entered)) || 0))), {
       min: 0,
-      max: most,
-      step: 1,
-      inputmode: "numeric",
-      value,
-      onchange: () => {
-        const number = Math.max(0, Math.min(most, Math.floor(Number(input.value)) || 0));
-        input.value = String(number);
-        set(number);
-      },
+      max,
     });
-    return input;
-  }
 
-  /** @param {[string, number]} kind */
-  function budgetField([kind]) {
-    const input = numberField(asked.budget[kind] ?? 0, BUDGET_MAX, (number) => (asked.budget[kind] = number));
-    input.id = `explore-${kind}`;
-    return h("div", { class: "explore-kind" }, h("label", { for: input.id }, kindWords(app, kind)), input);
-  }
+  /** @param {string} entered @param {number} otherwise */
+  const positive = (entered, otherwise) => Math.max(1, Math.floor(Number(entered)) || otherwise);
 
-  /** @param {Set<string>} set @param {string} member @param {boolean} isIn */
-  function put(set, member, isIn) {
-    if (isIn) set.add(member);
-    else set.delete(member);
-  }
-
-  function make() {
-    const t = app.t.bind(app);
-    const { timers } = app.run.sheet;
-    const expectation = h("textarea", {
-      rows: 2,
-      spellcheck: "false",
-      placeholder: "n1 committed 1",
-      oninput: () => (asked.goalText = expectation.value),
-    });
-    expectation.value = asked.goalText;
-    const expectationRow = row(
-      "explore-expect",
-      t("explore.goal.expectText"),
-      expectation,
-      t("explore.goal.expectHint"),
-    );
-    const offered = h("textarea", { rows: 4, spellcheck: "false", oninput: () => (asked.offers = offered.value) });
-    offered.value = asked.offers;
-    const seedRow = row(
-      "explore-seed",
-      t("explore.seed"),
-      numberField(asked.seed, SEED_MAX, (number) => (asked.seed = number)),
-      t("explore.seedHint"),
-    );
-    const limit = h("input", {
-      type: "number",
-      min: 1,
-      step: 1,
-      value: asked.states,
-      onchange: () => {
-        asked.states = Math.max(1, Math.floor(Number(limit.value)) || usual(options).states);
-        limit.value = String(asked.states);
-      },
-    });
-    const deepest = h("input", {
-      type: "number",
-      min: 1,
-      step: 1,
-      value: asked.depth,
-      placeholder: t("explore.noLimit"),
-      onchange: () => (asked.depth = deepest.value && String(Math.max(1, Math.floor(Number(deepest.value)) || 1))),
-    });
-    /** Some fields are about some searches alone. */
-    const showRows = () => {
-      expectationRow.hidden = asked.goal !== EXPECT;
-      seedRow.hidden = !isDrawn(asked.search);
-    };
-    const [kinds, further] = [options.budget.slice(0, USUAL_KINDS), options.budget.slice(USUAL_KINDS)];
-    const fresh = usual(options);
-    const isUnusual = linesOf({ ...asked, goal: VIOLATION }, options).join() !== linesOf(fresh, options).join();
-    fill(
-      root,
-      heading(t("explore.heading"), t("explore.headingHint")),
+  function goalFields() {
+    const goals = [
+      { value: VIOLATION, words: app.t("explore.goal.violation") },
+      { value: "leaders", words: app.t("explore.goal.leaders") },
+      { value: "candidates", words: app.t("explore.goal.candidates") },
+      { value: EXPECT, words: app.t("explore.goal.expect") },
+      // The first property is the invariants, which `VIOLATION` stands for.
+      ...offered.properties.slice(1).map((word) => ({ value: `property ${word}`, words: propertyWords(app, word) })),
+    ];
+    const expectation = textArea("expect", "goalText", 2, "n1 committed 1");
+    return [
+      row("goal", app.t("explore.goal"), select("goal", goals)),
       row(
-        "explore-goal",
-        t("explore.goal"),
-        select(
-          [
-            [VIOLATION, t("explore.goal.violation")],
-            ["leaders", t("explore.goal.leaders")],
-            ["candidates", t("explore.goal.candidates")],
-            [EXPECT, t("explore.goal.expect")],
-            // The first property is what a violation is about; each other is asked for by its word.
-            ...options.properties
-              .slice(1)
-              .map((word) => /** @type {[string, string]} */ ([`property ${word}`, propertyWords(app, word)])),
-          ],
-          asked.goal,
-          (value) => {
-            asked.goal = value;
-            showRows();
-          },
-        ),
+        "expect",
+        app.t("explore.goal.expectText"),
+        expectation,
+        app.t("explore.goal.expectHint"),
+        values.goal !== EXPECT,
       ),
-      expectationRow,
-      startsFrom,
-      h(
-        "fieldset",
-        { class: "explore-budget" },
-        h("legend", null, t("explore.budget")),
-        h("div", { class: "explore-kinds" }, kinds.map(budgetField)),
-        h(
-          "details",
-          { open: further.some(([kind, number]) => number > 0 || (asked.budget[kind] ?? 0) !== number) },
-          h("summary", null, t("explore.moreKinds")),
-          h("div", { class: "explore-kinds" }, further.map(budgetField)),
-        ),
-        h("p", { class: "quiet" }, t("explore.budgetHint")),
-      ),
-      h(
-        "details",
-        { open: isUnusual },
-        h("summary", null, t("explore.details")),
-        row(
-          "explore-search",
-          t("explore.search"),
-          select(
-            options.searches.map((word) => [word, t(`explore.search.${word}`)]),
-            asked.search,
-            (value) => {
-              asked.search = value;
-              showRows();
-            },
-          ),
-          t("explore.searchHint"),
-        ),
-        seedRow,
-        row("explore-offers", t("explore.offers"), offered, t("explore.offersHint")),
-        timers.length > 0
-          ? h(
-              "fieldset",
-              null,
-              h("legend", null, t("explore.timersFire")),
-              timers.map(({ name }, place) =>
-                tick(name, !asked.silent.has(options.timers[place]), (on) =>
-                  put(asked.silent, options.timers[place], !on),
-                ),
-              ),
-            )
-          : null,
-        tick(t("explore.askLeaders"), asked.asksLeaders, (on) => (asked.asksLeaders = on)),
-        tick(t("explore.timely"), asked.isTimely, (on) => (asked.isTimely = on)),
-        h(
-          "fieldset",
-          null,
-          h("legend", null, t("explore.reductions")),
-          options.reductions.map((name) =>
-            tick(t(`explore.reduction.${name}`), !asked.off.has(name), (on) => put(asked.off, name, !on)),
-          ),
-        ),
-        row(
-          "explore-wait",
-          t("explore.wait"),
-          numberField(asked.waitMs, WAIT_MAX_MS, (number) => (asked.waitMs = number)),
-          t("explore.waitHint"),
-        ),
-        row("explore-states", t("explore.statesMost"), limit),
-        row("explore-depth", t("explore.depthMost"), deepest),
-      ),
-      h("div", { class: "buttons" }, start),
-      problem,
-    );
-    start.textContent = t("explore.start");
-    showRows();
+    ];
   }
 
-  /** Options are the protocol's; what somebody asked of the same one stays theirs. */
-  function look() {
-    options = app.run.playground.searchOptions();
-    const subject = subjectOf(app);
-    if (from === subject) return;
-    asked = usual(options);
-    from = subject;
+  function budgetFields() {
+    const { budget } = values;
+    const field = (/** @type {[string, number]} */ [kind]) => html`
+      <div class="explore-kind">
+        <label for="explore-${kind}">${kindWords(app, kind)}</label>
+        ${bounded(kind, budget[kind] ?? 0, BUDGET_MAX, (count) => (budget[kind] = count))}
+      </div>`;
+    const rare = offered.budget.slice(USUAL_KINDS);
+    const usesRare = () => rare.some(([kind, count]) => count > 0 || (budget[kind] ?? 0) !== count);
+    return html`
+      <fieldset class="explore-budget">
+        <legend>${app.t("explore.budget")}</legend>
+        <div class="explore-kinds">${offered.budget.slice(0, USUAL_KINDS).map(field)}</div>
+        <details ?open=${guard([], usesRare)}>
+          <summary>${app.t("explore.moreKinds")}</summary>
+          <div class="explore-kinds">${rare.map(field)}</div>
+        </details>
+        ${quiet(app.t("explore.budgetHint"))}
+      </fieldset>`;
+  }
+
+  function strategyFields() {
+    const strategies = offered.searches.map((value) => ({ value, words: app.t(`explore.search.${value}`) }));
+    const timers = app.run.sheet.timers.map(({ name }, index) => exclusion(name, values.silent, offered.timers[index]));
+    const reductions = offered.reductions.map((name) =>
+      exclusion(app.t(`explore.reduction.${name}`), values.off, name),
+    );
+    const seed = bounded("seed", values.seed, SEED_MAX, (seed) => (values.seed = seed));
+    const wait = bounded("wait", values.waitMs, WAIT_MAX_MS, (ms) => (values.waitMs = ms));
+    const setStates = (/** @type {string} */ entered) => (values.states = positive(entered, usual(offered).states));
+    const setDepth = (/** @type {string} */ entered) => (values.depth = entered && String(positive(entered, 1)));
+    const depth = numberInput("depth", values.depth, setDepth, { min: 1, placeholder: app.t("explore.noLimit") });
+    const isUnusual = () =>
+      linesOf({ ...values, goal: VIOLATION }, offered).join() !== linesOf(usual(offered), offered).join();
+    return html`
+      <details ?open=${guard([], isUnusual)}>
+        <summary>${app.t("explore.details")}</summary>
+        ${row("search", app.t("explore.search"), select("search", strategies), app.t("explore.searchHint"))}
+        ${row("seed", app.t("explore.seed"), seed, app.t("explore.seedHint"), !isDrawn(values.search))}
+        ${row("offers", app.t("explore.offers"), textArea("offers", "offers", 4), app.t("explore.offersHint"))}
+        ${timers.length > 0 && html`<fieldset><legend>${app.t("explore.timersFire")}</legend>${timers}</fieldset>`}
+        ${checkbox(app.t("explore.askLeaders"), values.asksLeaders, (isOn) => (values.asksLeaders = isOn))}
+        ${checkbox(app.t("explore.timely"), values.isTimely, (isOn) => (values.isTimely = isOn))}
+        <fieldset><legend>${app.t("explore.reductions")}</legend>${reductions}</fieldset>
+        ${row("wait", app.t("explore.wait"), wait, app.t("explore.waitHint"))}
+        ${row("states", app.t("explore.statesMost"), numberInput("states", values.states, setStates, { min: 1 }))}
+        ${row("depth", app.t("explore.depthMost"), depth)}
+      </details>`;
+  }
+
+  function show() {
+    const view = html`
+      ${heading(app.t("explore.heading"), app.t("explore.headingHint"))}
+      ${goalFields()}${quiet(originWords())}${budgetFields()}${strategyFields()}
+      ${buttons(html`<button type="submit" class="strong">${app.t("explore.start")}</button>`)}
+      <p class="warn" role="alert" ?hidden=${!problem}>${problem}</p>`;
+    // New values get new fields, and unfold the sections that they use.
+    render(keyed(values, view), root);
+  }
+
+  function reset() {
+    subject = subjectOf(app);
+    offered = app.run.playground.searchOptions();
+    values = usual(offered);
   }
 
   return {
     root,
-    /**
-     * Fills in what is known to find a run, and searches.
-     * @param {string[]} lines
-     * @param {Begin} how
-     */
-    ask(lines, how) {
-      look();
-      asked = askedBy(lines, options);
-      make();
-      go(how, lines.length > 0);
+    /** Fills in a request that is known to find a run, and searches. @param {string[]} lines @param {Start} start */
+    searchFor(lines, start) {
+      reset();
+      values = askedBy(lines, offered);
+      submit(start, lines.length > 0);
     },
-    /**
-     * Searches for whatever breaks a promise, from the beginning on.
-     * @param {Begin} how
-     * @param {string} [rule] without which it is searched
-     */
-    askFromBeginning(how, rule) {
-      look();
-      asked = usual(options);
+    /** Searches for any violation from the start of the run. @param {Start} start @param {string} [rule] to switch off */
+    searchFromStart(start, rule) {
+      reset();
       if (app.run.playground.program() !== undefined) {
-        // A text may do nothing without commands, and a kind that it lacks would only repeat searches.
+        // A user-defined protocol may do nothing without commands, and a kind that it lacks would only repeat searches.
         for (const kind of /** @type {const} */ (["operations", "timers"]))
-          if (app.run.sheet[kind].length === 0) asked.budget[kind] = 0;
-        if (app.run.sheet.commands.length > 0) asked.budget.commands ||= 2;
+          if (app.run.sheet[kind].length === 0) values.budget[kind] = 0;
+        if (app.run.sheet.commands.length > 0) values.budget.commands ||= 2;
       }
-      make();
-      go(how, false, beginningOf(app, rule));
+      submit(start, false, beginningOf(app, rule));
     },
+    /** The user's values stay as long as the protocol does. */
     update() {
-      showStart();
-      const key = `${app.language} ${subjectOf(app)}`;
-      if (key === madeFor) return;
-      madeFor = key;
-      look();
-      make();
+      if (subject !== subjectOf(app)) reset();
+      show();
     },
   };
 }

@@ -2,10 +2,6 @@
 
 import { EXPECT, VIOLATION, goalIn } from "../../core/search/request.js";
 import { plain } from "../../ui/parts.js";
-import { Doer, patch } from "../../ui/patch.js";
-
-export { Doer, patch };
-export { budgetWords, kindWords, showsCopies } from "../../ui/search-words.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 

@@ -1,11 +1,11 @@
-// The graph of states around the present moment, one step wide, to walk by hand: what can happen next
-// and where it leads, the moment before, and what is impossible, with the reason.
+// The successors of the present state, to walk through by hand: each possible action with the state that it leads to,
+// the step before, and the impossible actions with their reasons.
 
 import { h } from "../../lib/dom.js";
-import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
-import { reasonAgainst } from "../../ui/facts.js";
-import { heading } from "../../ui/parts.js";
-import { Doer, patch } from "../../ui/patch.js";
+import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
+import { endpointName } from "../../stage/names.js";
+import { button, details, heading, quiet } from "../../ui/components.js";
+import { guard, html, render, repeat } from "../../ui/html.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Action} Action */
@@ -17,109 +17,67 @@ const MESSAGES_MAX = 40;
 const DIGITS = 4;
 
 /** @param {App} app */
-export function createAround(app) {
+export function createSuccessors(app) {
   const root = h("section", { class: "explore-around" });
-  const doer = new Doer(root);
-  let shown = "";
-
-  function render() {
-    doer.begin();
-    const { cursor, last } = app.run.frame;
-    const around = candidates(app).map((candidate) => {
-      const reason = reasonAgainst(app, candidate.action);
-      return { ...candidate, reason, after: reason === null ? outcome(app, candidate.action) : null };
-    });
-    const possible = around.filter(({ after }) => after !== null);
-    const impossible = around.filter(({ reason }) => reason !== null);
-    const states = new Set(possible.map(({ after }) => after?.state));
-    doer.add("back", () => app.playback.step(-1));
-    patch(root, [
-      heading(app.t("explore.around"), app.t("explore.aroundHint", { actions: possible.length, states: states.size })),
-      cursor.index > 0
-        ? h(
-            "p",
-            { class: "graph-before", "data-key": "before" },
-            h(
-              "button",
-              { type: "button", class: "edge", "data-do": "back" },
-              app.t("explore.before", { action: last.text }),
-            ),
-          )
-        : null,
-      h("p", { class: "quiet", "data-key": "digits" }, app.t("explore.digits")),
-      h(
-        "p",
-        { class: "graph-now", "data-key": "now" },
-        h("span", { class: "graph-node is-now" }),
-        app.t("explore.now", { index: cursor.index }),
-      ),
-      h("ul", { class: "graph", "data-key": "possible", "aria-label": app.t("explore.possible") }, possible.map(edge)),
-      impossible.length > 0
-        ? h(
-            "details",
-            { "data-key": "impossible" },
-            h("summary", null, app.t("explore.impossible", { count: impossible.length })),
-            h(
-              "ul",
-              { class: "graph", "data-key": "list" },
-              impossible.map(({ key, label, reason }) =>
-                h(
-                  "li",
-                  { "data-key": key },
-                  h("button", { type: "button", class: "edge", "aria-disabled": "true" }, label),
-                  h("span", { class: "quiet" }, reason),
-                ),
-              ),
-            ),
-          )
-        : null,
-    ]);
-  }
-
-  /** @param {Candidate & {after: After | null}} candidate */
-  function edge({ key, action, after }) {
-    if (after === null) return null;
-    const facts = [
-      after.same ? app.t("explore.sameState") : null,
-      after.sent > 0 ? app.t("explore.sends", { count: after.sent }) : null,
-    ].filter((fact) => fact !== null);
-    return h(
-      "li",
-      { "data-key": key },
-      h(
-        "button",
-        { type: "button", class: "edge", "data-do": doer.add(key, () => void app.run.act(action)) },
-        after.text,
-      ),
-      h(
-        "span",
-        { class: `graph-node${after.same ? " is-now" : ""}`, title: app.t("explore.stateNumber") },
-        after.same ? "" : after.state.slice(0, DIGITS),
-      ),
-      facts.length > 0 ? h("span", { class: "quiet" }, facts.join(" · ")) : null,
-      after.violated.length > 0
-        ? h("span", { class: "bad" }, app.t("explore.breaks", { what: app.run.named(after.violated) }))
-        : null,
-    );
-  }
-
   return {
     root,
     update() {
-      if (app.playback.playing) {
-        shown = "";
-        patch(root, [
-          heading(app.t("explore.around")),
-          h("p", { class: "quiet", "data-key": "playing" }, app.t("explore.aroundPlaying")),
-        ]);
-        return;
-      }
-      const key = `${app.run.playground.fingerprint()} ${app.language} ${app.run.frame.cursor.index}`;
-      if (key === shown) return;
-      shown = key;
-      render();
+      if (app.playback.playing)
+        return render([heading(app.t("explore.around")), quiet(app.t("explore.aroundPlaying"))], root);
+      // Trying every action takes time.
+      const state = [app.run.playground.fingerprint(), app.language, app.run.frame.cursor.index];
+      render(
+        guard(state, () => graph(app)),
+        root,
+      );
     },
   };
+}
+
+/** @param {App} app */
+function graph(app) {
+  const { cursor, last } = app.run.frame;
+  const all = candidates(app).map((candidate) => ({ ...candidate, reason: app.run.refusal(candidate.action) }));
+  const possible = all
+    .filter(({ reason }) => reason === null)
+    .map((one) => ({ ...one, after: outcome(app, one.action) }));
+  const refused = all
+    .filter(({ reason }) => reason !== null)
+    .map(
+      ({ label, reason }) =>
+        html`<li>${button(label, () => {}, { disabled: true })}<span class="quiet">${reason}</span></li>`,
+    );
+  const states = new Set(possible.map(({ after }) => after.state));
+  const back = button(app.t("explore.before", { action: last.text }), () => app.playback.step(-1));
+  return html`
+    ${heading(app.t("explore.around"), app.t("explore.aroundHint", { actions: possible.length, states: states.size }))}
+    ${cursor.index > 0 && html`<p class="graph-before">${back}</p>`}
+    ${quiet(app.t("explore.digits"))}
+    <p class="graph-now"><span class="graph-node is-now"></span>${app.t("explore.now", { index: cursor.index })}</p>
+    <ul class="graph" aria-label=${app.t("explore.possible")}>
+      ${repeat(
+        possible,
+        ({ key }) => key,
+        ({ action, after }) => edge(app, action, after),
+      )}
+    </ul>
+    ${refused.length > 0 && details(app.t("explore.impossible", { count: refused.length }), html`<ul class="graph">${refused}</ul>`)}`;
+}
+
+/** @param {App} app @param {Action} action @param {After} after */
+function edge(app, action, { text, same, sent, state, violated }) {
+  const facts = [same && app.t("explore.sameState"), sent > 0 && app.t("explore.sends", { count: sent })].filter(
+    Boolean,
+  );
+  return html`
+    <li>
+      ${button(text, () => app.run.act(action))}
+      <span class="graph-node${same ? " is-now" : ""}" title=${app.t("explore.stateNumber")}>
+        ${!same && state.slice(0, DIGITS)}
+      </span>
+      ${facts.length > 0 && html`<span class="quiet">${facts.join(" · ")}</span>`}
+      ${violated.length > 0 && html`<span class="bad">${app.t("explore.breaks", { what: app.run.named(violated) })}</span>`}
+    </li>`;
 }
 
 /**
@@ -146,18 +104,18 @@ function candidates(app) {
       action,
       label:
         app.run.playground.translator?.phrase({ template, values }) ??
-        template.replace(/\{(\d)\}/g, (_, hole) => values[hole]),
+        template.replace(/\{(\d)\}/g, (_, index) => values[index]),
       key: Object.values(action).join("-"),
     });
   const end = Math.min(messages.length, MESSAGES_MAX * MESSAGE_STRIDE);
   for (let at = 0; at < end; at += MESSAGE_STRIDE) {
     const message = messages[at + MESSAGE.id];
-    const [from, to] = [MESSAGE.from, MESSAGE.to].map((place) => nameOf(app, messages[at + place]));
+    const [from, to] = [MESSAGE.from, MESSAGE.to].map((index) => endpointName(app.run, messages[at + index]));
     add({ type: "deliver", message }, "deliver {0}->{1}", from, to);
   }
   nodes.forEach(({ name }, node) => {
-    app.run.sheet.timers.forEach((timer, place) =>
-      add({ type: "fire", node, timer: place }, "timeout {0} {1}", name, timer.name),
+    app.run.sheet.timers.forEach((timer, index) =>
+      add({ type: "fire", node, timer: index }, "timeout {0} {1}", name, timer.name),
     );
   });
   /** @type {{offers: string[]}} */
@@ -172,17 +130,9 @@ function candidates(app) {
     add({ type: "partition", side: [node] }, "isolate {0}", name);
   });
   for (let at = 0; at < end; at += MESSAGE_STRIDE) {
-    const ends = [MESSAGE.from, MESSAGE.to].map((place) => nameOf(app, messages[at + place]));
+    const ends = [MESSAGE.from, MESSAGE.to].map((index) => endpointName(app.run, messages[at + index]));
     add({ type: "drop", message: messages[at + MESSAGE.id] }, "drop {0}->{1}", ...ends);
   }
   if (cuts.some((unreachable) => unreachable.length > 0)) add({ type: "heal-all" }, "heal");
   return all;
-}
-
-/** @param {App} app @param {number} endpoint */
-function nameOf(app, endpoint) {
-  return (
-    (endpoint >= CLIENT_BASE ? app.run.frame.clients[endpoint - CLIENT_BASE] : app.run.frame.nodes[endpoint])?.name ??
-    "?"
-  );
 }

@@ -1,55 +1,31 @@
 // The arithmetic that safety rests on, with the numbers of this cluster: each formula filled in, whether
 // it holds, what follows, and its quorums drawn.
 
-import { h, icon } from "../../lib/dom.js";
 import { namesOf, quorumSets } from "../../core/quorums.js";
-import { heading } from "../../ui/parts.js";
+import { heading, icon, quiet } from "../../ui/components.js";
+import { html } from "../../ui/html.js";
 import { quorumPicture } from "./quorum-picture.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Formula} Formula */
 
-/**
- * @param {App} app
- * @param {Formula[]} formulas
- * @returns {Node[]}
- */
+/** @param {App} app @param {Formula[]} formulas */
 export function formulaSection(app, formulas) {
-  if (formulas.length === 0) return [];
-  return [
-    heading(app.t("formulas.heading")),
-    h(
-      "ul",
-      { class: "formula-list", "data-key": "formulas" },
-      formulas.map((formula, place) => formulaRow(app, formula, place)),
-    ),
-  ];
-}
-
-/**
- * @param {App} app
- * @param {Formula} formula
- * @param {number} place
- */
-function formulaRow(app, { text, filled, holds, meaning, quorums }, place) {
-  return h(
-    "li",
-    { class: holds ? "formula ok" : "formula bad", "data-key": text },
-    h(
-      "p",
-      { class: "formula-text" },
-      h("span", { class: "soft" }, text),
-      h("b", null, filled),
-      h(
-        "span",
-        { class: "formula-state" },
-        icon(holds ? "check" : "cross", 14),
-        app.t(holds ? "formulas.holds" : "formulas.fails"),
-      ),
-    ),
-    quorums.length > 0 ? picture(app, quorums, place) : null,
-    h("p", { class: "quiet" }, sentence(meaning, app.language === "zh" ? "。" : ".")),
+  const rows = formulas.map(
+    ({ text, filled, holds, meaning, quorums }, index) => html`
+      <li class="formula ${holds ? "ok" : "bad"}">
+        <p class="formula-text">
+          <span class="soft">${text}</span>
+          <b>${filled}</b>
+          <span class="formula-state">
+            ${icon(holds ? "check" : "cross", 14)}${app.t(holds ? "formulas.holds" : "formulas.fails")}
+          </span>
+        </p>
+        ${quorums.length > 0 && picture(app, quorums, index)}
+        ${quiet(sentence(meaning, app.language === "zh" ? "。" : "."))}
+      </li>`,
   );
+  return rows.length > 0 && html`${heading(app.t("formulas.heading"))}<ul class="formula-list">${rows}</ul>`;
 }
 
 /** A remark of the core, as a sentence of its own. @param {string} words @param {string} end */
@@ -60,21 +36,20 @@ function sentence(words, end) {
 /**
  * @param {App} app
  * @param {import("../../core/types.js").Quorum[]} quorums
- * @param {number} place
+ * @param {number} index
  */
-function picture(app, quorums, place) {
+function picture(app, quorums, index) {
   const { nodes } = app.run.about;
   const nameOf = (/** @type {number} */ node) => app.run.frame.nodes[node]?.name ?? "?";
   const found = quorumSets(quorums, nodes);
   const words = sharedWords(app, found, nameOf);
   const label = [...found.sets.map(({ name, members }) => `${name}: ${namesOf(members, nameOf)}`), words].join(". ");
   // It can have the focus, because with it the sets show on the stage. The label says what is drawn.
-  return h(
-    "figure",
-    { class: "quorums", tabindex: "0", "data-formula": place, "data-key": "quorums", "aria-label": label },
-    quorumPicture(found, nodes, nameOf),
-    words ? h("figcaption", { class: found.shared.length > 0 ? "" : "bad" }, words) : null,
-  );
+  return html`
+    <figure class="quorums" tabindex="0" data-formula=${index} aria-label=${label}>
+      ${quorumPicture(found, nodes, nameOf)}
+      ${words && html`<figcaption class=${found.shared.length === 0 && "bad"}>${words}</figcaption>`}
+    </figure>`;
 }
 
 /**

@@ -1,211 +1,208 @@
-// A new run: the protocol, how many nodes and clients, what these ask for and how messages travel, each with what
-// it means, from the core's own words. The form is filled with the run that is open, whose script stays behind.
+// The dialog for a new run: protocol, nodes, clients, workload and network, each with its meaning in the core's words.
+// It starts from the setup of the open run, without its steps.
 
-import { prefersReducedMotion } from "../../lib/theme.js";
-import { termTable } from "../../core/search-terms.js";
-import { closePopover } from "../../ui/popover.js";
-import { fill, h, icon } from "../../lib/dom.js";
-import { isCoreError, withRetry } from "../../core/errors.js";
 import { fetchMore, scenarioList } from "../../core/engine.js";
+import { isCoreError, withRetry } from "../../core/errors.js";
+import { termTable } from "../../core/search-terms.js";
 import { pageSettings } from "../../lib/query.js";
+import { prefersReducedMotion } from "../../lib/theme.js";
+import { button, details, icon, onSubmit, options, quiet, unlessTyping, withValue } from "../../ui/components.js";
+import { createDialog } from "../../ui/dialog.js";
+import { html, live, render } from "../../ui/html.js";
+import { comparisonAddress } from "../../ui/parts.js";
+import { closePopover } from "../../ui/popover.js";
 import { Draft } from "./draft.js";
-import { counter, select, settingFields } from "./new-run-fields.js";
+import { protocolField, seedField } from "./setting-fields.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {(error: import("../../core/types.js").CoreError) => void} OnError */
+/** @typedef {import("../../ui/html.js").Content} Content */
 
-/** The form that stands open. @type {HTMLDialogElement | null} */
-let present = null;
+/** @type {HTMLDialogElement | null} */
+let openDialog = null;
 
 /**
  * @param {App} app
- * @param {OnError} onError
+ * @param {(error: import("../../core/types.js").CoreError) => void} onError
  */
 export async function openNewRun(app, onError) {
   closePopover();
-  /** @type {[import("../../core/types.js").ScenarioEntry[], import("../../core/search-terms.js").Terms, void]} */
-  let found;
-  try {
-    found = await Promise.all([scenarioList(), termTable(), fetchMore()]);
-  } catch (error) {
-    app.fail(withRetry(error, () => openNewRun(app, onError)));
-    return;
-  }
-  const [entries, { protocols, texts }] = found;
-  present?.close();
-  const draft = new Draft(app);
-  // Nothing moves behind a form.
-  const goOn = app.playback.hold();
-  const dialog = h("dialog", { class: "new-run", "aria-labelledby": "new-run-title" });
-  present = dialog;
+  const fetched = await Promise.all([scenarioList(), termTable(), fetchMore()]).catch((error) =>
+    app.fail(withRetry(error, () => openNewRun(app, onError))),
+  );
+  if (!fetched) return;
+  const [entries, { protocols, texts }] = fetched;
   const titles = new Map(entries.map(({ protocol, protocolTitle }) => [protocol, protocolTitle]));
-
-  const kinds = h(
-    "div",
-    { class: "new-kinds", role: "radiogroup", "aria-label": app.t("new.protocol") },
-    Object.entries(protocols).map(([id, words]) =>
-      h(
-        "label",
-        { class: "new-kind" },
-        h("input", {
-          type: "radio",
-          name: "protocol",
-          value: id,
-          checked: id === draft.protocol,
-          onchange: () => void choose(id),
-        }),
-        // The part behind a colon is in the short description.
-        h("b", null, texts[id] ? app.t("new.own") : app.say(titles.get(id) ?? id).split(/[:：]/)[0]),
-        h("small", null, app.words(words)),
-      ),
-    ),
-  );
-  const compare = h("a", { class: "new-kind", href: "compare.html" }, h("b", null, app.t("new.compare")));
-  compare.append(h("small", null, app.t("new.compareAbout")));
-  try {
-    compare.href = `compare.html${pageSettings()}#${app.run.playground.link(true).replace(/^#/, "")}`;
-  } catch {
-    // A run beyond what a link holds: the comparison opens with its own.
-    compare.href = `compare.html${pageSettings()}`;
-  }
-  const programs = h(
-    "a",
-    { class: "new-kind", href: `programs.html${pageSettings()}` },
-    h("b", null, app.t("new.programs")),
-    h("small", null, app.t("new.programsAbout")),
-  );
-  const fields = h("div", { class: "new-fields" });
-  const problem = h("p", { class: "problem", role: "alert" });
-  const start = h("button", { type: "submit", class: "primary" }, app.t("new.start"));
-  const leave = () => dialog.close();
-  const form = h(
-    "form",
-    { onsubmit: (/** @type {Event} */ event) => void begin(event) },
-    h(
-      "header",
-      null,
-      h("h2", { id: "new-run-title" }, app.t("new.title")),
-      h(
-        "button",
-        { type: "button", class: "plain square", "aria-label": app.t("toast.close"), onclick: leave },
-        icon("cross"),
-      ),
-    ),
-    h(
-      "div",
-      { class: "new-body" },
-      h("div", null, kinds, h("div", { class: "new-others" }, compare, programs)),
-      fields,
-    ),
-    h("footer", null, h("p", { class: "quiet" }, app.t("new.stays")), problem, start),
-  );
-  fill(dialog, form);
-
-  // ---- what is asked
-
-  const starts = select(app, "text", (value) => void choose(draft.protocol, value));
-  const nodes = counter(app, "nodes", (value) => change({ nodes: value }));
-  const clients = counter(app, "clients", (value) => change({ clients: value }));
-  const asks = select(app, "asks", (value) => change({ workload: value }));
-  const network = select(app, "network", (value) => change({ network: value }));
-  const without = h("input", {
-    type: "checkbox",
-    id: "new-without",
-    onchange: () => change({ keepsOff: without.checked }),
-  });
-  const withoutRow = h("label", { class: "new-without" }, without, h("span"));
-  const settings = h("div", { class: "panel settings" });
-  const summary = h("summary");
-  const details = h("details", null, summary, settings);
-  fill(fields, starts.element, nodes.element, clients.element, asks.element, network.element, withoutRow, details);
-
-  /** @param {Partial<Draft>} changes */
-  function change(changes) {
-    Object.assign(draft, changes);
-    void show();
-  }
-
-  /** Texts that a protocol may begin with: that of the run that is open, and those that are shipped. */
-  function startsOf(/** @type {string} */ protocol) {
-    const own = protocol === draft.present.protocol ? [{ value: "", words: app.t("new.text.own") }] : [];
-    const shipped = Object.entries(texts[protocol] ?? {}).map(([value, words]) => ({ value, words: app.words(words) }));
-    return [...own, ...shipped].map((choice) => ({ ...choice, text: app.t("new.text.about") }));
-  }
-
-  /** @param {string} protocol @param {string} [start] */
-  async function choose(protocol, start = texts[protocol] ? startsOf(protocol)[0].value : "") {
-    await draft.choose(protocol, start);
-    await show();
-  }
-
+  const comparison = comparisonAddress(app);
+  const steps = { less: app.t("new.less"), more: app.t("new.more") };
+  const draft = new Draft(app);
+  openDialog?.close();
+  const dialog = (openDialog = createDialog({ class: "new-run", "aria-labelledby": "new-run-title" }));
+  dialog.addEventListener("close", app.playback.hold());
+  // A click on the backdrop has the dialog as its target.
+  dialog.addEventListener("click", (event) => event.target === dialog && dialog.close());
+  let meaning = "";
+  let problem = "";
   let ticket = 0;
-  /** Asks the core what it all means, or why it cannot be. */
-  async function show() {
-    const mine = ++ticket;
+
+  /** Changes the draft, and asks the core what it means or why it is invalid. @param {Partial<Draft>} [changes] */
+  async function change(changes) {
+    Object.assign(draft, changes);
+    const own = ++ticket;
     try {
-      const meaning = await draft.meaning();
-      if (mine !== ticket) return;
-      problem.textContent = "";
-      start.removeAttribute("aria-disabled");
-      nodes.tell(meaning);
+      const words = await draft.meaning();
+      if (own !== ticket) return;
+      [meaning, problem] = [words, ""];
     } catch (error) {
-      if (mine !== ticket) return;
+      if (own !== ticket) return;
       if (!isCoreError(error)) {
         dialog.close();
-        app.fail(error);
-        return;
+        return app.fail(error);
       }
-      problem.textContent = app.say(error.message);
-      start.setAttribute("aria-disabled", "true");
-      nodes.tell("");
+      [meaning, problem] = ["", app.say(error.message)];
     }
-    const { sheet } = draft;
-    const [low, high] = sheet.nodes_range;
-    nodes.show(draft.nodes, low, high);
-    clients.show(draft.clients, 0, Infinity);
-    starts.element.hidden = !texts[draft.protocol];
-    starts.show(draft.start, startsOf(draft.protocol));
-    asks.show(draft.workload, draft.workloads());
-    network.show(draft.network, draft.networks());
-    withoutRow.hidden = draft.rulesOff.length === 0;
-    without.checked = draft.keepsOff;
-    withoutRow.lastElementChild?.replaceChildren(app.t("new.without", { count: draft.rulesOff.length }));
-    summary.textContent = app.t("new.settings", { title: sheet.title });
-    settingFields(app, settings, draft, change);
+    render(form(), dialog);
   }
 
-  /** @param {Event} event */
-  async function begin(event) {
-    event.preventDefault();
-    if (start.getAttribute("aria-disabled") === "true") return;
+  /** The sources that a user-defined protocol may start from: the open run's, and the built-in ones. @param {string} protocol */
+  function sourcesOf(protocol) {
+    const own = protocol === draft.present.protocol ? [{ value: "", words: app.t("new.text.own") }] : [];
+    const builtIn = Object.entries(texts[protocol] ?? {}).map(([value, words]) => ({ value, words: app.words(words) }));
+    return [...own, ...builtIn].map((choice) => ({ ...choice, text: app.t("new.text.about") }));
+  }
+
+  /** @param {string} protocol @param {string} [source] */
+  async function choose(protocol, source = texts[protocol] ? sourcesOf(protocol)[0].value : "") {
+    await draft.choose(protocol, source);
+    await change();
+  }
+
+  async function start() {
+    if (problem) return;
     const text = draft.text();
-    const isText = texts[draft.protocol] !== undefined;
     app.playback.pause();
     dialog.close();
     try {
       if (!(await app.run.openText(text))) return;
       if (!prefersReducedMotion() && !app.run.byHand) app.playback.play();
-      // It is there to be changed.
-      if (isText) app.panels.show("protocol");
+      if (texts[draft.protocol]) app.panels.show("protocol");
     } catch (error) {
       if (isCoreError(error)) onError(error);
       else app.fail(error);
     }
   }
 
-  dialog.addEventListener("close", () => {
-    dialog.remove();
-    if (present === dialog) present = null;
-    goOn();
-  });
-  // The page's single keys must not act while somebody types.
-  dialog.addEventListener("keydown", (event) => event.stopPropagation());
-  // Beside the form is outside of it.
-  dialog.addEventListener("click", (event) => {
-    if (event.target === dialog) dialog.close();
-  });
-  document.body.append(dialog);
+  /** @param {"nodes" | "clients" | "text" | "asks" | "network"} name @param {Content} control @param {string} [about] */
+  const field = (name, control, about) => html`
+    <div class="new-field">
+      <label for="new-${name}">${app.t(`new.${name}`)}</label>
+      ${control}
+      <small id="new-${name}-about" role="status">${about}</small>
+    </div>`;
+
+  /** @param {"nodes" | "clients"} name @param {number} low @param {number} high @param {string} [about] */
+  function counter(name, low, high, about) {
+    const id = `new-${name}`;
+    const set = (/** @type {number} */ value) =>
+      change({ [name]: Math.max(low, Math.min(high, Math.round(value) || low)) });
+    const step = (/** @type {number} */ by, /** @type {string} */ sign, /** @type {string} */ words) =>
+      button(sign, () => set(draft[name] + by), {
+        look: "edge square",
+        label: `${app.t(`new.${name}`)}: ${words}`,
+        disabled: by < 0 ? draft[name] <= low : draft[name] >= high,
+      });
+    const control = html`
+      <span class="new-counter">
+        ${step(-1, "−", steps.less)}
+        <input type="number" id=${id} inputmode="numeric" aria-describedby="${id}-about" min=${low}
+          max=${high < Infinity && high} .value=${unlessTyping(id, draft[name])}
+          @change=${withValue((value) => set(Number(value)))}>
+        ${step(1, "+", steps.more)}
+      </span>`;
+    return field(name, control, about);
+  }
+
+  /**
+   * @param {"text" | "asks" | "network"} name
+   * @param {string} value
+   * @param {import("./draft.js").Choice[]} choices
+   * @param {(value: string) => void} commit
+   */
+  function select(name, value, choices, commit) {
+    const control = html`
+      <select id="new-${name}" class="edge" aria-describedby="new-${name}-about" @change=${withValue(commit)}>
+        ${options(choices, value)}
+      </select>`;
+    return field(name, control, choices.find((choice) => choice.value === value)?.text);
+  }
+
+  function settings() {
+    const { sheet, seed } = draft;
+    const fields = sheet.settings.map((setting) =>
+      protocolField(steps, sheet, setting, {
+        id: `new-setting-${setting.id}`,
+        value: draft.settings[setting.id] ?? "",
+        commit: (value) => change({ settings: { ...draft.settings, [setting.id]: value } }),
+      }),
+    );
+    const words = { label: app.t("new.seed"), text: app.t("new.seedAbout") };
+    return html`
+      <div class="panel settings">
+        ${fields}
+        ${seedField({ id: "new-seed", ...words, value: seed, commit: (seed) => change({ seed }) }, app.t("new.seedOther"))}
+      </div>`;
+  }
+
+  /** The part of a title after a colon is repeated in the description. @param {string} id */
+  const nameOf = (id) => (texts[id] ? app.t("new.own") : app.say(titles.get(id) ?? id).split(/[:：]/)[0]);
+
+  /** @param {"compare" | "programs"} name @param {string} href */
+  const otherPage = (name, href) =>
+    html`<a class="new-kind" href=${href}><b>${app.t(`new.${name}`)}</b><small>${app.t(`new.${name}About`)}</small></a>`;
+
+  const form = () => html`
+    <form @submit=${onSubmit(start)}>
+      <header>
+        <h2 id="new-run-title">${app.t("new.title")}</h2>
+        ${button(icon("cross"), () => dialog.close(), { look: "plain square", label: app.t("toast.close") })}
+      </header>
+      <div class="new-body">
+        <div>
+          <div class="new-kinds" role="radiogroup" aria-label=${app.t("new.protocol")}>
+            ${Object.entries(protocols).map(
+              ([id, words]) => html`
+                <label class="new-kind">
+                  <input type="radio" name="protocol" value=${id} .checked=${id === draft.protocol}
+                    @change=${() => choose(id)}>
+                  <b>${nameOf(id)}</b><small>${app.words(words)}</small>
+                </label>`,
+            )}
+          </div>
+          <div class="new-others">
+            ${otherPage("compare", comparison)}${otherPage("programs", `programs.html${pageSettings()}`)}
+          </div>
+        </div>
+        <div class="new-fields">
+          ${texts[draft.protocol] && select("text", draft.start, sourcesOf(draft.protocol), (source) => choose(draft.protocol, source))}
+          ${counter("nodes", draft.sheet.nodes_range[0], draft.sheet.nodes_range[1], meaning)}
+          ${counter("clients", 0, Infinity)}
+          ${select("asks", draft.workload, draft.workloads(), (workload) => change({ workload }))}
+          ${select("network", draft.network, draft.networks(), (network) => change({ network }))}
+          <label class="new-without" ?hidden=${draft.rulesOff.length === 0}>
+            <input type="checkbox" id="new-without" .checked=${live(draft.keepsOff)}
+              @change=${withValue((_, { checked }) => change({ keepsOff: checked }))}>
+            <span>${app.t("new.without", { count: draft.rulesOff.length })}</span>
+          </label>
+          ${details(app.t("new.settings", { title: draft.sheet.title }), settings())}
+        </div>
+      </div>
+      <footer>
+        ${quiet(app.t("new.stays"))}
+        <p class="problem" role="alert">${problem}</p>
+        <button type="submit" class="primary" aria-disabled=${problem !== ""}>${app.t("new.start")}</button>
+      </footer>
+    </form>`;
+
   await choose(draft.protocol);
   dialog.showModal();
-  /** @type {HTMLElement | null} */ (kinds.querySelector(":checked"))?.focus();
+  /** @type {HTMLElement | null} */ (dialog.querySelector(".new-kinds :checked"))?.focus();
 }

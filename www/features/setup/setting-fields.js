@@ -1,151 +1,114 @@
-// The fields of the settings: numbers with buttons for one more and one less, choices, switches. A field
-// keeps its element, so that whoever is in it stays there while everything else is made anew.
+// The fields of a run's setup: numbers with buttons for one more and one less, choices, text and switches.
 
-import { h } from "../../lib/dom.js";
+import { button, options, unlessTyping, verbatim, withValue } from "../../ui/components.js";
+import { html, live } from "../../ui/html.js";
+import { plain } from "../../ui/parts.js";
 
+/** @typedef {{less: string, more: string}} StepWords */
 /**
- * @typedef {{element: HTMLElement, show(value: string): void, problem(words: string): void,
- *   effect(words: string): void}} Field
- * @typedef {{id: string, label: string, text?: string, unit?: string, commit: (value: string) => void}} About
+ * @typedef {object} Field
+ * @property {string} id
+ * @property {string} label
+ * @property {string} value
+ * @property {(value: string) => void} commit
+ * @property {string} [text] what it means
+ * @property {string} [unit]
+ * @property {string} [problem] why its last value was refused
+ * @property {string} [effect] what its last value changed
  */
 
-/** From so few values on, one step is worth a button. */
+/** A number with at most this many values gets step buttons. */
 const STEPS_MAX = 64;
+/** Random seeds are below this: short ones are easier to pass on. */
+const SEEDS = 10000;
 
-/**
- * @param {About} about
- * @param {{low: number, high: number | null, less: string, more: string}} range
- * @returns {Field}
- */
-export function numberField(about, { low, high, less, more }) {
-  const input = h("input", {
-    type: "number",
-    id: about.id,
-    min: low,
-    max: high ?? undefined,
-    step: "1",
-    inputmode: "numeric",
-    "aria-describedby": `${about.id}-about`,
-    onchange: () => about.commit(input.value),
-  });
-  const button = (/** @type {number} */ by, /** @type {string} */ sign, /** @type {string} */ words) =>
-    h(
-      "button",
-      {
-        type: "button",
-        class: "edge step",
-        "aria-label": `${about.label}: ${words}`,
-        title: words,
-        onclick: () => {
-          const next = Number(input.value) + by;
-          if (next < low || (high !== null && next > high)) return;
-          input.value = String(next);
-          about.commit(input.value);
-        },
-      },
-      sign,
-    );
-  const stepped = high === null || high - low <= STEPS_MAX;
-  const ends = stepped ? [button(-1, "−", less), button(1, "+", more)] : [];
-  const control = h("span", { class: stepped ? "stepper" : "" }, ends[0], input, ends[1]);
-  return row(about, control, input, (value) => {
-    input.value = value;
-    ends[0]?.setAttribute("aria-disabled", String(Number(value) <= low));
-    ends[1]?.setAttribute("aria-disabled", String(high !== null && Number(value) >= high));
-  });
-}
-
-/**
- * @param {About} about
- * @param {{value: string, words: string}[]} choices
- * @returns {Field}
- */
-export function choiceField(about, choices) {
-  const input = h(
-    "select",
-    {
-      id: about.id,
-      "aria-describedby": `${about.id}-about`,
-      onchange: () => about.commit(input.value),
-    },
-    choices.map(({ value, words }) => h("option", { value }, words)),
-  );
-  return row(about, input, input, (value) => {
-    input.value = value;
-  });
-}
-
-/**
- * @param {About} about
- * @param {{name: string, run: () => void} | null} [extra] a button beside it
- * @returns {Field}
- */
-export function textField(about, extra = null) {
-  const input = h("input", {
-    type: "text",
-    id: about.id,
-    inputmode: "decimal",
-    autocomplete: "off",
-    spellcheck: "false",
-    "aria-describedby": `${about.id}-about`,
-    onchange: () => about.commit(input.value.trim()),
-  });
-  const control = h(
-    "span",
-    { class: "stepper" },
-    extra ? h("button", { type: "button", class: "edge", onclick: extra.run }, extra.name) : null,
-    input,
-  );
-  return row(about, control, input, (value) => {
-    input.value = value;
-  });
-}
-
-/**
- * @param {About} about
- * @returns {Field}
- */
-export function switchField(about) {
-  const input = h("input", {
-    type: "checkbox",
-    id: about.id,
-    "aria-describedby": `${about.id}-about`,
-    onchange: () => about.commit(input.checked ? "true" : ""),
-  });
-  return row(about, h("label", { class: "tick", for: about.id }, input), input, (value) => {
-    input.checked = value !== "";
-  });
-}
-
-/**
- * @param {About} about
- * @param {HTMLElement} control
- * @param {HTMLElement} input
- * @param {(value: string) => void} show
- * @returns {Field}
- */
-function row({ id, label, text, unit }, control, input, show) {
-  const why = h("p", { class: "problem", role: "alert" });
-  const outcome = h("p", { class: "effect", role: "status" });
-  const element = h(
-    "div",
-    { class: "setting" },
-    h("label", { for: id }, label, unit ? h("small", { class: "quiet" }, ` ${unit}`) : null),
-    control,
-    h("p", { class: "quiet about", id: `${id}-about`, hidden: !text }, text ?? ""),
-    why,
-    outcome,
-  );
-  return {
-    element,
-    show,
-    effect: (words) => {
-      outcome.textContent = words;
-    },
-    problem: (words) => {
-      why.textContent = words;
-      if (words) input.setAttribute("aria-invalid", "true");
-      else input.removeAttribute("aria-invalid");
-    },
+/** @param {StepWords} words @param {Field} field @param {number} low @param {number | null} high */
+export function numberField(words, field, low, high) {
+  const { id, label, value, commit, problem } = field;
+  const isInRange = (/** @type {number} */ number) => number >= low && number <= (high ?? Infinity);
+  const step = (/** @type {number} */ by, /** @type {string} */ sign, /** @type {string} */ title) => {
+    const onclick = () => {
+      // The field is ahead of `value` while changes are being applied.
+      const input = /** @type {HTMLInputElement} */ (document.getElementById(id));
+      const next = Number(input.value) + by;
+      if (isInRange(next)) commit((input.value = String(next)));
+    };
+    const disabled = !isInRange(Number(value) + by);
+    return button(sign, onclick, { look: "edge step", label: `${label}: ${title}`, title, disabled });
   };
+  const hasSteps = high === null || high - low <= STEPS_MAX;
+  const control = html`
+    <span class=${hasSteps && "stepper"}>
+      ${hasSteps && step(-1, "−", words.less)}
+      <input type="number" id=${id} min=${low} max=${high} step="1" inputmode="numeric" aria-describedby="${id}-about"
+        aria-invalid=${Boolean(problem)} .value=${unlessTyping(id, value)} @change=${withValue(commit)}>
+      ${hasSteps && step(1, "+", words.more)}
+    </span>`;
+  return row(field, control);
+}
+
+/** @param {Field} field @param {import("../../ui/components.js").Choice[]} choices */
+export function choiceField(field, choices) {
+  const { id, value, commit, problem } = field;
+  const control = html`
+    <select id=${id} aria-describedby="${id}-about" aria-invalid=${Boolean(problem)} @change=${withValue(commit)}>
+      ${options(choices, value)}
+    </select>`;
+  return row(field, control);
+}
+
+/** @param {Field} field @param {import("../../ui/html.js").Content} [before] a button */
+export function textField(field, before) {
+  const { id, value, commit, problem } = field;
+  const control = html`
+    <span class="stepper">
+      ${before}
+      <input type="text" id=${id} inputmode="decimal" autocomplete="off" spellcheck="false"
+        aria-describedby="${id}-about" aria-invalid=${Boolean(problem)} .value=${unlessTyping(id, value)}
+        @change=${withValue((text) => commit(text.trim()))}>
+    </span>`;
+  return row(field, control);
+}
+
+/** @param {Field} field @param {string} words on the button that draws a seed */
+export function seedField(field, words) {
+  const draw = () => field.commit(String(1 + Math.floor(Math.random() * SEEDS)));
+  return textField(field, button(words, draw));
+}
+
+/** @param {Field} field whose value is empty for off */
+export function switchField(field) {
+  const { id, value, commit, problem } = field;
+  const control = html`
+    <label class="tick" for=${id}>
+      <input type="checkbox" id=${id} aria-describedby="${id}-about" aria-invalid=${Boolean(problem)}
+        .checked=${live(value !== "")} @change=${withValue((_, { checked }) => commit(checked ? "true" : ""))}>
+    </label>`;
+  return row(field, control);
+}
+
+/**
+ * One of a protocol's own settings.
+ * @param {StepWords} words
+ * @param {import("../../core/types.js").Sheet} sheet
+ * @param {import("../../core/types.js").Setting} setting
+ * @param {Omit<Field, "label">} state
+ */
+export function protocolField(words, sheet, { id, text, range }, state) {
+  const field = { ...state, label: plain(id, sheet), text };
+  return range.choice
+    ? choiceField(field, verbatim(range.choice))
+    : numberField(words, field, ...(range.number ?? [0, 0]));
+}
+
+/** @param {Field} field @param {import("../../ui/html.js").Template} control */
+function row({ id, label, text, unit, problem, effect }, control) {
+  return html`
+    <div class="setting">
+      <label for=${id}>${label}${unit && html`<small class="quiet"> ${unit}</small>`}</label>
+      ${control}
+      <p class="quiet about" id="${id}-about" ?hidden=${!text}>${text}</p>
+      <p class="problem" role="alert">${problem}</p>
+      <p class="effect" role="status">${effect}</p>
+    </div>`;
 }

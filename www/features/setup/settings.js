@@ -1,295 +1,161 @@
-// Everything that a run starts from, to change while looking at it: the protocol's settings, the size of
-// the cluster, the network, and what clients ask for by themselves; with the formulas they decide.
+// The setup of the open run, to change while watching it: the protocol's settings, the workload, the size of the
+// cluster and the network, with the formulas that they decide.
 
-import { changeLine, formerCount, takeBack } from "../../run/change-setup.js";
-import { fill, h } from "../../lib/dom.js";
 import { quorumSets } from "../../core/quorums.js";
-import { createSurvey } from "./survey.js";
-import { formulaSection } from "./formulas.js";
-import { heading, plain } from "../../ui/parts.js";
-import { patch } from "../../ui/patch.js";
-import { choiceField, numberField, switchField, textField } from "./setting-fields.js";
+import { changeLine, formerCount, takeBack } from "../../run/change-setup.js";
 import { moveEnd, networkLine, readNetwork, readWorkload, workloadLine } from "../../run/setting-lines.js";
 import { workloadChoices, workloadText } from "../../run/workloads.js";
+import { button, heading, quiet } from "../../ui/components.js";
+import { html, render } from "../../ui/html.js";
+import { formulaSection } from "./formulas.js";
+import { choiceField, numberField, protocolField, seedField, switchField, textField } from "./setting-fields.js";
+import { createSurvey } from "./survey.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("./setting-fields.js").Field} Field */
-/** @typedef {{field: Field, read: () => string}} Bound a field and what it shows now */
 
-/** The seeds that the button draws from: short ones are easier to tell somebody. */
-const SEEDS = 10000;
+const DURATION_MAX_MS = 1e9;
+const ENDS = /** @type {const} */ (["low", "high"]);
 
-/**
- * @param {HTMLElement} host
- * @param {App} app
- * @returns {{ update(): void, destroy(): void }}
- */
+/** @param {HTMLElement} host @param {App} app */
 export function create(host, app) {
-  const formulas = h("div", { class: "formulas" });
-  const back = h("div", { class: "take-back" });
-  const controls = h("div", null);
-  const survey = createSurvey(app);
-  const root = h("div", { class: "panel settings" }, formulas, survey.root, back, controls);
-  host.append(root);
-  /** @type {Bound[]} */
-  let bound = [];
-  let made = "";
-  let shown = -1;
+  const survey = createSurvey(app, show);
   /** @type {import("../../core/types.js").Formula[]} */
-  let present = [];
+  let formulas = [];
+  /** The index of the formula whose quorums the stage marks; -1 for none. */
+  let marked = -1;
+  /** The result of the last change, shown below its field. @type {{id: string, problem: string, effect: string} | null} */
+  let outcome = null;
+  /** Changes are applied one after the other, each to the result of the last. */
+  let queue = Promise.resolve();
+  let isPending = false;
 
-  /** One change after the other: the next one begins from what the last one made. */
-  let last = Promise.resolve();
-  const commit = (/** @type {Field} */ field, /** @type {string} */ line) => {
-    last = last.then(() => change(field, line));
-  };
-  /** @param {Field} field @param {string} line */
-  const change = async (field, line) => {
-    const before = present;
-    const problem = await changeLine(app, line, line.startsWith("workload "));
-    clearWords();
-    field.problem(problem ?? "");
-    // The formulas may be out of sight: what became of them is said where it was done.
-    field.effect(
-      present
-        .filter(({ text, filled }) => before.some((old) => old.text === text && old.filled !== filled))
-        .map(({ filled, holds }) => app.t(holds ? "formulas.nowHolds" : "formulas.nowFails", { filled }))
-        .join(" · "),
-    );
-    showValues();
-  };
+  /** @param {string} id of the field @param {string} line */
+  async function change(id, line) {
+    const before = formulas;
+    isPending = true;
+    const problem = (await changeLine(app, line, line.startsWith("workload "))) ?? "";
+    isPending = false;
+    // The formulas may be scrolled out of sight.
+    const effect = formulas
+      .filter(({ text, filled }) => before.some((old) => old.text === text && old.filled !== filled))
+      .map(({ filled, holds }) => app.t(holds ? "formulas.nowHolds" : "formulas.nowFails", { filled }))
+      .join(" · ");
+    outcome = { id, problem, effect };
+    show();
+  }
 
-  const clearWords = () => {
-    for (const { field } of bound) {
-      field.problem("");
-      field.effect("");
-    }
-  };
-
-  /**
-   * Binds a field to the line that it writes.
-   * @param {(commit: (value: string) => void) => Field} make
-   * @param {() => string} read
-   * @param {(value: string) => string} lineOf
-   */
-  const bind = (make, read, lineOf) => {
-    const field = make((value) => commit(field, lineOf(value)));
-    bound.push({ field, read });
-    return field.element;
-  };
-
-  const number = (/** @type {number} */ low, /** @type {number | null} */ high) => ({
-    low,
-    high,
-    less: app.t("settings.less"),
-    more: app.t("settings.more"),
+  /** The state of a field. @param {string} id @param {string | number} value @param {(value: string) => string} lineOf */
+  const bind = (id, value, lineOf) => ({
+    ...(outcome?.id === id && outcome),
+    id,
+    value: String(value),
+    commit(/** @type {string} */ entered) {
+      const line = lineOf(entered);
+      queue = queue.then(() => change(id, line));
+    },
   });
 
-  /** @param {import("../../core/types.js").Setting} setting */
-  function settingField({ id, text, range }) {
-    const about = { id: `setting-${id}`, label: plain(id, app.run.sheet), text };
-    return bind(
-      (commit) =>
-        range.choice
-          ? choiceField(
-              { ...about, commit },
-              range.choice.map((value) => ({ value, words: value })),
-            )
-          : numberField({ ...about, commit }, number(...(range.number ?? [0, 0]))),
-      () => app.run.about.settings.find((setting) => setting.id === id)?.value ?? "",
-      (value) => `set ${id} ${value}`,
-    );
+  /** @param {"nodes" | "clients" | "seed" | "low" | "loss" | "duplicate" | "ordered"} name */
+  const labelled = (name) => ({ label: app.t(`settings.${name}`), text: app.t(`settings.${name}.text`) });
+
+  const steps = () => ({ less: app.t("settings.less"), more: app.t("settings.more") });
+
+  function protocolFields() {
+    const { sheet, about } = app.run;
+    if (sheet.settings.length === 0) return quiet(app.t("settings.none"));
+    return sheet.settings.map((setting) => {
+      const value = about.settings.find(({ id }) => id === setting.id)?.value ?? "";
+      const state = bind(`setting-${setting.id}`, value, (entered) => `set ${setting.id} ${entered}`);
+      return protocolField(steps(), sheet, setting, state);
+    });
+  }
+
+  function workloadFields() {
+    const workload = readWorkload(app.run.about.workload);
+    const choice = bind("workload", workload.id, (id) => workloadLine({ ...workload, id }));
+    const rest = ENDS.map((end) => {
+      const state = bind(`workload-${end}`, workload[end], (value) =>
+        workloadLine({ ...workload, ...moveEnd(workload, end, Number(value)) }),
+      );
+      return numberField(steps(), { ...state, label: app.t(`settings.rest-${end}`), unit: "ms" }, 0, DURATION_MAX_MS);
+    });
+    return [
+      choiceField({ ...choice, label: app.t("settings.workload"), text: workloadText(app) }, workloadChoices(app)),
+      workload.id !== "" && rest,
+    ];
   }
 
   function clusterFields() {
     const [low, high] = app.run.sheet.nodes_range;
-    const about = (/** @type {string} */ name) => ({
-      id: `start-${name}`,
-      label: app.t(`settings.${name}`),
-      text: app.t(`settings.${name}.text`),
+    const field = (/** @type {"nodes" | "clients" | "seed"} */ name) => ({
+      ...labelled(name),
+      ...bind(`start-${name}`, app.run.about[name], (value) => `${name} ${value}`),
     });
-    const nodes = bind(
-      (commit) =>
-        numberField(
-          { ...about("nodes"), text: app.t("settings.nodes.text", { low, high }), commit },
-          number(low, high),
-        ),
-      () => String(app.run.about.nodes),
-      (value) => `nodes ${value}`,
-    );
-    const clients = bind(
-      (commit) => numberField({ ...about("clients"), commit }, number(0, null)),
-      () => String(app.run.about.clients),
-      (value) => `clients ${value}`,
-    );
-    const seed = bind(
-      (commit) =>
-        textField(
-          { ...about("seed"), commit },
-          {
-            name: app.t("settings.newSeed"),
-            run: () => commit(String(1 + Math.floor(Math.random() * SEEDS))),
-          },
-        ),
-      () => app.run.about.seed,
-      (value) => `seed ${value}`,
-    );
-    return [nodes, clients, seed];
-  }
-
-  function networkFields() {
-    const now = () => readNetwork(app.run.about.network);
-    const about = (/** @type {string} */ name, /** @type {string} */ unit) => ({
-      id: `network-${name}`,
-      label: app.t(`settings.${name}`),
-      text: name === "high" ? "" : app.t(`settings.${name}.text`),
-      unit,
-    });
-    const end = (/** @type {"low"|"high"} */ name) =>
-      bind(
-        (commit) => numberField({ ...about(name, "ms"), commit }, { ...number(0, null), high: 1e9 }),
-        () => String(now()[name]),
-        (value) => networkLine({ ...now(), ...moveEnd(now(), name, Number(value)) }),
-      );
-    const share = (/** @type {"loss"|"duplicate"} */ name) =>
-      bind(
-        (commit) => textField({ ...about(name, "%"), commit }),
-        () => now()[name],
-        (value) => networkLine({ ...now(), [name]: value }),
-      );
     return [
-      end("low"),
-      end("high"),
-      share("loss"),
-      share("duplicate"),
-      bind(
-        (commit) => switchField({ ...about("ordered", ""), commit }),
-        () => (now().ordered ? "true" : ""),
-        (value) => networkLine({ ...now(), ordered: value !== "" }),
-      ),
+      numberField(steps(), { ...field("nodes"), text: app.t("settings.nodes.text", { low, high }) }, low, high),
+      numberField(steps(), field("clients"), 0, null),
+      seedField(field("seed"), app.t("settings.newSeed")),
     ];
   }
 
-  function workloadFields() {
-    const now = () => readWorkload(app.run.about.workload);
-    const label = app.t("settings.workload");
-    const choice = bind(
-      (commit) => choiceField({ id: "workload", label, text: " ", commit }, workloadChoices(app)),
-      () => now().id,
-      (id) => workloadLine({ ...now(), id }),
-    );
-    if (now().id === "") return [choice];
-    const end = (/** @type {"low"|"high"} */ name) =>
-      bind(
-        (commit) =>
-          numberField(
-            { id: `workload-${name}`, label: app.t(`settings.rest-${name}`), unit: "ms", commit },
-            { ...number(0, null), high: 1e9 },
-          ),
-        () => String(now()[name]),
-        (value) => workloadLine({ ...now(), ...moveEnd(now(), name, Number(value)) }),
+  function networkFields() {
+    const network = readNetwork(app.run.about.network);
+    const delays = ENDS.map((end) => {
+      const state = bind(`network-${end}`, network[end], (value) =>
+        networkLine({ ...network, ...moveEnd(network, end, Number(value)) }),
       );
-    return [choice, end("low"), end("high")];
-  }
-
-  /** Made anew only when other fields are needed; what has the focus gets it again. */
-  function makeFields() {
-    const { id, settings } = app.run.sheet;
-    const key = `${id} ${app.language} ${app.run.about.workload === null}`;
-    if (key === made) return;
-    made = key;
-    bound = [];
-    const focused = root.contains(document.activeElement) ? document.activeElement?.id : "";
-    fill(
-      controls,
-      heading(app.t("settings.protocol", { title: app.run.sheet.title })),
-      settings.length > 0 ? settings.map(settingField) : h("p", { class: "quiet" }, app.t("settings.none")),
-      heading(app.t("settings.clientsAsk")),
-      workloadFields(),
-      heading(app.t("settings.cluster")),
-      clusterFields(),
-      heading(app.t("settings.network")),
-      networkFields(),
+      const words = end === "low" ? labelled(end) : { label: app.t("settings.high") };
+      return numberField(steps(), { ...state, ...words, unit: "ms" }, 0, DURATION_MAX_MS);
+    });
+    const rates = /** @type {const} */ (["loss", "duplicate"]).map((name) => {
+      const state = bind(`network-${name}`, network[name], (value) => networkLine({ ...network, [name]: value }));
+      return textField({ ...state, ...labelled(name), unit: "%" });
+    });
+    const ordered = bind("network-ordered", network.ordered ? "true" : "", (value) =>
+      networkLine({ ...network, ordered: value !== "" }),
     );
-    if (focused) document.getElementById(focused)?.focus({ preventScroll: true });
+    return [delays, rates, switchField({ ...ordered, ...labelled("ordered") })];
   }
 
-  function showValues() {
-    for (const { field, read } of bound) field.show(read());
-    const about = document.getElementById("workload-about");
-    if (about) about.textContent = workloadText(app);
+  /** @param {number} index */
+  function mark(index) {
+    marked = formulas[index]?.quorums.length ? index : -1;
+    app.emit("quorums", marked < 0 ? null : quorumSets(formulas[marked].quorums, app.run.about.nodes));
   }
-
-  function showFormulas() {
-    present = app.run.playground.formulas();
-    patch(formulas, formulaSection(app, present));
-    if (shown >= 0) showOnStage(shown);
-    const count = formerCount(app);
-    patch(
-      back,
-      count === 0
-        ? [h("p", { class: "quiet", "data-key": "hint" }, app.t("settings.hint"))]
-        : [
-            h("p", { class: "quiet", "data-key": "hint" }, app.t("settings.changed")),
-            h(
-              "button",
-              { type: "button", class: "edge", "data-take-back": true, "data-key": "back" },
-              app.t("settings.takeBack"),
-            ),
-          ],
-    );
-  }
-
-  /** @param {number} place */
-  function showOnStage(place) {
-    shown = present[place]?.quorums.length ? place : -1;
-    app.emit("quorums", shown < 0 ? null : quorumSets(present[shown].quorums, app.run.about.nodes));
-  }
-  const follow = (/** @type {Event} */ event) => {
+  const unmark = () => mark(-1);
+  const markTarget = (/** @type {Event} */ event) => {
     const figure = /** @type {Element} */ (event.target).closest("[data-formula]");
-    const place = figure instanceof HTMLElement ? Number(figure.dataset.formula) : -1;
-    if (place !== shown) showOnStage(place);
+    const index = figure instanceof HTMLElement ? Number(figure.dataset.formula) : -1;
+    if (index !== marked) mark(index);
   };
-  root.addEventListener("pointerover", follow);
-  root.addEventListener("focusin", follow);
-  root.addEventListener("pointerleave", () => showOnStage(-1));
-  root.addEventListener("focusout", () => showOnStage(-1));
-  back.addEventListener("click", (event) => {
-    if (/** @type {Element} */ (event.target).closest("[data-take-back]")) void takeBack(app);
-  });
 
-  const render = () => {
+  function show() {
     if (!app.run.playground) return;
-    makeFields();
-    showValues();
-    showFormulas();
-    survey.show();
-  };
-  let seen = "";
-  const offs = [
-    app.on("open", () => {
-      seen = "";
-      clearWords();
-    }),
-    app.on("pace", render),
-    app.on("line", render),
-    app.on("panel", (id) => {
-      if (id !== "settings") showOnStage(-1);
-    }),
-  ];
+    formulas = app.run.playground.formulas();
+    if (marked >= 0) mark(marked);
+    const isChanged = formerCount(app) > 0;
+    const view = html`
+      <div class="panel settings" @pointerover=${markTarget} @focusin=${markTarget} @pointerleave=${unmark}
+        @focusout=${unmark}>
+        <div class="formulas">${formulaSection(app, formulas)}</div>
+        ${survey()}
+        <div class="take-back">
+          ${quiet(app.t(isChanged ? "settings.changed" : "settings.hint"))}
+          ${isChanged && button(app.t("settings.takeBack"), () => takeBack(app))}
+        </div>
+        <div>
+          ${heading(app.t("settings.protocol", { title: app.run.sheet.title }))}${protocolFields()}
+          ${heading(app.t("settings.clientsAsk"))}${workloadFields()}
+          ${heading(app.t("settings.cluster"))}${clusterFields()}
+          ${heading(app.t("settings.network"))}${networkFields()}
+        </div>
+      </div>`;
+    render(view, host);
+  }
 
-  return {
-    update() {
-      // Nothing here changes while the run plays; what somebody types must not be overwritten.
-      const key = `${app.language} ${app.run.sheet?.id} ${app.run.frame?.cursor.branch}`;
-      if (key === seen) return;
-      seen = key;
-      render();
-    },
-    destroy() {
-      showOnStage(-1);
-      for (const off of offs) off();
-      root.remove();
-    },
-  };
+  app.on("open", () => (outcome = null));
+  app.on(["pace", "line"], show);
+  app.on("panel", (id) => id !== "settings" && unmark());
+  // While a change is applied, its field shows the new value and the run still has the old one.
+  return { update: () => isPending || show() };
 }

@@ -1,8 +1,9 @@
 // Latency and staleness of the present settings over a thousand seeds. Earlier measurements stay in the chart, so
 // that settings and protocols can be compared.
 
-import { fill, h } from "../../lib/dom.js";
 import { runJob } from "../../core/search/job.js";
+import { button, quiet } from "../../ui/components.js";
+import { html } from "../../ui/html.js";
 import { plain } from "../../ui/parts.js";
 import { addStyles } from "../../lib/workers.js";
 import { SERIES_MAX, latencyBars, stalenessChart } from "./survey-charts.js";
@@ -27,22 +28,20 @@ function factsOf({ run: { sheet, about } }, text) {
 
 /** Names a measurement by its differences from the others. @param {Measurement} own @param {Measurement[]} all */
 function labelOf({ facts }, all) {
-  const alike = all.filter((other) => other.facts.protocol === facts.protocol);
+  const sameProtocol = all.filter((other) => other.facts.protocol === facts.protocol);
   const differing = Object.entries(facts).filter(
-    ([name, words]) => words && (name.startsWith("set ") ? alike : all).some((other) => other.facts[name] !== words),
+    ([name, words]) =>
+      words && (name.startsWith("set ") ? sameProtocol : all).some((other) => other.facts[name] !== words),
   );
   return differing.map(([, words]) => words).join(" · ") || facts.protocol;
 }
 
-/** @param {App} app */
-export function createSurvey(app) {
-  const summary = h("summary");
-  const about = h("p", { class: "quiet" });
-  const button = h("button", { type: "button", class: "edge", onclick: () => (running ? running.abort() : measure()) });
-  const status = h("p", { role: "status", class: "quiet" });
-  const charts = h("div");
-  const ontoggle = () => addStyles("features/explore/explore.css");
-  const root = h("details", { class: "survey", ontoggle }, summary, about, button, status, charts);
+/**
+ * @param {App} app
+ * @param {() => void} show renders the panel
+ * @returns {() => import("../../ui/html.js").Template}
+ */
+export function createSurvey(app, show) {
   /** @type {Measurement[]} */
   let measurements = [];
   /** @type {AbortController | null} */
@@ -64,15 +63,17 @@ export function createSurvey(app) {
     show();
   }
 
-  function show() {
-    root.hidden = !app.run.about.workloads.some(({ id }) => id === "register");
-    summary.textContent = app.t("survey.title");
-    about.textContent = app.t("survey.about");
-    button.textContent = app.t(running ? "survey.stop" : "survey.measure");
+  return () => {
     const series = measurements.map((one) => ({ label: labelOf(one, measurements), ...one.survey }));
-    const advice = series.length > 0 ? app.t("survey.again") : "";
-    status.textContent = running ? app.t("survey.running") : app.say(problem) || advice;
-    fill(charts, series.length > 0 && [stalenessChart(app, series), ...latencyBars(app, series, SEEDS)]);
-  }
-  return { root, show };
+    const advice = series.length > 0 && app.t("survey.again");
+    return html`
+      <details class="survey" ?hidden=${!app.run.about.workloads.some(({ id }) => id === "register")}
+        @toggle=${() => addStyles("features/explore/explore.css")}>
+        <summary>${app.t("survey.title")}</summary>
+        ${quiet(app.t("survey.about"))}
+        ${button(app.t(running ? "survey.stop" : "survey.measure"), () => (running ? running.abort() : measure()))}
+        <p role="status" class="quiet">${running ? app.t("survey.running") : app.say(problem) || advice}</p>
+        <div>${series.length > 0 && [stalenessChart(app, series), latencyBars(app, series, SEEDS)]}</div>
+      </details>`;
+  };
 }
