@@ -43,7 +43,7 @@ for (const [look, options] of Object.entries(LOOKS)) {
       more: page.getByRole("button", { name: /^More/ }),
       pace: page.getByRole("button", { name: /speed$/ }),
       partition: page.getByRole("button", { name: "Cut…" }),
-      request: page.getByRole("button", { name: "Ask…" }),
+      request: page.getByRole("button", { name: "Request…" }),
       node: page.locator("[data-endpoint='0']"),
       inbox: page.locator(".inbox-chip").first(),
       message: page.locator(".inbox-chip").first(),
@@ -211,7 +211,7 @@ test("Tab alone leads through the whole page: every stop is named and seen", asy
     stops.filter(({ name, ring, seen }) => !name || !ring || !seen),
     [],
   );
-  for (const wanted of [/Choose a scenario/, /Share/, /^Node n1/, /Play/, /Cut…/, /Ask…/, /New run/, /Rules/]) {
+  for (const wanted of [/Choose a scenario/, /Share/, /^Node n1/, /Play/, /Cut…/, /Request…/, /New run/, /Rules/]) {
     assert.ok(
       stops.some(({ name }) => wanted.test(name)),
       `${wanted} is not among ${stops.map(({ name }) => name).join(" | ")}`,

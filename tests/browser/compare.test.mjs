@@ -138,7 +138,7 @@ test("the slider moves the meters of both sides, and consensus stays consistent"
   }
   assert.ok(seen.size > 4, [...seen].join());
   const role = page.getByRole("meter", { name: /Raft: answered/ });
-  assert.match(await role.getAttribute("aria-valuetext"), /^\d+ %, \d+ of \d+ asked$/);
+  assert.match(await role.getAttribute("aria-valuetext"), /^\d+ %, \d+ of \d+ requests$/);
   calm();
   await page.close();
 });
@@ -272,7 +272,7 @@ test("the playground hands its scenario over, and words a run that belongs to on
     (await sides(page)).map((side) => side.nowMs),
     [nowMs, nowMs],
   );
-  await page.getByRole("button", { name: "Let the clients ask" }).click();
+  await page.getByRole("button", { name: "Let clients send requests" }).click();
   await page.waitForFunction(() => globalThis.consensusComparison.columns.every(({ about }) => about.workload));
   calm();
   await page.close();

@@ -83,7 +83,7 @@ test("a weak run satisfies one model and breaks a stronger one, and the panel go
   const panel = await openPanel(page);
   await settled(page);
   await panel.getByText(/Satisfies .*Sequential/).waitFor();
-  assert.match(await panel.locator(".verdict-line").innerText(), /Breaks Linearizable/);
+  assert.match(await panel.locator(".verdict-line").innerText(), /Violates Linearizable/);
   assert.match(await model(page, "Sequential").getAttribute("aria-label"), /: holds; some nodes cannot answer/);
   assert.match(await model(page, "Linearizable").getAttribute("aria-label"), /does not hold/);
   assert.match(await model(page, "Causal").getAttribute("aria-label"), /stay with them/);
@@ -104,11 +104,11 @@ test("a weak run satisfies one model and breaks a stronger one, and the panel go
   assert.ok(there.index < before.length);
   assert.match(there.last, /n2->B Reply/);
   await settled(page);
-  assert.match(await panel.locator(".verdict-line").innerText(), /Breaks Linearizable/);
+  assert.match(await panel.locator(".verdict-line").innerText(), /Violates Linearizable/);
   // One action earlier nothing is wrong.
   await page.evaluate(() => globalThis.consensusPlayground.step(-1));
   await panel.getByText(/^Satisfies Strict serializable/).waitFor();
-  assert.doesNotMatch(await panel.locator(".verdict-line").innerText(), /Breaks Linearizable/);
+  assert.doesNotMatch(await panel.locator(".verdict-line").innerText(), /Violates Linearizable/);
   calm();
   await page.close();
 });
@@ -178,7 +178,7 @@ test("the map follows a run that plays", async () => {
   });
   const panel = panelOf(page);
   await showPanel(page, "consistency");
-  await panel.getByText(/没有可判定的内容/).waitFor();
+  await panel.getByText(/没有可检查的内容/).waitFor();
   await page.evaluate(() => {
     const app = globalThis.consensusPlayground;
     app.loop.setSpeed(8);
@@ -288,7 +288,7 @@ test("a dropped history is judged and drawn, and the run stays", async () => {
     .waitFor();
   await panel.getByRole("button", { name: "Back to the run" }).click();
   await settled(page);
-  await panel.getByText(/Breaks Linearizable/).waitFor();
+  await panel.getByText(/Violates Linearizable/).waitFor();
   assert.deepEqual(await state(page), mine);
   calm();
   await page.close();
@@ -340,11 +340,11 @@ test("a test is judged by its own rule with its options, and transactions by any
     await panel.getByText(words).waitFor();
   }
   await drop(page, "failed.edn", read("fail", "nil"));
-  await panel.getByText("Every operation failed, so nothing was judged.").waitFor();
+  await panel.getByText("Every operation failed, so nothing was checked.").waitFor();
   await drop(page, "skew.edn", readFileSync("tests/history_files/write-skew.edn", "utf8"));
-  await panel.getByLabel("judged by").selectOption("read-atomic");
+  await panel.getByLabel("checked against").selectOption("read-atomic");
   await panel.locator(".verdict.holds").waitFor();
-  await panel.getByLabel("judged by").selectOption("repeatable-read");
+  await panel.getByLabel("checked against").selectOption("repeatable-read");
   await panel.locator(".circle").waitFor();
   calm();
   await page.close();
@@ -396,7 +396,7 @@ test("a long check leaves the page alone, can be stopped, and what it has not fo
   await panel.getByRole("button", { name: "Check again" }).click();
   await stop.waitFor();
   await panel.getByRole("button", { name: "Back to the run" }).click();
-  await panel.getByText(/Breaks Linearizable/).waitFor();
+  await panel.getByText(/Violates Linearizable/).waitFor();
   calm();
   await page.close();
 });
@@ -439,7 +439,7 @@ test("without a worker the page itself checks in slices", async () => {
   await atEnd(page);
   const panel = await openPanel(page);
   await settled(page);
-  await panel.getByText(/Breaks Linearizable/).waitFor();
+  await panel.getByText(/Violates Linearizable/).waitFor();
   await panel.getByText("Limits of a check").click();
   await panel.getByText("the page itself checks").waitFor();
   await page.close();
@@ -470,7 +470,7 @@ test("a worker that breaks down is no dead end", async () => {
   await panel.getByText(/broke off: out of memory/).waitFor();
   await panel.getByRole("button", { name: "Back to the run" }).click();
   await settled(page);
-  await panel.getByText(/Breaks Linearizable/).waitFor();
+  await panel.getByText(/Violates Linearizable/).waitFor();
   await page.close();
 });
 

@@ -462,7 +462,7 @@ test("a protocol of one's own is shown with or without its text, by an element a
   const body = `<${ELEMENT} scenario="written/election" program></${ELEMENT}>${block(" # shown")}${block("")}`;
   const { page, calm } = await visit("program", body, { viewport: { width: 800, height: 1600 } });
   await opened(page, 3);
-  const texts = page.getByRole("group", { name: "The protocol's text" });
+  const texts = page.getByRole("group", { name: "The protocol's source code" });
   const [first, ...others] = await texts.allTextContents();
   assert.match(first, /def on_RequestVote/);
   assert.deepEqual(others, ["memory(x = 1)\ndef on_start():\n    my.x = 2\n"]);

@@ -10,7 +10,7 @@ const panel = (page) => page.locator("#panel-explore");
 const result = (page, words) => panel(page).getByRole("heading", { name: words }).waitFor({ timeout: 120_000 });
 
 /** The line above the stage, without the words that the card puts before it once its script has come. */
-const reasonShown = async (page) => (await page.locator("#sentence").innerText()).replace(/^Promise broken: /, "");
+const reasonShown = async (page) => (await page.locator("#sentence").innerText()).replace(/^Invariant violated: /, "");
 
 /** Opens a scenario of three nodes at rest, with the panel shown. */
 async function exploring(text, options = {}) {
@@ -50,7 +50,7 @@ test("a rule is switched off, the run that breaks it is found, played, and linke
   const rule = rules.locator('[data-key="rule-vote-once-per-term"]');
   await rule.getByRole("switch").click();
   // The way to what breaks stands beside it, and the rule is chosen where it leads.
-  await rule.getByRole("button", { name: "Find what breaks without it" }).click();
+  await rule.getByRole("button", { name: "Find a counterexample without it" }).click();
   const hunts = panel(page).locator(".explore-hunts");
   assert.equal(await hunts.getByLabel("Without").inputValue(), "vote-once-per-term");
   assert.match(
@@ -120,7 +120,7 @@ test("figure 8 of Raft, with all that it takes, is found by one button", async (
   const form = panel(page).locator(".explore-form");
   assert.equal(await form.locator("#explore-timers").inputValue(), "4");
   assert.equal(await form.getByLabel("heartbeat").isChecked(), false);
-  assert.equal(await form.getByLabel("Lose messages of terms that are over").isChecked(), true);
+  assert.equal(await form.getByLabel("Drop stale messages, from earlier terms").isChecked(), true);
   assert.equal(await form.locator("#explore-states").inputValue(), "10000000");
   calm();
   await page.close();
@@ -131,7 +131,7 @@ test("the work that a found run takes the place of is kept, and one click away",
   await page.evaluate(() => globalThis.consensusPlayground.act({ type: "crash", node: 1 }));
   await panel(page).locator(".explore-hunts").getByRole("button", { name: "Find this run and play it" }).click();
   await result(page, /^Found/);
-  await page.getByRole("button", { name: "Back to my last session" }).click();
+  await page.getByRole("button", { name: "Back to my last run" }).click();
   await page.waitForFunction(() => globalThis.consensusPlayground.about.title.en === "Mine");
   await drawn(page);
   assert.equal(await panel(page).getByRole("button", { name: "Back to the start of the search" }).count(), 0);
@@ -146,7 +146,7 @@ test("of a rule that no invariant protects it is told, in the page's language, w
   await hunts.getByLabel("关闭").selectOption("read-repair");
   assert.match(
     await hunts.innerText(),
-    /达到\s+n1 last-answer get x: version \[n1:1\] · n1 operations-open 0[^]*可供发生\s+put x 1 · get x[^]*最短的运行有 14 步/,
+    /达到\s+n1 last-answer get x: version \[n1:1\] · n1 operations-open 0[^]*允许发生\s+put x 1 · get x[^]*最短的运行有 14 步/,
   );
   await hunts.getByRole("button", { name: "找到这个运行并播放" }).click();
   await panel(page)
@@ -201,7 +201,7 @@ test("a guided search finds a violation that it does not call a shortest one", a
   await result(page, /^Found/);
   assert.match(
     await panel(page).innerText(),
-    /Violated: durable committed\.[^]*A run with these surprises: [^]*a shorter one may exist/,
+    /Violated: durable committed\.[^]*A run with these events: [^]*a shorter one may exist/,
   );
   await panel(page).getByRole("button", { name: "Play it", exact: true }).click();
   await page.waitForFunction(
@@ -358,7 +358,7 @@ test("from the moment shown on: what was done so far stays before what is found"
   });
   await backToWhereItBegan(page, index);
   assert.equal((await state(page)).fingerprint, fingerprint);
-  await page.getByRole("button", { name: "Back to my last session" }).first().waitFor();
+  await page.getByRole("button", { name: "Back to my last run" }).first().waitFor();
   await panel(page).getByRole("button", { name: "Play it", exact: true }).click();
   await page.waitForFunction((length) => globalThis.consensusPlayground.frame.cursor.index === length, index + found, {
     timeout: 60_000,

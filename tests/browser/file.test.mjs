@@ -81,7 +81,7 @@ test("its workers judge and search", async () => {
   await showPanel(page, "rules");
   const rule = page.locator('#panel-rules [data-key="rule-vote-once-per-term"]');
   await rule.getByRole("switch").click();
-  await rule.getByRole("button", { name: "Find what breaks without it" }).click();
+  await rule.getByRole("button", { name: "Find a counterexample without it" }).click();
   await page.locator("#panel-explore").getByRole("button", { name: "Find this run and play it" }).click();
   await page
     .locator("#panel-explore")

@@ -8,7 +8,7 @@ import { browser, drawn, server, showPanel } from "./lib.mjs";
 useHost();
 
 const STILL = { viewport: { width: 1400, height: 900 }, reducedMotion: "reduce" };
-const DEFECT = /defect|缺陷|Failed to fetch/i;
+const DEFECT = /internal error|a bug in|内部错误|演练场的错误|Failed to fetch/i;
 const WORDS = { en: ["No connection", "Try again", "no connection"], zh: ["没有网络连接", "重试", "没有网络连接"] };
 
 /** A page whose requests for some files find no network until it is given back. */
@@ -95,7 +95,7 @@ for (const language of ["en", "zh"]) {
       await run.locator(".offer").click();
       const told = run.locator("[role=alert]:not([hidden])");
       await told.getByText(new RegExp(why, "i")).first().waitFor();
-      assert.doesNotMatch(await told.innerText(), /defect|缺陷/);
+      assert.doesNotMatch(await told.innerText(), /internal error|a bug in|内部错误|演练场的错误/);
       await page.unroute(`**/${file}`);
       await told.getByRole("button", { name: again }).click();
       await opened(page);

@@ -118,7 +118,7 @@ test("a run stands still while something is open, and goes on after it", async (
   });
   const playing = () => page.evaluate(() => globalThis.consensusPlayground.playing);
   await page.waitForFunction(() => globalThis.consensusPlayground.playing);
-  await page.getByRole("button", { name: "Ask…" }).click();
+  await page.getByRole("button", { name: "Request…" }).click();
   await page.locator(".pop-form").waitFor();
   const { index } = await state(page);
   assert.equal(await playing(), false);

@@ -50,7 +50,7 @@ test("after a panic in the core the page says what happened and goes on where it
   });
   const trouble = page.locator("#trouble");
   await trouble.waitFor();
-  assert.match(await trouble.innerText(), /The simulation stopped with a defect\s+This is a defect of the playground/);
+  assert.match(await trouble.innerText(), /The simulation had an internal error\s+This is a bug in the playground/);
   assert.match(await trouble.innerText(), /asked to panic/);
   await page.getByRole("button", { name: /go on/i }).click();
   await page.waitForFunction((index) => globalThis.consensusPlayground.frame.cursor.index === index, mine.index);
@@ -65,10 +65,10 @@ test("what a panic says stays English, marked as such; what the page says of it 
     [
       "?scenario=raft/figure-7&lang=zh",
       "consensusPlayground",
-      /模拟因程序缺陷而停止\s+这是本程序的缺陷，不是协议的问题。内容没有丢失/,
+      /模拟因内部错误而停止\s+这是演练场的错误，不是协议的问题。内容没有丢失/,
       "从出错前继续",
     ],
-    ["compare.html?lang=zh", "consensusComparison", /模拟因程序缺陷而停止\s+这是本程序的缺陷，不是协议的问题。/, null],
+    ["compare.html?lang=zh", "consensusComparison", /模拟因内部错误而停止\s+这是演练场的错误，不是协议的问题。/, null],
   ]) {
     const { page } = await open(browser, server.address, query);
     await page.evaluate((name) => {

@@ -89,7 +89,7 @@ test("one's own programs are seen live, held, changed and judged", async (contex
   await details.getByLabel("request").selectOption("broadcast");
   await details.getByLabel("message").fill("4711");
   await details.getByLabel("to").selectOption("n0");
-  await details.getByRole("button", { name: "Ask" }).click();
+  await details.getByRole("button", { name: "Send" }).click();
   await button("Show all").click();
   const held = details.getByRole("listitem").filter({ hasText: /n0 → n1.*gossip.*4711/ });
   await held.first().waitFor();
@@ -115,7 +115,7 @@ test("one's own programs are seen live, held, changed and judged", async (contex
   const moment = await page.evaluate(() =>
     consensusPrograms.recording.events.findIndex(({ text }) => /crash n2/.test(text)),
   );
-  await page.getByRole("slider", { name: "Moment" }).fill(String(moment));
+  await page.getByRole("slider", { name: "Time" }).fill(String(moment));
   await button("Do otherwise from here").click();
   await page
     .locator("#told")
@@ -124,7 +124,7 @@ test("one's own programs are seen live, held, changed and judged", async (contex
   assert.match(await saved(page, button("Save the steps")), /^at \d+ invoke c1 .*4711.*\n$/);
   assert.match(await saved(page, button("Save the earlier run")), /"do":"crash"/);
   await button("Go on").click();
-  await button("End and judge").click();
+  await button("End and check").click();
   await page
     .locator("#told")
     .getByText(/all 3 nodes hold/)
@@ -175,7 +175,7 @@ test("a recorded run is opened from its file, and a wrong one is told", async ()
   await page.getByText("wrong.jsonl, line 2: expected a line of a recorded run, found “no event”.").waitFor();
   await openFile(file);
   await page.getByRole("button", { name: "n2", exact: true }).waitFor();
-  await page.getByRole("slider", { name: "Moment" }).fill(String(text.split("\n").length - 2));
+  await page.getByRole("slider", { name: "Time" }).fill(String(text.split("\n").length - 2));
   await page
     .locator("#told")
     .getByText(/all 3 nodes hold/)
@@ -198,7 +198,7 @@ test("runs leave as Mermaid, and traces of other programs are dropped onto eithe
   const leader = (nid) => JSON.stringify({ event: { name: "BecomeLeader", nid, state, role: "StateLeader", log: 0 } });
   await drop(page, `${leader("1")}\n${leader("2")}\n`);
   const told = page.locator(".programs #told");
-  await told.getByText("Election Safety is broken on line 2: nodes 1 and 2 both lead term 2.").waitFor();
+  await told.getByText("Election Safety is violated on line 2: nodes 1 and 2 both lead term 2.").waitFor();
   await button("中文").click();
   await told.getByText("第 2 行违反选举安全性：节点 1 和 2 都是任期 2 的领导者。").waitFor();
   await button("EN").click();

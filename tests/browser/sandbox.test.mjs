@@ -18,7 +18,7 @@ test("a client is asked in a pasted frame, by the button and by Enter", async ()
   const frame = page.frameLocator("#frame");
   const client = frame.getByRole("button", { name: /^Client A/ });
   for (const [value, send] of [
-    ["tea", (form) => form.getByRole("button", { name: "Ask", exact: true }).click()],
+    ["tea", (form) => form.getByRole("button", { name: "Send", exact: true }).click()],
     ["milk", (form) => form.locator("#client-value").press("Enter")],
   ]) {
     const { index } = (await ask(page, { command: "state" })).state;
@@ -70,7 +70,7 @@ test("the playground that a pasted frame opens works: clients, lessons, verdicts
   await showPanel(popup, "rules");
   const rule = popup.locator('#panel-rules [data-key="rule-vote-once-per-term"]');
   await rule.getByRole("switch").click();
-  await rule.getByRole("button", { name: "Find what breaks without it" }).click();
+  await rule.getByRole("button", { name: "Find a counterexample without it" }).click();
   await popup.locator("#panel-explore").getByRole("button", { name: "Find this run and play it" }).click();
   await popup
     .locator("#panel-explore")

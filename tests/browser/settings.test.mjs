@@ -193,7 +193,7 @@ test("with a workload clients ask by themselves, until it is taken out", async (
   await page.waitForFunction(() => globalThis.consensusPlayground.about.workload === "database every 100..500");
 
   // The form that asks a client by hand has this switch, too.
-  await page.getByRole("button", { name: "Ask…" }).click();
+  await page.getByRole("button", { name: "Request…" }).click();
   await page.locator("#client-workload").selectOption("");
   await page.waitForFunction(() => globalThis.consensusPlayground.about.workload === null);
   assert.equal(await panel.locator("#workload").inputValue(), "");
@@ -208,7 +208,7 @@ for (const protocol of ["raft", "multi_paxos", "abd"]) {
     const { page, calm } = await open(browser, server.address, `?protocol=${protocol}&nodes=3&clients=1`);
     await page.evaluate(() => globalThis.consensusPlayground.pause());
     const sheet = await page.evaluate(() => globalThis.consensusPlayground.sheet.operations);
-    await page.getByRole("button", { name: "Ask…" }).click();
+    await page.getByRole("button", { name: "Request…" }).click();
     const operation = page.locator("#client-operation");
     await operation.waitFor();
     assert.deepEqual(
@@ -236,7 +236,7 @@ for (const protocol of ["raft", "multi_paxos", "abd"]) {
     await page.locator("#client-value").press("Enter");
     assert.match((await state(page)).last, /^invoke A put colour 41/);
     await page.evaluate(() => globalThis.consensusPlayground.act({ type: "give-up", client: 0 }));
-    await page.getByRole("button", { name: "Ask…" }).click();
+    await page.getByRole("button", { name: "Request…" }).click();
     assert.equal(await page.locator("#client-key").inputValue(), "colour");
     assert.equal(await page.locator("#client-value").inputValue(), "42");
     await page.keyboard.press("Escape");

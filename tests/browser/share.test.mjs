@@ -434,7 +434,7 @@ test("a replay is one file that plays from disk, and every moment of it is a mom
   assert.match(await where.innerText(), new RegExp(`step ${length - 1} of ${length}`));
   await viewer.keyboard.press("Home");
   assert.match(await where.innerText(), /step 0 of/);
-  const slider = viewer.getByRole("slider", { name: "Moment of the run" });
+  const slider = viewer.getByRole("slider", { name: "Step of the run" });
   assert.equal(await slider.getAttribute("max"), String(length));
   await slider.fill("40");
   assert.match(await slider.getAttribute("aria-valuetext"), /^step 40 of/);

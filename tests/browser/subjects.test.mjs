@@ -16,7 +16,7 @@ test("a run is chosen by its subject, and a person makes a node lie", async () =
     globalThis.consensusPlayground.pause();
     globalThis.consensusPlayground.seek(0, 0);
   });
-  for (const name of ["Make it a liar", "Heard('retreat') n2"]) {
+  for (const name of ["Make it Byzantine (a liar)", "Heard('retreat') n2"]) {
     await page.locator('[data-endpoint="2"]').click({ button: "right" });
     await page.getByRole("menuitem", { name }).click();
   }

@@ -35,8 +35,8 @@ async function ask(page, operation, value, node) {
   const form = page.locator(".pop-form");
   await form.getByLabel("operation").selectOption(operation);
   if (value) await form.getByLabel("value").fill(value);
-  if (node) await form.getByLabel("ask", { exact: true }).selectOption({ label: node });
-  await form.getByRole("button", { name: "Ask", exact: true }).click();
+  if (node) await form.getByLabel("to", { exact: true }).selectOption({ label: node });
+  await form.getByRole("button", { name: "Send", exact: true }).click();
 }
 
 for (const [screen, options] of Object.entries(SCREENS)) {
@@ -80,7 +80,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await broken.getByRole("button", { name: "Replay with the rule on" }).click();
     const kept = page.locator("#card.kept");
     await kept.waitFor(PATIENCE);
-    assert.match(await kept.innerText(), /this time the promise holds/);
+    assert.match(await kept.innerText(), /this time the invariant holds/);
     const state = await page.evaluate(() => {
       const { frame } = globalThis.consensusPlayground;
       return { branches: frame.cursor.branches, broken: frame.checks.filter(({ violated }) => violated).length };
@@ -121,8 +121,8 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await page.getByRole("button", { name: /^Client A: .*put x new.* ok/ }).waitFor(PATIENCE);
     await ask(page, "get", "", first);
     const broken = await card(page);
-    assert.match(await broken.innerText(), /had been acknowledged before the question was asked/);
-    assert.match(await broken.innerText(), /Client A asked “put x new” and was told “ok”/);
+    assert.match(await broken.innerText(), /had been acknowledged before the request was sent/);
+    assert.match(await broken.innerText(), /Client A sent “put x new” and got the answer “ok”/);
     await screenshot(page, `stale-${screen}`);
     await broken.getByRole("button", { name: "Go on anyway" }).click();
     await page.getByRole("button", { name: "Pause", exact: true }).click();
@@ -138,7 +138,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
         await page.keyboard.press("ArrowLeft");
         await drawn(page);
       }
-      await page.getByRole("button", { name: /^Write a sentence/ }).click();
+      await page.getByRole("button", { name: /^Write a note/ }).click();
       if (place === 0) await page.getByLabel("Title of this run").fill("A stale read");
       await page.locator(".write-words").fill(words);
       await page.getByRole("button", { name: "Add" }).click();

@@ -15,7 +15,7 @@ const notes = (page) =>
   page.evaluate(() => globalThis.consensusPlayground.playground.notes().map(({ index, en, zh }) => [index, en ?? zh]));
 const said = (page, words) => page.locator("#sentence").getByText(words).waitFor();
 const write = async (page, words) => {
-  await page.getByRole("button", { name: /^Write a sentence/ }).click();
+  await page.getByRole("button", { name: /^Write a note/ }).click();
   if (words) {
     await page.locator(".write-words").fill(words);
     await page.keyboard.press("Enter");

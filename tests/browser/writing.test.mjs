@@ -56,10 +56,10 @@ test("from the landing page to a changed rule, its broken promise and a link, an
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await card.waitFor(PATIENCE);
   assert.match(await card.innerText(), /No two nodes lead in the same term.*role leader; n\d: term 1, role leader/s);
-  assert.match(await card.innerText(), /the text itself lets it happen/);
+  assert.match(await card.innerText(), /the source code itself lets it happen/);
   const broken = await state(page);
   assert.ok(broken.index <= 6, `${broken.index} steps`);
-  await card.getByRole("button", { name: "Share this moment" }).click();
+  await card.getByRole("button", { name: "Share this step" }).click();
   const link = await linkOf(page);
   calm();
 
@@ -102,19 +102,19 @@ test("on a phone one reads, changes a number, switches a rule off and breaks a p
   const card = page.locator("#card:not([hidden])");
   await card.waitFor(PATIENCE);
   assert.match(await card.innerText(), /The rule that was switched off\s+A node votes once a term/);
-  await card.getByRole("button", { name: "Share this moment" }).tap();
+  await card.getByRole("button", { name: "Share this step" }).tap();
   assert.match(await linkOf(page), /#v1\./);
   calm();
   await page.close();
 });
 
-test("a mistake is said below its line, the last text that ran stays, and what was typed outlives all", async () => {
+test("a mistake is said below its line, the last code that ran stays, and what was typed outlives all", async () => {
   const { page, calm } = await open(browser, server.address, ELECTION, LAPTOP);
   await page.evaluate(() => globalThis.consensusPlayground.seek(0, 12));
   await edit(page);
   const before = await state(page);
   await typeBehind(page, "my.leader = sender", "r");
-  await said(page, "Line 49 has a mistake. The stage shows the last text that ran.");
+  await said(page, "Line 49 has a mistake. The stage shows the last code that ran.");
   assert.match(await page.locator(".cm-problem").innerText(), /there is no “senderr” here; did you mean “sender”\?/);
   assert.equal(await page.locator(".cm-wrong").innerText(), "senderr");
   const after = await state(page);

@@ -6,9 +6,9 @@ export default {
   "compare.copy": "Copy link",
   "compare.inAddressBar": "The link is in the address bar: copy it there.",
   "compare.first":
-    "Two protocols side by side, on one clock: their clients ask the same questions, the same nodes crash and the same links are cut at the same millisecond. Each side shows the cost of agreement, the answers and their latency.",
+    "Two protocols side by side, on one clock: their clients send the same requests, the same nodes crash and the same links are cut at the same millisecond. Each side shows the cost of agreement, the answers and their latency.",
   "compare.watch":
-    "The same clients ask the same things, the same faults happen at the same moment: watch which side answers, and what an answer costs.",
+    "The same clients send the same requests, the same faults happen at the same time: watch which side answers, and what an answer costs.",
   "compare.readyList": "Comparisons that are ready",
   "compare.left": "Left",
   "compare.right": "Right",
@@ -22,7 +22,7 @@ export default {
   "compare.violated": "{name} violates {what}. Both runs stand still.",
   "compare.problemHint": "Choose another protocol here, or a ready comparison above.",
   "compare.withoutSteps": "Compare the cluster without its steps",
-  "compare.addWorkload": "Let the clients ask",
+  "compare.addWorkload": "Let clients send requests",
   "compare.settingsUsual": "usual settings",
   "compare.settingsDiffer": "{count|setting|settings} changed",
   "compare.rulesOff": "{count|rule|rules} off",
@@ -47,7 +47,7 @@ export default {
   "compare.start": "Both to the start (Home)",
   "compare.crash": "Crash…",
   "compare.crashTitle": "Crash or restart on both sides",
-  "compare.faultHint": "Happens on both sides at this very moment",
+  "compare.faultHint": "Happens on both sides, at the current time",
   "compare.partitionTitle": "Partition both sides",
   "compare.partitionFirst": "The first nodes",
   "compare.partitionOne": "One node",
@@ -73,7 +73,7 @@ export default {
   "compare.capSlider": "Nodes cut off",
   "compare.capCount": "{cut} of {nodes}",
   "compare.available": "answered",
-  "compare.availableOf": "{part} of {whole} asked",
+  "compare.availableOf": "{part} of {whole} requests",
   "compare.consistent": "consistent",
   "compare.consistentOf": "{part} of {whole} reads",
   "compare.noReads": "no read was answered",
@@ -91,7 +91,7 @@ export default {
 
   "compare.cannotOpen": "This comparison cannot be opened",
   "compare.openDefault": "Open the first ready comparison",
-  "compare.panicWhat": "This is a defect of the playground, not of the protocols.",
+  "compare.panicWhat": "This is a bug in the playground, not in the protocols.",
   "compare.random":
     "this run takes its steps at random and no time passes in it, so it has no clock to share with another",
   "compare.noPartner": "there is no other protocol to compare with",
@@ -103,7 +103,7 @@ export default {
 
   "compare.ready.consensus": "Log or register",
   "compare.ready.consensus.watch":
-    "Watch the partition at 1,500 ms: Raft answers through one leader, who is on the larger side; ABD has no leader, but a client waits while the node that it asks is cut off.",
+    "Watch the partition at 1,500 ms: Raft answers through one leader, who is on the larger side; ABD has no leader, but a client waits while the node that has its request is cut off.",
   "compare.ready.leaders": "Two kinds of leader",
   "compare.ready.leaders.watch":
     "Watch the crash of n4 at 1,500 ms: it leads on both sides, and clients wait until there is another leader.",

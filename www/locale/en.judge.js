@@ -2,13 +2,13 @@
 
 export default {
   "consistency.run": "Consistency of this run",
-  "consistency.runHint": "What its clients saw up to the present moment, judged by each model.",
+  "consistency.runHint": "What its clients saw up to the current step, checked against each model.",
   "consistency.about": "{operations|operation|operations} by {clients|client|clients} on {object}",
   "consistency.file": "Recorded: {name}",
   "consistency.back": "Back to the run",
   "consistency.object": "taken as",
   "consistency.object.usual": "guessed",
-  "consistency.guarantee": "judged by",
+  "consistency.guarantee": "checked against",
   "consistency.guarantee.usual": "all models",
   "consistency.initial": "initial value",
   "consistency.initial.usual": "nil",
@@ -24,7 +24,7 @@ export default {
   "consistency.group-size": "keys in a group",
   "consistency.group-size.usual": "any",
   "consistency.test": "a {name} test",
-  "consistency.idle": "Every operation failed, so nothing was judged.",
+  "consistency.idle": "Every operation failed, so nothing was checked.",
   "consistency.evidence": "These operations show it:",
   "consistency.rule": "The rule of this test",
   "consistency.rule.bank":
@@ -36,7 +36,7 @@ export default {
   "consistency.rule.long-fork": "Of two reads of the same keys, one sees every write that the other sees.",
   "consistency.rule.sequential": "A read that sees a client's later write also sees its earlier ones.",
   "consistency.rule.comments": "A read that sees a write also sees all writes that ended before that one began.",
-  "consistency.none": "There is nothing to judge: {why}.",
+  "consistency.none": "There is nothing to check: {why}.",
   "consistency.failed": "The check broke off: {why}",
   "consistency.unreadable": "{name} cannot be read: {why}",
   "consistency.isTrace":
@@ -47,7 +47,7 @@ export default {
   "consistency.loading": "The checker is being fetched.",
   "consistency.nothingYet": "No model has a verdict yet.",
   "consistency.satisfies": "Satisfies {list}.",
-  "consistency.breaks": "Breaks {list}.",
+  "consistency.breaks": "Violates {list}.",
   "consistency.stopped": "Stopped. Models without a sign are undecided.",
   "consistency.again": "Check again",
   "consistency.checking": "{name}: {done} of {parts} parts, {tried} orders tried",

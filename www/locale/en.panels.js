@@ -1,7 +1,7 @@
 // The words of the panels and the diagram, in English.
 
 export default {
-  "timeline.label": "Space-time diagram: the present moment",
+  "timeline.label": "Space-time diagram: the current step",
   "timeline.value": "{ms}, step {index} of {length}: {text}",
   "timeline.beginning": "The beginning: nothing has happened yet.",
   "timeline.action": "step {index}",

@@ -1,12 +1,12 @@
-// The words of the panel with a protocol's text, in English.
+// The words of the panel with a protocol's source code, in English.
 
 export default {
-  "protocol.editor": "The protocol's text. Tab indents; to leave with the keyboard, press Escape and then Tab.",
-  "protocol.begin": "Change something: the run that is shown happens again with the new text.",
-  "protocol.same": "With this text the same things happen in the same order.",
+  "protocol.editor": "The protocol's source code. Tab indents; to leave with the keyboard, press Escape and then Tab.",
+  "protocol.begin": "Change something: the run that is shown happens again with the new code.",
+  "protocol.same": "With this code the same things happen in the same order.",
   "protocol.wrong": "Line {line} has a mistake.",
-  "protocol.lastRan": "The stage shows the last text that ran.",
-  "protocol.broken": "A promise is broken here. See why",
+  "protocol.lastRan": "The stage shows the last code that ran.",
+  "protocol.broken": "An invariant is violated here. See why",
   "protocol.run": "Run",
   "protocol.break": "Break it",
   "protocol.share": "Link",
@@ -14,13 +14,13 @@ export default {
   "protocol.less": "less",
   "protocol.more": "more",
   "protocol.own": "A protocol of your own",
-  "protocol.builtIn": "{title} is built in and has no text here. Start from one that works:",
+  "protocol.builtIn": "{title} is built in and has no source code here. Start from an example that works:",
   "protocol.task": "Make a task",
   "task.select": "First select the lines that students are to write.",
   "task.instruction": "Write the missing lines.",
   "task.locked": "In this task, only the marked lines can be changed.",
   "task.running": "Checking…",
-  "task.waiting": "The text is checked as soon as it can run.",
+  "task.waiting": "The code is checked as soon as it can run.",
   "task.met": "Passed. Your link shows this result to others.",
   "task.failed": "Not passed yet.",
   "task.undecided": "No verdict: a search did not finish.",
@@ -28,7 +28,7 @@ export default {
   "task.trivial":
     "This task passes with empty gaps. Add a goal, such as “#: reach leader n1” or “#: reach reply A ok”.",
   "task.mistake": "Line {line}: {why}",
-  "task.handoutMistake": "Without the hidden lines the text cannot run: {why}",
+  "task.handoutMistake": "Without the hidden lines the code cannot run: {why}",
   "task.invariants": "Every run must keep the invariants.",
   "task.always": "Every run must be “{subject}”.",
   "task.reach": "Some run must reach “{subject}”.",
@@ -39,7 +39,7 @@ export default {
   "task.row.undecided": "Undecided after {states} states.",
   "task.showRun": "Show the run",
   "task.scope": "Task {checksum}: {nodes} nodes, at most {budget}.",
-  "task.randomised": "The text calls random(). Only one outcome of each call is checked.",
+  "task.randomised": "The code calls random(). Only one outcome of each call is checked.",
   "task.link": "Link for students",
   "task.copy": "Copy for students",
 };

@@ -6,7 +6,7 @@ export default {
   "step.drop": "{kind} from {from} to {to} is dropped.",
   "step.duplicate": "{kind} from {from} to {to} is copied.",
   "step.timeout": "The timer “{timer}” of {node} fires.",
-  "step.invoke": "Client {client} asks {node}: {operation}.",
+  "step.invoke": "Client {client} sends {node} a request: {operation}.",
   "step.command": "{node} gets the command “{command}”.",
   "step.crash": "{node} crashes.",
   "step.restart": "{node} restarts.",

@@ -2,8 +2,8 @@
 
 export default {
   "workload.none": "nothing",
-  "workload.none.text": "Clients ask only when somebody, or the scenario, tells them to.",
-  "workload.noClients": "There is no client that could ask.",
+  "workload.none.text": "Clients send requests only when you, or the scenario, tell them to.",
+  "workload.noClients": "There is no client to send requests.",
   "workload.byHand": "Nothing happens by itself in this scenario: switch to “by time” below the stage.",
   "workload.register": "a register",
   "workload.database": "a key-value store",

@@ -88,7 +88,7 @@ export default {
 
   "compare.cannotOpen": "无法打开这个对比",
   "compare.openDefault": "打开第一个现成的对比",
-  "compare.panicWhat": "这是本程序的缺陷，不是协议的问题。",
+  "compare.panicWhat": "这是演练场的错误，不是协议的问题。",
   "compare.random": "这个场景的步骤是随机的，时间不流逝，因此无法与另一边共用时钟",
   "compare.noPartner": "没有别的协议可供对比",
   "compare.noReady": "没有名为“{id}”的现成对比",

@@ -6,7 +6,7 @@ export default {
   ...panels,
 
   "page.hint": "你就是网络：点击消息可以拦下它，把节点向外拖可以隔离它。",
-  "page.first": "看协议怎样让多份数据副本保持一致，试着弄坏它，再看本该由哪条规则守住承诺。",
+  "page.first": "看协议怎样让多份数据副本保持一致，试着弄坏它，再看哪条规则能防止不变式被违反。",
   "page.skip": "跳到播放控制",
   "page.and": "、",
   "page.colon": "：",
@@ -57,7 +57,7 @@ export default {
   "bar.ask": "请求…",
   "bar.cut": "切断…",
 
-  "strip.label": "整个运行：当前时刻",
+  "strip.label": "整个运行：当前步",
   "strip.reign": "{node} {role} {time}",
   "strip.open": "时空图",
   "strip.close": "收起",
@@ -68,7 +68,7 @@ export default {
   "deed.restart": "{node} 回来了，带着磁盘上保留的内容。",
   "deed.pause": "{node} 停住了：它不答复任何节点，自己也不知道。",
   "deed.resume": "{node} 从停住处继续。这期间有什么变化？",
-  "deed.lose-disk": "{node} 丢失了磁盘：连承诺过的也忘记了。",
+  "deed.lose-disk": "{node} 丢失了磁盘：连存下的内容也忘记了。",
   "deed.hold-disk": "{node} 写入的内容现在都到不了磁盘。",
   "deed.sync-disk": "{node} 写入的内容已到达磁盘。",
   "deed.fire": "{node} 的一个定时器到期了。它接下来做什么？",
@@ -80,15 +80,15 @@ export default {
   "deed.partition": "{from} 再也联系不到其他节点。两边各自还能做什么？",
   "deed.heal": "它们之间的消息又能送达了。",
   "deed.heal-all": "所有节点又能互相联系了。",
-  "deed.invoke": "客户端 {client} 发出了请求。看哪些节点参与答复。",
+  "deed.invoke": "客户端 {client} 发出了请求。看哪些节点参与处理。",
   "deed.retry": "客户端 {client} 再问一次，换一个节点。",
   "deed.give-up": "客户端 {client} 不再等待，也不知道请求是否已生效。",
   "deed.ruleOff": "从这里起，这一条不再成立：{rule}",
   "deed.ruleOn": "从这里起，这一条成立：{rule}",
-  "deed.corrupt": "{node} 现在是说谎者。在它的菜单里选择谎言。",
+  "deed.corrupt": "{node} 成了拜占庭节点：它可以说谎。在它的菜单里伪造消息。",
   "deed.other": "你改变了这个运行。看看结果如何。",
 
-  "sentence.write": "为此刻写一句话，或改标题",
+  "sentence.write": "为这一步写旁白，或改标题",
   "sentence.section": "看点",
   "sentence.nothing": "请观察消息的传递。画面中的一切都可以点击。",
 
@@ -98,7 +98,7 @@ export default {
   "node.clock": "时钟速率 {rate}×",
 
   "client.waiting": "{what}，等待中",
-  "client.ask": "问点什么",
+  "client.ask": "发送请求",
   "client.noAnswer": "没有答复",
   "client.waits": "正在等待“{what}”的结果。",
   "client.last": "“{what}”的结果：{outcome}。",
@@ -149,10 +149,10 @@ export default {
   "trouble.openDefault": "打开默认场景",
   "trouble.restore": "回到我上次的运行",
   "trouble.stay": "留在当前场景",
-  "trouble.panic": "模拟因程序缺陷而停止",
+  "trouble.panic": "模拟因内部错误而停止",
   "trouble.panicWhat":
-    "这是本程序的缺陷，不是协议的问题。内容没有丢失：出错前的时刻保存在下方，可用于报告问题，也可从那里继续。",
-  "trouble.momentBefore": "出错前那一刻的链接",
+    "这是演练场的错误，不是协议的问题。内容没有丢失：出错前的一步保存在下方，可用于报告问题，也可从那里继续。",
+  "trouble.momentBefore": "出错前一步的链接",
   "trouble.text2": "场景文本",
   "trouble.goOn": "从出错前继续",
 

@@ -1,7 +1,7 @@
 // The words of the panels and the diagram, in Simplified Chinese.
 
 export default {
-  "timeline.label": "时空图：当前时刻",
+  "timeline.label": "时空图：当前步",
   "timeline.value": "{ms}，第 {index} 步，共 {length} 步：{text}",
   "timeline.beginning": "起点：还什么都没有发生。",
   "timeline.action": "第 {index} 步",

@@ -6,7 +6,7 @@ export default {
   "step.drop": "{from} 发给 {to} 的 {kind} 被丢弃。",
   "step.duplicate": "{from} 发给 {to} 的 {kind} 被复制。",
   "step.timeout": "{node} 的“{timer}”定时器到期。",
-  "step.invoke": "客户端 {client} 向 {node} 请求：{operation}。",
+  "step.invoke": "客户端 {client} 向 {node} 发送请求：{operation}。",
   "step.command": "{node} 收到命令“{command}”。",
   "step.crash": "{node} 崩溃。",
   "step.restart": "{node} 重启。",
