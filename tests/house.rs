@@ -1,6 +1,6 @@
 //! The house rules that a machine can check: small files, short lines, no leftovers, no path of
 //! somebody's machine, nothing in the core that would make a replay differ, no protocol's name in
-//! the page, and every word of the page in both languages.
+//! the page, and every message of the core in both languages.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -267,14 +267,14 @@ fn every_ready_comparison_has_its_words_and_the_first_one_its_protocols() {
         let rest = entry.split_once(&format!("{name}: \""))?.1;
         Some(rest.split_once('"')?.0.to_owned())
     };
-    let words = keys(text("www/locale/en.compare.js"));
+    let words = text("www/locale/en.compare.js");
     let list = text(READY).split_once("export const READY").unwrap().1;
     let entries: Vec<&str> = list.split('{').filter(|entry| entry.contains(" id: \"")).collect();
     assert!(entries.len() > 3, "{entries:?}");
     for (place, entry) in entries.into_iter().enumerate() {
         let id = field(entry, "id").unwrap();
         for key in [format!("compare.ready.{id}"), format!("compare.ready.{id}.watch")] {
-            assert!(words.contains(&key), "{key} is missing");
+            assert!(words.contains(&format!("\"{key}\":")), "{key} is missing");
         }
         for side in ["left", "right"] {
             let protocol = field(entry, side).unwrap();
@@ -282,65 +282,6 @@ fn every_ready_comparison_has_its_words_and_the_first_one_its_protocols() {
             assert!(is_there || place > 0, "the first visitor's {protocol} is missing");
         }
     }
-}
-
-/// The keys of a table of words: lines that begin with a quoted key and a colon.
-fn keys(text: &str) -> BTreeSet<String> {
-    text.lines()
-        .filter_map(|line| line.trim_start().strip_prefix('"')?.split_once("\":"))
-        .map(|(key, _)| key.to_owned())
-        .collect()
-}
-
-/// The placeholders of each key, `{name}` or `{name|one|many}`, as far as they stand on its line.
-fn placeholders(text: &str, key: &str) -> BTreeSet<String> {
-    let start = format!("\"{key}\":");
-    let from_key = text.lines().skip_while(|line| !line.trim_start().starts_with(&start));
-    let mut entry = String::new();
-    for line in from_key {
-        // A long value stands on the line after its key.
-        let is_next = line.trim_start().starts_with('"') && !entry.trim_end().ends_with(':');
-        if is_next && !entry.is_empty() {
-            break;
-        }
-        entry.push_str(line);
-    }
-    let parts = entry.split('{').skip(1).filter_map(|part| part.split_once('}'));
-    let name = |part: &str| part.split('|').next().unwrap_or_default().to_owned();
-    parts.map(|(part, _)| name(part)).collect()
-}
-
-#[test]
-fn the_page_says_everything_in_both_languages() {
-    let all = sources();
-    let locale = |name: &str| all.iter().find(|source| source.path == format!("www/locale/{name}"));
-    let english: Vec<&Source> =
-        all.iter().filter(|source| source.path.starts_with("www/locale/en")).collect();
-    assert!(!english.is_empty());
-    let mut wrong = Vec::new();
-    for source in english {
-        let name = source.path.rsplit('/').next().unwrap();
-        let other = name.replacen("en", "zh", 1);
-        let Some(chinese) = locale(&other) else {
-            wrong.push(format!("www/locale/{other} is missing"));
-            continue;
-        };
-        let (en, zh) = (keys(&source.text), keys(&chinese.text));
-        wrong.extend(en.difference(&zh).map(|key| format!("{other} lacks {key}")));
-        // In English these are the core's own sentences.
-        let of_core = ["refusal.", "model.", "definition.", "reason."];
-        let is_core = |key: &str| of_core.iter().any(|beginning| key.starts_with(beginning));
-        let only_here = zh.difference(&en).filter(|key| !is_core(key));
-        wrong.extend(only_here.map(|key| format!("{name} lacks {key}")));
-        for key in en.intersection(&zh) {
-            let (mine, theirs) =
-                (placeholders(&source.text, key), placeholders(&chinese.text, key));
-            if mine != theirs {
-                wrong.push(format!("{key}: {name} fills in {mine:?}, {other} {theirs:?}"));
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 /// The texts of a sheet that are for people; ids, kinds of message and operations are notation.

@@ -1,24 +1,41 @@
-// A key that the page asks for and no table has would be shown as it is.
+// What tsc cannot check about translations (www/locale/keys.js has the rest): placeholders, and keys in HTML.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
 const www = new URL("../../www/", import.meta.url);
-const scripts = readdirSync(www, { recursive: true }).filter((file) => file.endsWith(".js"));
+const read = (path) => readFileSync(new URL(path, www), "utf8");
+const tableOf = async (file) => (await import(new URL(`locale/${file}`, www))).default;
+const tables = await Promise.all(
+  readdirSync(new URL("locale/", www))
+    .filter((file) => file.startsWith("en."))
+    .map(async (file) => ({ file, en: await tableOf(file), zh: await tableOf(file.replace("en", "zh")) })),
+);
 
-test("every key that a script spells out has English words", async () => {
-  const tables = scripts.filter((file) => /^locale.en/.test(file)).map((file) => import(new URL(file, www)));
-  const known = new Set((await Promise.all(tables)).flatMap((table) => Object.keys(table.default)));
-  const groups = new Set([...known].map((key) => key.split(".")[0]));
-  const asked = scripts
-    // messages.js has paths of fields, which look like keys.
-    .filter((file) => !file.startsWith("locale") && file !== "i18n/messages.js")
-    .flatMap((file) => [...readFileSync(new URL(file, www), "utf8").matchAll(/"(\w+)(?:\.[\w-]+)+"/g)])
-    .filter(([text, group]) => groups.has(group) && !/\.(css|html|js|json|jsonl|txt)"$/.test(text))
-    .map(([text]) => JSON.parse(text));
-  assert.ok(asked.length > 500, `${asked.length} keys`);
+test("every Chinese table has tsc check it against the English one", () => {
+  assert.ok(tables.length > 10);
+  for (const { file } of tables) {
+    const declared = `typeof import("./${file}").default`;
+    const [, check = ""] = /@satisfies (.*)/s.exec(read(`locale/${file.replace("en", "zh")}`)) ?? [];
+    assert.ok(check.includes(declared), `the Chinese table for ${file} lacks its @satisfies`);
+  }
+});
+
+test("both languages have the same placeholders", () => {
+  const placeholders = (text) => new Set([...text.matchAll(/\{(\w+)/g)].map(([, name]) => name));
+  for (const { file, en, zh } of tables) {
+    for (const key of Object.keys(zh).filter((key) => key in en))
+      assert.deepEqual(placeholders(zh[key]), placeholders(en[key]), `${file}: ${key}`);
+  }
+});
+
+test("every key in the HTML files has an English text", () => {
+  const keys = readdirSync(www, { recursive: true })
+    .filter((file) => file.endsWith(".html"))
+    .flatMap((file) => [...read(file).matchAll(/data-words(?:-label)?="([^"]*)"/g)].map(([, key]) => key));
+  assert.ok(keys.length > 10, `${keys.length} keys`);
   assert.deepEqual(
-    asked.filter((key) => !known.has(key)),
+    keys.filter((key) => !tables.some(({ en }) => key in en)),
     [],
   );
 });

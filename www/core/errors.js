@@ -1,8 +1,10 @@
 // Errors. The core's own are plain objects with a message for the user; anything else is a network failure or an
 // internal error.
 
+import { lookUp } from "../i18n/i18n.js";
+
 /** @typedef {import("./types.js").CoreError} CoreError */
-/** @typedef {{t: (key: string, values?: Record<string, string | number>) => string, say: (text: string) => string}} Translating */
+/** @typedef {{language: import("../i18n/i18n.js").Language, t: import("../locale/keys.js").Translate, say: (text: string) => string}} Translating */
 
 /**
  * The exports of the wasm module.
@@ -55,9 +57,7 @@ export function whyOf(page, error) {
  * @param {{code: string, message: string}} reason
  */
 export function reasonWords(page, { code, message }) {
-  const key = `refusal.${code}`;
-  const words = page.t(key);
-  return words === key ? page.say(message) : words;
+  return lookUp(page.language, `refusal.${code}`) ?? page.say(message);
 }
 
 /** @type {WeakMap<object, () => unknown>} */

@@ -42,10 +42,10 @@ export class Names {
     this.language = page.language;
     fill(
       this.tools,
-      [
+      /** @type {const} */ ([
         ["out", "−", "timeline.zoomOut"],
         ["in", "+", "timeline.zoomIn"],
-      ].map(([tool, sign, words]) =>
+      ]).map(([tool, sign, words]) =>
         h("button", { type: "button", data: { tool }, "aria-label": page.t(words), title: page.t(words) }, sign),
       ),
     );

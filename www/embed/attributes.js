@@ -7,7 +7,7 @@
  * @typedef {{ms: number} | {index: number} | null} Moment
  * @typedef {"all"|"watch"|"play"|"none"} Controls
  * @typedef {"lazy"|"eager"|"click"} Loading
- * @typedef {{name: string, found: string, expected: string}} Complaint `expected` is the key of a sentence
+ * @typedef {{name: string, found: string, expected: `embed.expected.${string}`}} Complaint `expected` is the key of a sentence
  * @typedef {{source: Source | null, at: Moment, autoplay: boolean, loop: boolean, speed: number,
  *   controls: Controls, theme: "auto"|"light"|"dark", lang: "en"|"zh"|null, spoken: "en"|"zh", height: number | null,
  *   loading: Loading, poster: string | null, program: boolean, complaints: Complaint[]}} Asked

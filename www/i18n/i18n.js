@@ -6,6 +6,8 @@ import en from "../locale/en.js";
 import zh from "../locale/zh.first.js";
 import { recall, remember } from "../lib/storage.js";
 
+/** @import { Key } from "../locale/keys.js" */
+
 /** @typedef {"en"|"zh"} Language */
 
 /** @typedef {() => Promise<{default: Record<string, string>}>} Load */
@@ -115,28 +117,40 @@ export function keepLanguage(language) {
 export function applyLanguage(language) {
   document.documentElement.lang = language === "zh" ? "zh-Hans" : "en";
   for (const element of document.querySelectorAll("[data-words]")) {
-    element.textContent = translate(language, /** @type {HTMLElement} */ (element).dataset.words ?? "");
+    element.textContent = translate(language, /** @type {Key} */ (element.getAttribute("data-words")));
   }
   for (const element of document.querySelectorAll("[data-words-label]")) {
     element.setAttribute(
       "aria-label",
-      translate(language, /** @type {HTMLElement} */ (element).dataset.wordsLabel ?? ""),
+      translate(language, /** @type {Key} */ (element.getAttribute("data-words-label"))),
     );
   }
 }
 
 /**
- * The words for a key, with `{name}` replaced; `{name|node|nodes}` is a number and what there are so many of.
- * A missing key falls back to English, then to itself, so that a gap is visible and harmless.
+ * The text of a key, with `{name}` replaced; `{name|node|nodes}` is a number and its noun. A key whose table is not
+ * loaded stands for itself, so that the gap is visible and harmless.
+ * @template {string} K
  * @param {Language} language
- * @param {string} key
+ * @param {import("../locale/keys.js").Checked<K>} key
  * @param {Record<string, string | number>} [parameters]
  * @returns {string}
  */
 export function translate(language, key, parameters) {
+  return lookUp(language, key, parameters) ?? key;
+}
+
+/**
+ * Like `translate`, for a key that is made from data and may have no text. English stands in for missing Chinese.
+ * @param {Language} language
+ * @param {string} key
+ * @param {Record<string, string | number>} [parameters]
+ * @returns {string | undefined}
+ */
+export function lookUp(language, key, parameters) {
   const own = TABLES[language]?.[key];
-  const text = own ?? TABLES.en[key] ?? key;
-  if (!parameters) return text;
+  const text = own ?? TABLES.en[key];
+  if (!text || !parameters) return text;
   // English that stands in is filled as English.
   return (own === undefined ? plain : FILLED[language])(text, parameters);
 }

@@ -117,7 +117,8 @@ export default {
   "reference.step.clock": "A clock changes its rate, or jumps.",
   "reference.step.rule": "A rule is switched off, or on.",
   "reference.step.invoke": "A client sends a request, retries it, or stops waiting.",
-  "reference.step.lie": "A node becomes Byzantine (a liar), and sends one of the forged messages that the protocol lists.",
+  "reference.step.lie":
+    "A node becomes Byzantine (a liar), and sends one of the forged messages that the protocol lists.",
   "reference.step.command": "An operator's command to a node.",
   "reference.expect": "And the conditions to check at that step",
   "reference.expect.leader": "Who leads.",

@@ -1,5 +1,6 @@
 // The words of the comparison, in Simplified Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.compare.js").default>} */
 export default {
   "bar.partition": "网络分区…",
   "compare.title": "对比",

@@ -1,5 +1,6 @@
 // The words of the course, in Chinese. Its lessons bring their own.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.course.js").default>} */
 export default {
   "course.title": "课程",
   "course.about": "简短的讲解，一次一句话、一个动作。随时可以暂停、倒退，或自己动手做别的。",

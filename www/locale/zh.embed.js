@@ -1,5 +1,6 @@
 // The words of embedded runs, in Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.embed.js").default>} */
 export default {
   "embed.stage": "{name}：节点排成一圈，客户端在左侧，消息在其间传递。随后给出每个节点。",
   "embed.open": "在演练场中打开",

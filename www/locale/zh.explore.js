@@ -1,5 +1,6 @@
 // The words of exploring, in simplified Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.explore.js").default>} */
 export default {
   "explore.heading": "探索所有运行",
   "explore.headingHint": "寻找反例：会出问题的运行",
@@ -17,7 +18,8 @@ export default {
   "explore.rulesOn": "所有规则均有效。",
   "explore.budget": "事件预算",
   "explore.moreKinds": "更多种类的事件",
-  "explore.budgetHint": "每种事件在一次运行中最多发生几次。消息以任意顺序到达或永不到达，都不计入预算。先搜索较小的预算。",
+  "explore.budgetHint":
+    "每种事件在一次运行中最多发生几次。消息以任意顺序到达或永不到达，都不计入预算。先搜索较小的预算。",
   "explore.details": "细节",
   "explore.offers": "客户端可调用的操作，各一次",
   "explore.offersHint":

@@ -1,5 +1,6 @@
 // Messages for when nothing can be fetched any more, in Chinese: it is there from the start.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.first.js").default>} */
 export default {
   "page.lost": "没有网络连接",
   "trouble.lost": "没有网络连接",

@@ -1,5 +1,6 @@
 // The words of a new run and of a violated invariant, in Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.forms.js").default>} */
 export default {
   "new.own": "自己的协议",
   "new.text": "起点",

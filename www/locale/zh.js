@@ -2,6 +2,7 @@
 
 import panels from "./zh.panels.js";
 
+/** @satisfies {import("./keys.js").Chinese<Omit<typeof import("./en.js").default, keyof typeof import("./en.first.js").default>>} */
 export default {
   ...panels,
 

@@ -1,5 +1,6 @@
 // The words of the panels that are not seen at first, in simplified Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.more.js").default>} */
 export default {
   "rules.heading": "{title} 的规则",
   "rules.allOn": "全部开启",

@@ -1,5 +1,6 @@
 // The words of the panels and the diagram, in Simplified Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.panels.js").default>} */
 export default {
   "timeline.label": "时空图：当前步",
   "timeline.value": "{ms}，第 {index} 步，共 {length} 步：{text}",

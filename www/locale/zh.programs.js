@@ -1,5 +1,6 @@
 // The words of the page of people's own programs, in Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.programs.js").default>} */
 export default {
   "programs.title": "你自己的程序",
   "programs.stage": "你的程序是环上的节点，客户端在左侧，消息在它们之间。旁边的列表列出全部。",

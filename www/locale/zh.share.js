@@ -1,5 +1,6 @@
 // The words of the panel that shares, and of what it saves, in Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.share.js").default>} */
 export default {
   "share.link": "本次运行的链接",
   "share.part": "链接包含的内容",

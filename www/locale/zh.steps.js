@@ -1,5 +1,6 @@
 // The words for the steps of a found run, in Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.steps.js").default>} */
 export default {
   "step.between": "",
   "step.deliver": "{from} 发出的 {kind} 到达 {to}。",

@@ -1,5 +1,6 @@
 // The workloads, in simplified Chinese.
 
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.workloads.js").default>} */
 export default {
   "workload.none": "无",
   "workload.none.text": "只有在你或场景要求时，客户端才会发出请求。",

@@ -1,6 +1,8 @@
 // The operations that a client offers: the operations of the protocol's sheet, their parts, and what
 // was written into each part last, offered again.
 
+import { lookUp } from "../i18n/i18n.js";
+
 /** @typedef {import("./run-page.js").RunPage} RunPage */
 
 /**
@@ -49,9 +51,7 @@ export function lastValue(part) {
  * @param {string} part
  */
 export function partWords(app, part) {
-  const key = `client.${part}`;
-  const words = app.t(key);
-  return words === key ? part.replaceAll("-", " ") : words;
+  return lookUp(app.language, `client.${part}`) ?? part.replaceAll("-", " ");
 }
 
 /**

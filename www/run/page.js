@@ -106,7 +106,8 @@ export class Page extends Emitter {
   // ---- language and theme
 
   /**
-   * @param {string} key
+   * @template {string} K
+   * @param {import("../locale/keys.js").Checked<K>} key
    * @param {Record<string, string | number>} [parameters]
    */
   t(key, parameters) {

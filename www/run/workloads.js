@@ -1,7 +1,7 @@
 // The workloads, as choices in words; used by the settings and by the client's
 // form.
 
-import { addWords } from "../i18n/i18n.js";
+import { addWords, lookUp } from "../i18n/i18n.js";
 import english from "../locale/en.workloads.js";
 import { readWorkload } from "./setting-lines.js";
 
@@ -15,11 +15,7 @@ addWords(english, () => import("../locale/zh.workloads.js"));
  * @returns {{value: string, words: string}[]} the first is none
  */
 export function workloadChoices(app, about = app.run.about) {
-  const words = (/** @type {string} */ id) => {
-    const key = `workload.${id}`;
-    const found = app.t(key);
-    return found === key ? id : found;
-  };
+  const words = (/** @type {string} */ id) => lookUp(app.language, `workload.${id}`) ?? id;
   return [
     { value: "", words: app.t("workload.none") },
     ...about.workloads.map(({ id }) => ({ value: id, words: words(id) })),

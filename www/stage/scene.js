@@ -69,7 +69,7 @@ export function labelWidth(pen, layout) {
 
 /**
  * The words that stand on nodes and clients.
- * @param {(key: string, values?: Record<string, string | number>) => string} t
+ * @param {import("../locale/keys.js").Translate} t
  * @param {import("./stage.js").StageSource["sheet"]} sheet
  * @param {boolean} [isOpen] whether clients can be asked for something
  */

@@ -9,6 +9,8 @@ import { Motion } from "./motion.js";
 import { NO_LABEL, placeMessages } from "./place.js";
 import { drawScene, labelWidth, layoutOf, stageWords } from "./scene.js";
 
+/** @import { Key } from "../locale/keys.js" */
+
 /**
  * @typedef {object} StageSource the run that a stage draws
  * @property {import("../core/types.js").Frame} frame null while there is none
@@ -53,7 +55,7 @@ export class Stage {
    * @param {HTMLElement} host
    * @param {import("../run/page.js").Page} page
    * @param {StageSource} source
-   * @param {{watched?: boolean, label?: string}} [options] a watched stage takes no pointer; `label` is the key of the
+   * @param {{watched?: boolean, label?: Key}} [options] a watched stage takes no pointer; `label` is the key of the
    *   canvas's name
    */
   constructor(host, page, source, { watched = false, label = "stage.label" } = {}) {

@@ -1,6 +1,6 @@
 // What the panels that show searches share: their catalogue, budgets in words, and buttons that copy a result.
 
-import { addWords } from "../i18n/i18n.js";
+import { addWords, lookUp } from "../i18n/i18n.js";
 import { copyText } from "../lib/save.js";
 import english from "../locale/en.explore.js";
 import { button } from "./components.js";
@@ -39,6 +39,5 @@ export function budgetWords(app, budget) {
 
 /** The name of a kind of event; the core may know kinds that the page does not. @param {App} app @param {string} kind */
 export function kindWords(app, kind) {
-  const words = app.t(`explore.kind.${kind}`);
-  return words.startsWith("explore.") ? kind : words;
+  return lookUp(app.language, `explore.kind.${kind}`) ?? kind;
 }

@@ -7,6 +7,8 @@ import { popoverIsOpen } from "../../ui/popover.js";
 import { createNextStep } from "./next-step.js";
 import { createQuestion } from "./question.js";
 
+/** @import { Key } from "../../locale/keys.js" */
+
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./guide.js").Guide} Guide */
 
@@ -161,7 +163,7 @@ export function createStrip(host, app, guide, showList, following) {
   }
 
   function relabel() {
-    const named = (/** @type {HTMLElement} */ element, /** @type {string} */ key) => {
+    const named = (/** @type {HTMLElement} */ element, /** @type {Key} */ key) => {
       element.setAttribute("aria-label", app.t(key));
       element.title = app.t(key);
     };

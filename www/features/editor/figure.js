@@ -2,6 +2,8 @@
 
 import { fill, h } from "../../lib/dom.js";
 
+/** @import { Key } from "../../locale/keys.js" */
+
 /** From here on a step is ten. */
 const LARGE = 100;
 
@@ -32,7 +34,7 @@ export function createFigure(app, change) {
         "aria-label": name,
         onchange: () => set(Number(input.value)),
       });
-      const step = (/** @type {-1 | 1} */ way, /** @type {string} */ sign, /** @type {string} */ words) =>
+      const step = (/** @type {-1 | 1} */ way, /** @type {string} */ sign, /** @type {Key} */ words) =>
         h(
           "button",
           {

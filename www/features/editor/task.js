@@ -11,6 +11,8 @@ import { pageAddress } from "../../lib/root.js";
 import { isTask } from "./gaps.js";
 import { grades, readTask } from "./grading.js";
 
+/** @import { Key } from "../../locale/keys.js" */
+
 /** @typedef {import("./grading.js").Assignment} Assignment */
 /**
  * @typedef {{task?: Assignment, results: import("./grading.js").Graded[], problem?: () => string, link?: string,
@@ -40,6 +42,7 @@ export function createTask(app) {
 
   /** @param {string} text @param {Grading} own @param {AbortSignal} signal */
   async function grade(text, own, signal) {
+    /** @type {Key} */
     let mistake = "task.mistake";
     try {
       const task = (own.task = await readTask(text));

@@ -1,5 +1,6 @@
 // Helpers for the parts of the exploring panel.
 
+import { lookUp } from "../../i18n/i18n.js";
 import { EXPECT, VIOLATION, goalIn } from "../../core/search/request.js";
 import { plain } from "../../ui/parts.js";
 
@@ -60,6 +61,7 @@ export function beginningOf(app, rule) {
  * A property to look for the violation of, in words. @param {App} app @param {string} word
  */
 export function propertyWords(app, word) {
-  const words = app.t(`explore.property.${word}`);
-  return words.startsWith("explore.") ? app.t("explore.property", { model: plain(word, app.run.sheet) }) : words;
+  return (
+    lookUp(app.language, `explore.property.${word}`) ?? app.t("explore.property", { model: plain(word, app.run.sheet) })
+  );
 }

@@ -3,7 +3,7 @@
 
 import { whyOf } from "../../core/errors.js";
 import { h, icon } from "../../lib/dom.js";
-import { addWords } from "../../i18n/i18n.js";
+import { addWords, lookUp } from "../../i18n/i18n.js";
 import english from "../../locale/en.judge.js";
 import { heading } from "../../ui/parts.js";
 import { Doer, patch } from "../../ui/patch.js";
@@ -298,8 +298,7 @@ export function create(host, app) {
   function details(all, verdict) {
     const model = all.models.find(({ id }) => id === selected);
     if (!model) return [];
-    const key = `definition.${model.id}`;
-    const definition = app.t(key) === key ? model.definition : app.t(key);
+    const definition = lookUp(app.language, `definition.${model.id}`) ?? model.definition;
     return [
       heading(titleOf(app, model), app.t(`consistency.available.${model.availability}`)),
       h("p", { "data-key": "definition" }, definition, " ", h("span", { class: "quiet" }, model.source)),
@@ -477,8 +476,7 @@ export function create(host, app) {
 
   /** @param {string} why */
   function reason(why) {
-    const words = app.t(`reason.${why}`);
-    return words.startsWith("reason.") ? app.say(why) : words;
+    return lookUp(app.language, `reason.${why}`) ?? app.say(why);
   }
 
   /** @param {number} place */

@@ -1,6 +1,7 @@
 // The map of models: a button each, an arrow from each to those that it implies. What it allows while the
 // network is cut is told by its frame and in words, what is known of the history by a sign and in words.
 
+import { lookUp } from "../../i18n/i18n.js";
 import { h, icon } from "../../lib/dom.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -46,9 +47,7 @@ export function stateOf(record, model) {
 
 /** The name of a model. @param {App} app @param {Models["models"][number]} model */
 export function titleOf(app, { id, title }) {
-  const key = `model.${id}`;
-  const words = app.t(key);
-  return words === key ? title : words;
+  return lookUp(app.language, `model.${id}`) ?? title;
 }
 
 /**

@@ -7,6 +7,8 @@ import { addStyles } from "../../lib/workers.js";
 import { heading, paced, plain } from "../../ui/parts.js";
 import { Doer, patch } from "../../ui/patch.js";
 
+/** @import { Key } from "../../locale/keys.js" */
+
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Sheet} Sheet */
 /** @typedef {Sheet["rules"][number]} Rule */
@@ -91,7 +93,7 @@ export function create(host, app) {
     ]);
   };
 
-  /** @param {string} tab @param {string} sign @param {string} words */
+  /** @param {string} tab @param {string} sign @param {Key} words */
   function wayTo(tab, sign, words) {
     doer.add(`to-${tab}`, () => app.panels.show(tab));
     return h(

@@ -9,7 +9,7 @@ const HEADER = [
   ["title", ["title …", "title.zh …", "about …"]],
   ["size", ["nodes 5", "clients 2"]],
   ["seed", ["seed 42"]],
-  ["pace", ["pace by-hand|by-time|at-random"]],
+  ["pace", ["pace manual|by-time|at-random"]],
   ["openAt", ["open-at 12"]],
   ["budget", ["budget operations 2 timers 3 crashes 1"]],
   ["network", ["network delay 10..30 loss 5% duplicate 1% ordered"]],
@@ -34,7 +34,7 @@ const STEPS = [
   ["rule", ["rule pre-vote off"]],
   ["invoke", ["invoke A put x 5 to n1", "retry A", "give-up A"]],
   ["command", ["command n1 transfer-leadership n3"]],
-  ["lie", ["corrupt n1", "lie n1 n2 Order('attack')"]],
+  ["lie", ["corrupt n1", "forge n1 n2 Order('attack')"]],
 ];
 
 /** @type {[string, string[]][]} */

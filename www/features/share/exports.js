@@ -26,8 +26,7 @@ export function makers(app) {
     context.font = font;
     return context.measureText(text).width;
   };
-  const t = (/** @type {string} */ key, /** @type {Record<string, string | number> | undefined} */ values) =>
-    app.t(key, values);
+  const t = app.t.bind(app);
   const words = (/** @type {import("../../core/types.js").Words | null | undefined} */ said) => app.words(said);
   const style = (/** @type {Theme} */ theme) => ({
     ...SIZE,

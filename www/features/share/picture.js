@@ -24,7 +24,7 @@ import { drawScene, labelWidth, layoutOf, stageWords } from "../../stage/scene.j
  * @property {number} width
  * @property {number} height
  * @property {import("../../lib/theme.js").Colours} colours
- * @property {(key: string, parameters?: Record<string, string | number>) => string} t
+ * @property {import("../../locale/keys.js").Translate} t
  * @property {(words: import("../../core/types.js").Words | null | undefined) => string} words
  * @property {string} language
  */

@@ -16,7 +16,7 @@ import { orderedPartners } from "./partners.js";
  * @param {Engine} engine
  * @param {{make: () => import("../../core/types.js").Playground, right: string | null, settings: Settings, whole: boolean}} request as in
  *   `Comparison.open`
- * @param {(key: string) => string} t
+ * @param {import("../../locale/keys.js").Translate} t
  * @returns {Promise<Pair>}
  */
 export async function makePair(engine, { make, right, settings, whole }, t) {

@@ -33,7 +33,7 @@ export function orderedPartners(left) {
  * @param {Ready} ready
  */
 export function readyText({ id, left, text, lines }) {
-  const key = `compare.ready.${id}`;
+  const key = /** @type {const} */ (`compare.ready.${id}`);
   const words = /** @type {const} */ (["en", "zh"]).flatMap((language) => {
     const suffix = language === "en" ? "" : `.${language}`;
     return [`title${suffix} ${translate(language, key)}`, `about${suffix} ${translate(language, `${key}.watch`)}`];

@@ -3,7 +3,9 @@
 import { h } from "../../lib/dom.js";
 import { openPanel, standBelow } from "../../ui/popover.js";
 
-/** The rows, in order: keys, then the words' key. */
+/** @import { Key } from "../../locale/keys.js" */
+
+/** The rows, in order: keys, then the words' key. @type {[string, Key][]} */
 const KEYS = [
   ["Space", "help.play"],
   ["← →", "help.step"],
@@ -49,7 +51,7 @@ export function openHelp(app, button) {
     h(
       "ul",
       { class: "help-list" },
-      ["help.pointer1", "help.pointer2", "help.pointer3", "help.pointer4"].map((key) => h("li", null, app.t(key))),
+      /** @type {const} */ ([1, 2, 3, 4]).map((number) => h("li", null, app.t(`help.pointer${number}`))),
     ),
     h("table", { class: "keys" }, h("tbody", null, rows)),
     h("p", { class: "pop-note" }, app.t("help.debug")),

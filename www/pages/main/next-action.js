@@ -3,11 +3,14 @@
 import { endpointName } from "../../stage/names.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 
+/** @import { Key } from "../../locale/keys.js" */
+
 /** @typedef {import("../../run/app.js").App} App */
 
 /** The columns of a row of `Playground.diagram`, and the words for what becomes of a message, by codes of actions. */
 const CODE = 1,
   MESSAGE_ID = 5;
+/** @type {Map<number, Key>} */
 const FATES = new Map([
   [1, "bar.arrives"],
   [2, "bar.isLost"],
@@ -32,7 +35,7 @@ export function nextWords(app) {
  * @param {App} app
  * @param {number} column
  * @param {number} wanted
- * @param {string} [fate]
+ * @param {Key} [fate]
  */
 function flight(app, column, wanted, fate) {
   const { messages } = app.run.frame;

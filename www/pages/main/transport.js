@@ -4,11 +4,13 @@
 import { fill, h, icon } from "../../lib/dom.js";
 import { nextWords } from "./next-action.js";
 
+/** @import { Key } from "../../locale/keys.js" */
+
 /** @typedef {import("../../run/app.js").App} App */
 
 /** While it plays, what happens next is told this often at most. */
 const TOLD_EVERY_MS = 200;
-/** The words for each pace. @type {Record<string, string>} */
+/** The words for each pace. @type {Record<string, Key>} */
 const PACE_KEYS = { "by-hand": "bar.byHand", "at-random": "bar.atRandom" };
 
 /**

@@ -1,5 +1,6 @@
 // The run that is shown: what the stage draws of it, at its end or at a moment before, and what one can ask of it.
 
+import { lookUp } from "../../i18n/i18n.js";
 import { Page } from "../../run/page.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { CLIENT_BASE } from "../../core/types.js";
@@ -94,9 +95,7 @@ export class OwnRun extends Page {
 
   /** The sentence of an event, translated if it has a phrase. @param {Event} event */
   sentence({ text = "", phrase }) {
-    const key = `reason.trace.${phrase?.key}`;
-    const said = this.t(key, phrase?.values);
-    return said === key ? text : said;
+    return lookUp(this.language, `reason.trace.${phrase?.key}`, phrase?.values) ?? text;
   }
 
   /** Messages that were too many to be seen. */
