@@ -1,6 +1,6 @@
 // Boot and wiring: loads the core, makes the parts of the page, opens what the address asks for.
 
-import { engine, fetchProtocol, start } from "./core/engine.js";
+import { engine, fetchMore, fetchProtocol, start } from "./core/engine.js";
 import { applyLanguage, attachTranslator, fetchWords } from "./i18n/i18n.js";
 import { takeDrops } from "./lib/drop.js";
 import { applyTheme, watchSystemTheme } from "./lib/theme.js";
@@ -67,7 +67,7 @@ async function boot() {
     return;
   }
   // A debugging handle, for the console and for tests; nothing of the page depends on it.
-  Object.assign(globalThis, { consensusPlayground: app });
+  Object.assign(globalThis, { consensusPlayground: Object.assign(app, { fetchMore }) });
 
   await yieldToBrowser();
   const { more } = createHeader(part("header"), app, overlays, showError);

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { browser, drawn, open, server, showPanel, useBrowser } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { browser, open, server, showPanel, useBrowser } from "./lib.mjs";
 
 const AXE = readFileSync("node_modules/axe-core/axe.min.js", "utf8");
 const SCENARIO = "?scenario=raft/leader-election";
@@ -23,7 +24,7 @@ async function faults(page, where) {
 
 async function still(query, options = {}) {
   const opened = await open(browser, server.address, query, { reducedMotion: "reduce", ...options });
-  await drawn(opened.page);
+  await idle(opened.page);
   return opened;
 }
 
@@ -35,7 +36,7 @@ for (const [look, options] of Object.entries(LOOKS)) {
     for (const tab of TABS) {
       await showPanel(page, tab);
       await page.locator(`#panel-${tab} .panel`).first().waitFor();
-      await drawn(page);
+      await idle(page);
       found.push(...(await faults(page, tab)));
     }
     for (const [name, button] of Object.entries({
@@ -141,7 +142,7 @@ test("at the width of a phone axe finds nothing, and a finger hits what it aims 
 
 test("in forced colours the drawings are made of the person's own colours, more than one", async () => {
   const { page } = await still(SCENARIO, { forcedColors: "active" });
-  await drawn(page);
+  await idle(page);
   const used = await page.evaluate(() =>
     [...document.querySelectorAll("canvas")]
       .filter((it) => it.width > 100 && it.height > 40)
@@ -167,7 +168,7 @@ test("in forced colours the drawings are made of the person's own colours, more 
 
 test("at 200 % nothing runs out of the window, and every control is reached", async () => {
   const { page } = await still(SCENARIO, { viewport: { width: 700, height: 450 }, deviceScaleFactor: 2 });
-  await drawn(page);
+  await idle(page);
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   assert.ok(wide <= 0, `${wide} px too wide`);
   for (const button of await page.locator("header button:visible, #bar button:visible").all()) {

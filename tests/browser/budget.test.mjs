@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { idle } from "./idle.mjs";
+import { ready } from "./internals.mjs";
 import { browser, server, useBrowser } from "./lib.mjs";
 
 const SCRIPTS_MAX = 55_000;
@@ -23,8 +25,9 @@ async function firstLoad(query) {
     if (response.url().startsWith("http")) answers.set(response.url(), response);
   });
   await page.goto(server.address + query);
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
-  await page.waitForLoadState("networkidle");
+  await ready(page);
+  // Whatever is fetched soon after the start counts too.
+  await idle(page, { timersUpToMs: 1500 });
   const files = [];
   for (const [url, response] of answers) {
     files.push({ path: new URL(url).pathname, bytes: gzipSync(await response.body(), { level: 9 }).length });

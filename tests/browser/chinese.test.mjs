@@ -2,7 +2,9 @@
 // core's; and nobody else fetches a word of it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, drawn, open, server, showPanel, useBrowser } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { openText, pause, seek } from "./internals.mjs";
+import { browser, open, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -17,9 +19,9 @@ const MOMENTS = 4;
 const sentences = (page, root = "body") =>
   page.evaluate((root) => {
     const CITATION = /[A-Z]\w+(?: and [A-Z]\w+| et al\.)? \d{4}/g;
-    const app = globalThis.consensusPlayground;
-    const sources = app?.sheet
-      ? [app.sheet, ...app.sheet.rules, ...app.sheet.invariants]
+    const { sheet } = probe;
+    const sources = sheet
+      ? [sheet, ...sheet.rules, ...sheet.invariants]
           .map(({ source }) => source)
           .sort((one, other) => other.length - one.length)
       : [];
@@ -48,7 +50,7 @@ const wordsOf = (page) =>
     performance
       .getEntriesByType("resource")
       .map(({ name }) => name)
-      .filter((name) => /\/words(\.js$|\/)/.test(name))
+      .filter((name) => /\/(messages\.js$|words\/)/.test(name))
       .map((name) => name.replace(/^.*\//, ""))
       .sort(),
   );
@@ -57,13 +59,12 @@ for (const scenario of SCENARIOS) {
   test(`no sentence is English in any panel at any moment of ${scenario}`, async () => {
     const { page, calm } = await open(browser, server.address, `?scenario=${scenario}`, CHINESE);
     assert.equal(await page.evaluate(() => document.documentElement.lang), "zh-Hans");
-    await page.evaluate(() => globalThis.consensusPlayground.pause());
+    await pause(page);
     // A node's state comes last: it stays open for what follows.
     const panels = ["settings", "scenario", "rules", "checks", "consistency", "explore", "share", "inspector"];
     for (let moment = 0; moment <= MOMENTS; moment++) {
       await page.evaluate((share) => {
-        const app = globalThis.consensusPlayground;
-        app.seek(app.frame.cursor.branch, Math.floor(app.frame.cursor.length * share));
+        probe.seek(Math.floor(probe.frame.cursor.length * share), probe.frame.cursor.branch);
       }, moment / MOMENTS);
       for (const panel of panels) {
         await showPanel(page, panel);
@@ -72,12 +73,12 @@ for (const scenario of SCENARIOS) {
         await page.evaluate(() =>
           document.querySelectorAll("#side details").forEach((details) => (details.open = true)),
         );
-        await drawn(page);
+        await idle(page);
         assert.deepEqual(await sentences(page), [], `${panel} at moment ${moment}`);
       }
     }
     const { nodes, clients } = await page.evaluate(() => {
-      const { frame } = globalThis.consensusPlayground;
+      const { frame } = probe;
       return { nodes: frame.nodes.length, clients: frame.clients.length };
     });
     for (const [type, count] of [
@@ -85,9 +86,9 @@ for (const scenario of SCENARIOS) {
       ["client", clients],
     ]) {
       for (let at = 0; at < count; at++) {
-        await page.evaluate(([type, at]) => globalThis.consensusPlayground.select({ type, [type]: at }), [type, at]);
+        await page.evaluate(([type, at]) => probe.select({ type, [type]: at }), [type, at]);
         await page.locator("#side .who").first().waitFor();
-        await drawn(page);
+        await idle(page);
         assert.deepEqual(await sentences(page, "#side"), [], `${type} ${at}`);
       }
     }
@@ -101,35 +102,32 @@ test("the language is the first of the browser's that there is, and changes unde
   assert.deepEqual(await wordsOf(page), ["common.json", "messages.js", "raft.json"]);
   const seen = () =>
     page.evaluate(() => {
-      const { frame, sheet } = globalThis.consensusPlayground;
+      const { frame, sheet } = probe;
       return {
         role: frame.nodes[0].view.role,
         rule: sheet.rules[0].text,
         names: [...document.querySelectorAll("[data-endpoint]")].map(({ ariaLabel }) => ariaLabel).join(),
       };
     });
-  await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.pause();
-    app.seek(0, 20);
-  });
+  await seek(page, 20);
+  await idle(page);
   const chinese = await seen();
   assert.deepEqual([chinese.role, chinese.rule], ["跟随者", "一个节点在一个任期内至多投票给一个候选者，先到先得。"]);
   assert.match(chinese.names, /候选者|领导者/);
   const log = page.locator("#log p").last();
-  await page.evaluate(() => globalThis.consensusPlayground.step(1));
-  await drawn(page);
+  await stepForward(page);
+  await idle(page);
   assert.match(await log.textContent(), /送达|定时器/);
 
   await page.getByRole("button", { name: "English" }).click();
-  await page.waitForFunction(() => globalThis.consensusPlayground.frame.nodes[0].view.role === "follower");
-  await drawn(page);
+  await page.waitForFunction(() => probe.frame.nodes[0].view.role === "follower");
+  await idle(page);
   const english = await seen();
   assert.match(english.rule, /^A node votes for at most one candidate/);
   assert.doesNotMatch(english.names + (await page.locator("#side").textContent()), /[\u4e00-\u9fff]/);
   await page.getByRole("button", { name: "中文" }).click();
-  await page.waitForFunction(() => globalThis.consensusPlayground.frame.nodes[0].view.role === "跟随者");
-  await drawn(page);
+  await page.waitForFunction(() => probe.frame.nodes[0].view.role === "跟随者");
+  await idle(page);
   assert.match((await seen()).names, /候选者|领导者/);
   assert.deepEqual(await sentences(page), []);
 
@@ -142,11 +140,9 @@ test("the language is the first of the browser's that there is, and changes unde
 test("what is wrong is said in Chinese, too", async () => {
   const { page } = await open(browser, server.address, "#v1.abc", CHINESE);
   assert.match(await page.locator("#trouble").textContent(), /链接刚开头就被截断/);
-  await page.evaluate(() => globalThis.consensusPlayground.openText("protocol raft\nnodes 5\n"));
+  await openText(page, "protocol raft\nnodes 5\n");
   const refused = await page.evaluate(() =>
-    globalThis.consensusPlayground
-      .openText("protocol raft\nnodes many\n")
-      .catch(({ message }) => globalThis.consensusPlayground.say(message)),
+    probe.openText("protocol raft\nnodes many\n").catch(({ message }) => probe.translate(message)),
   );
   assert.match(refused, /^应为节点数（\d+ 到 \d+ 的整数），却是“many”$/);
   await page.close();
@@ -154,14 +150,13 @@ test("what is wrong is said in Chinese, too", async () => {
 
 test("the comparison and an embedded run speak Chinese on both sides and change under way", async () => {
   const { page, calm } = await open(browser, server.address, "compare.html", CHINESE);
-  await page.evaluate(() => globalThis.consensusComparison.pause());
-  await drawn(page);
+  await page.evaluate(() => probe.comparison.pause());
+  await idle(page);
   assert.deepEqual(await sentences(page), []);
-  const roles = () =>
-    page.evaluate(() => globalThis.consensusComparison.runs().map(({ frame }) => frame.nodes[0].view.role));
+  const roles = () => page.evaluate(() => probe.comparison.sides.map(({ frame }) => frame.nodes[0].view.role));
   for (const role of await roles()) assert.match(role, /^[\u4e00-\u9fff]+$/);
   await page.getByRole("button", { name: "English" }).click();
-  await page.waitForFunction(() => /^[a-z-]+$/.test(globalThis.consensusComparison.runs()[1].frame.nodes[0].view.role));
+  await page.waitForFunction(() => /^[a-z-]+$/.test(probe.comparison.sides[1].frame.nodes[0].view.role));
   for (const role of await roles()) assert.match(role, /^[a-z-]+$/);
   calm();
   await page.close();

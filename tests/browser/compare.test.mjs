@@ -2,7 +2,9 @@
 // for both.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, drawn, holdLinkCode, open, server, useBrowser, watchShifts } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { comparisonReady, seek } from "./internals.mjs";
+import { browser, hold, holdLinkCode, open, server, useBrowser, watchShifts } from "./lib.mjs";
 
 useBrowser();
 
@@ -11,37 +13,32 @@ const compare = (query = "", options = {}) => open(browser, server.address, `com
 /** The position of both runs. */
 const sides = (page) =>
   page.evaluate(() =>
-    globalThis.consensusComparison.columns.map(
+    probe.comparison.sides.map(
       (run) =>
-        run.playground && {
+        run.core && {
           protocol: run.about.protocol,
-          nowMs: run.playground.cursor().nowMs,
-          fingerprint: run.playground.fingerprint(),
-          down: run.playground.nodes().flatMap(({ name, status }) => (status === "down" ? [name] : [])),
+          nowMs: run.core.cursor().nowMs,
+          fingerprint: run.core.fingerprint(),
+          down: run.core.nodes().flatMap(({ name, status }) => (status === "down" ? [name] : [])),
           settings: Object.fromEntries(run.about.settings.map(({ id, value }) => [id, value])),
-          metrics: run.playground.metrics(),
+          metrics: run.core.metrics(),
         },
     ),
   );
 const goTo = (page, ms) =>
   page.evaluate((to) => {
-    const comparison = globalThis.consensusComparison;
-    comparison.pause();
-    comparison.goTo(to);
+    probe.comparison.pause();
+    probe.comparison.goTo(to);
   }, ms);
-const addressOf = (page) =>
-  page.evaluate(async () => {
-    const { addressOf } = await import("/pages/compare/url.js");
-    return addressOf(globalThis.consensusComparison);
-  });
+const addressOf = (page) => page.evaluate(() => probe.comparison.address());
 
 test("the first comparison moves by itself, in step, and says what to watch", async () => {
   const { page, calm } = await compare();
-  assert.equal(await page.evaluate(() => globalThis.consensusComparison.clock.playing), true);
+  assert.equal(await page.evaluate(() => probe.comparison.playing), true);
   const [begun] = await sides(page);
-  await page.waitForFunction((ms) => globalThis.consensusComparison.clock.ms > ms + 50, begun.nowMs);
+  await page.waitForFunction((ms) => probe.comparison.nowMs > ms + 50, begun.nowMs);
   await page.keyboard.press("Space");
-  assert.equal(await page.evaluate(() => globalThis.consensusComparison.clock.playing), false);
+  assert.equal(await page.evaluate(() => probe.comparison.playing), false);
   const [left, right] = await sides(page);
   assert.equal(left.nowMs, right.nowMs, "one clock for both");
   assert.notEqual(left.protocol, right.protocol);
@@ -57,16 +54,13 @@ test("the first comparison moves by itself, in step, and says what to watch", as
 test("it begins with words, in the reader's language, and jumps nowhere as the rest comes", async () => {
   const page = await browser.newPage({ viewport: { width: 412, height: 823 } });
   await watchShifts(page);
-  let letCore;
-  await page.route("**/consensus_playground_bg.wasm", (route) =>
-    new Promise((resolve) => (letCore = resolve)).then(() => route.continue()),
-  );
+  const core = await hold(page, "consensus_playground_bg.wasm");
   await page.goto(`${server.address}compare.html?lang=zh`, { waitUntil: "commit" });
   await page.locator("#intro .first-words").filter({ hasText: "两个协议并排" }).waitFor();
-  while (!letCore) await page.waitForTimeout(20);
-  letCore();
+  await core.requested;
+  core.release();
   await page.locator("body.ready .watch").waitFor();
-  await drawn(page);
+  await idle(page);
   assert.equal(await page.locator(".first-words").isVisible(), false);
   const shifted = await page.evaluate(() => globalThis.shifted);
   assert.ok(shifted < 0.02, `it jumps by ${shifted}`);
@@ -85,31 +79,27 @@ test("a fault happens on both sides at once, and again when the run is played ag
       ["n4", 1400],
     ],
   );
-  await drawn(page);
+  await idle(page);
   assert.match(await page.locator("#faults").innerText(), /1,400 ms crash n4/);
   // An action that is impossible on one side is done on neither.
-  const refused = await page.evaluate(() => globalThis.consensusComparison.act({ type: "crash", node: 3 }));
+  const refused = await page.evaluate(() => probe.comparison.act({ type: "crash", node: 3 }));
   assert.equal(refused, false);
 
-  await page.evaluate(() => {
-    const comparison = globalThis.consensusComparison;
-    comparison.clock.ms = 2000;
-    comparison.runTo(2000);
-  });
+  await page.evaluate(() => probe.comparison.playTo(2000));
   const first = await sides(page);
   await page.getByRole("button", { name: /to the start/ }).click();
   assert.deepEqual(
     (await sides(page)).map(({ nowMs }) => nowMs),
     [0, 0],
   );
-  await page.evaluate(() => globalThis.consensusComparison.runTo(2000));
+  await page.evaluate(() => probe.comparison.playTo(2000));
   assert.deepEqual(await sides(page), first);
 
   // A fault in the past takes the place of those that were recorded after it, and says so.
   await goTo(page, 900);
-  await page.evaluate(() => globalThis.consensusComparison.act({ type: "partition", side: [4] }));
+  await page.evaluate(() => probe.comparison.act({ type: "partition", side: [4] }));
   await page.getByText(/no longer happen: 1/).waitFor();
-  await drawn(page);
+  await idle(page);
   assert.equal(await page.locator("#faults").innerText(), "900 ms partition n5");
   calm();
   await page.close();
@@ -147,10 +137,8 @@ test("a link opens the same comparison at the same moment, settings and faults i
   const { page, calm } = await compare("?ready=reads");
   await goTo(page, 1350);
   await page.evaluate(() => {
-    const comparison = globalThis.consensusComparison;
-    comparison.act({ type: "crash", node: 1 });
-    comparison.clock.ms = 2345.6;
-    comparison.runTo(2345);
+    probe.comparison.act({ type: "crash", node: 1 });
+    probe.comparison.playTo(2345.6);
   });
   await page.getByRole("slider").fill("1");
   const mine = await sides(page);
@@ -161,7 +149,7 @@ test("a link opens the same comparison at the same moment, settings and faults i
 
   const other = await compare(`${address.search}${address.hash}`);
   assert.deepEqual(await sides(other.page), mine);
-  assert.equal(await other.page.evaluate(() => globalThis.consensusComparison.clock.playing), false);
+  assert.equal(await other.page.evaluate(() => probe.comparison.playing), false);
   assert.equal(await other.page.getByRole("slider").inputValue(), "1");
   assert.match(await other.page.locator("#faults").innerText(), /1,350 ms crash n2/);
   calm();
@@ -182,7 +170,7 @@ test("a wrong link or protocol is said in words, and nothing else is opened", as
   };
   const cut = await trouble(`?with=abd${address.hash.slice(0, -4)}`, /link is cut off/);
   await cut.getByRole("button", { name: /first ready/ }).click();
-  await cut.waitForFunction(() => globalThis.consensusComparison.columns[1].frame);
+  await comparisonReady(cut);
   await cut.close();
   await (await trouble("?with=abd", /missing/)).close();
   await (await trouble(`?with=abd&at=soon${address.hash}`, /at=soon/)).close();
@@ -201,7 +189,7 @@ test("a wrong link or protocol is said in words, and nothing else is opened", as
   assert.equal(right, null);
   // Choosing one that exists mends it.
   await lone.getByRole("combobox", { name: "Right: protocol" }).selectOption("multi_paxos");
-  await lone.waitForFunction(() => globalThis.consensusComparison.columns[1].frame);
+  await comparisonReady(lone);
   assert.deepEqual(
     (await sides(lone)).map(({ nowMs }) => nowMs),
     [1500, 1500],
@@ -222,9 +210,9 @@ test("what cannot go over is named, and both runs stay", async () => {
   // With a workload that it carries it can.
   await page.locator(".common-summary").click();
   await page.getByLabel("workload", { exact: true }).selectOption("register");
-  await page.waitForFunction(() => globalThis.consensusComparison.columns[1].about.workload.startsWith("register"));
+  await page.waitForFunction(() => probe.comparison.sides[1].about.workload.startsWith("register"));
   await chooser.selectOption("abd");
-  await page.waitForFunction(() => globalThis.consensusComparison.columns[1].about.protocol === "abd");
+  await page.waitForFunction(() => probe.comparison.sides[1].about.protocol === "abd");
   assert.deepEqual(
     (await sides(page)).map(({ nowMs }) => nowMs),
     [1000, 1000],
@@ -232,13 +220,11 @@ test("what cannot go over is named, and both runs stay", async () => {
   // Whoever leaves a field by Tab stands in the next one, although all were made anew.
   await page.getByLabel("nodes", { exact: true }).fill("4");
   await page.keyboard.press("Tab");
-  await page.waitForFunction(() => globalThis.consensusComparison.columns.every(({ about }) => about.nodes === 4));
+  await page.waitForFunction(() => probe.comparison.sides.every(({ about }) => about.nodes === 4));
   await page.waitForFunction(() => document.activeElement.id === "common-clients");
   // A message in five lost, on both sides.
   await page.getByRole("combobox", { name: /network loses/ }).selectOption("20");
-  await page.waitForFunction(() =>
-    globalThis.consensusComparison.columns.every(({ about }) => about.network.includes("loss 20%")),
-  );
+  await page.waitForFunction(() => probe.comparison.sides.every(({ about }) => about.network.includes("loss 20%")));
   calm();
   await page.close();
 });
@@ -247,13 +233,13 @@ test("Compare takes the run along even if it is pressed before the code for link
   const page = await browser.newPage();
   const release = await holdLinkCode(page);
   await page.goto(`${server.address}?scenario=raft/leader-election&at=10`);
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame?.cursor.index === 10);
+  await page.waitForFunction(() => probe.frame?.cursor.index === 10);
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   const row = page.getByRole("menuitem", { name: /^Compare/ });
   assert.equal(await row.getAttribute("href"), "compare.html");
   await row.click();
   release();
-  await page.waitForFunction(() => globalThis.consensusComparison?.columns[1].frame);
+  await comparisonReady(page);
   assert.deepEqual(
     (await sides(page)).map((side) => side.nowMs),
     [205, 205],
@@ -263,17 +249,17 @@ test("Compare takes the run along even if it is pressed before the code for link
 
 test("the playground hands its scenario over, and words a run that belongs to one protocol", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/leader-election");
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 10));
-  const { nowMs } = await page.evaluate(() => globalThis.consensusPlayground.frame.cursor);
+  await seek(page, 10);
+  const { nowMs } = await page.evaluate(() => probe.frame.cursor);
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await page.getByRole("menuitem", { name: /^Compare/ }).click();
-  await page.waitForFunction(() => globalThis.consensusComparison?.columns[1].frame);
+  await comparisonReady(page);
   assert.deepEqual(
     (await sides(page)).map((side) => side.nowMs),
     [nowMs, nowMs],
   );
   await page.getByRole("button", { name: "Let clients send requests" }).click();
-  await page.waitForFunction(() => globalThis.consensusComparison.columns.every(({ about }) => about.workload));
+  await page.waitForFunction(() => probe.comparison.sides.every(({ about }) => about.workload));
   calm();
   await page.close();
 
@@ -282,9 +268,7 @@ test("the playground hands its scenario over, and words a run that belongs to on
   await other.getByRole("menuitem", { name: /^Compare/ }).click();
   await other.getByText(/speaks of Raft, not of/).waitFor();
   await other.getByRole("button", { name: /without its steps/ }).click();
-  await other.waitForFunction(
-    () => globalThis.consensusComparison.columns[1].frame && globalThis.consensusComparison.clock.ms > 0,
-  );
+  await other.waitForFunction(() => probe.comparison.sides[1].frame && probe.comparison.nowMs > 0);
   otherCalm();
   await other.close();
 });
@@ -312,8 +296,8 @@ for (const colorScheme of ["light", "dark"]) {
 
 test("with reduced motion nothing starts by itself, and the nodes are told in words", async () => {
   const { page, calm } = await compare("", { reducedMotion: "reduce" });
-  assert.equal(await page.evaluate(() => globalThis.consensusComparison.clock.playing), false);
-  await drawn(page);
+  assert.equal(await page.evaluate(() => probe.comparison.playing), false);
+  await idle(page);
   assert.match(await page.locator("#left li").first().textContent(), /^Node n1, /);
   assert.match(await page.locator("#spoken").textContent(), /Raft: \d+ of \d+ operations answered/);
   calm();

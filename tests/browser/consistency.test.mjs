@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { browser, drawn, open, server, showPanel, state, useBrowser } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { ready, seek, seekEnd, state } from "./internals.mjs";
+import { assertWorkersDoIt, browser, hold, open, pressPlay, server, showPanel, stepBack, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -46,19 +48,18 @@ async function openPanel(page) {
   return panelOf(page);
 }
 
-const settled = (page) =>
-  page.waitForFunction(() => {
+/** Waits until the panel shows the verdicts for the present moment. */
+async function settled(page) {
+  await idle(page);
+  await page.waitForFunction(() => {
     const panel = document.querySelector("#panel-consistency");
     return panel?.querySelector(".model-map") && !panel.querySelector(".checking");
   });
+}
 
 async function atEnd(page) {
-  await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.pause();
-    app.seek(app.frame.cursor.branch, app.frame.cursor.length);
-  });
-  await drawn(page);
+  await seekEnd(page);
+  await idle(page);
 }
 
 /** Drops a file onto the page, as a hand does; its content is a text, or a list of bytes. */
@@ -106,7 +107,7 @@ test("a weak run satisfies one model and breaks a stronger one, and the panel go
   await settled(page);
   assert.match(await panel.locator(".verdict-line").innerText(), /Violates Linearizable/);
   // One action earlier nothing is wrong.
-  await page.evaluate(() => globalThis.consensusPlayground.step(-1));
+  await stepBack(page);
   await panel.getByText(/^Satisfies Strict serializable/).waitFor();
   assert.doesNotMatch(await panel.locator(".verdict-line").innerText(), /Violates Linearizable/);
   calm();
@@ -125,13 +126,13 @@ test("the order that explains the answers is listed and numbered on the diagram"
 
   const pixels = () => page.evaluate(() => document.querySelector("#time canvas").toDataURL());
   await page.mouse.move(2, 2);
-  await drawn(page);
+  await idle(page);
   const without = await pixels();
   await steps.nth(1).focus();
-  await drawn(page);
+  await idle(page);
   assert.notEqual(await pixels(), without, "numbers stand on the diagram");
   await page.evaluate(() => document.activeElement.blur());
-  await drawn(page);
+  await idle(page);
   assert.equal(await pixels(), without);
 
   // Pointing at a bar says the number in words.
@@ -144,7 +145,7 @@ test("the order that explains the answers is listed and numbered on the diagram"
   let said = "";
   for (let x = bar.left + 60; x < bar.right && !/in the order/.test(said); x += 6) {
     await page.mouse.move(x, bar.y);
-    await drawn(page);
+    await idle(page);
     said = await status.innerText();
   }
   assert.match(said, /number 2 of 3 in the order/);
@@ -157,10 +158,10 @@ test("while the run stands still the panel does, too", async () => {
   await atEnd(page);
   await openPanel(page);
   await settled(page);
-  await drawn(page);
+  await idle(page);
   await page.evaluate(() => {
     globalThis.changes = 0;
-    globalThis.consensusPlayground.on("change", () => globalThis.changes++);
+    probe.onChange(() => globalThis.changes++);
   });
   await page.clock.runFor(600);
   const changes = await page.evaluate(() => globalThis.changes);
@@ -171,22 +172,17 @@ test("while the run stands still the panel does, too", async () => {
 
 test("the map follows a run that plays", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=quorum/stale-read&lang=zh");
-  await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.pause();
-    app.seek(0, 0);
-  });
+  await seek(page, 0);
   const panel = panelOf(page);
   await showPanel(page, "consistency");
   await panel.getByText(/没有可检查的内容/).waitFor();
   await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.loop.setSpeed(8);
-    app.play();
+    probe.setSpeed(8);
+    probe.play();
   });
   // It stands still where a check fails, which is before the client is told.
-  await page.waitForFunction(() => !globalThis.consensusPlayground.playing);
-  await page.evaluate(() => globalThis.consensusPlayground.play());
+  await page.waitForFunction(() => !probe.playing);
+  await pressPlay(page);
   await panel.getByText(/违反：线性一致/).waitFor();
   assert.match(await panel.innerText(), /Herlihy and Wing 1990/);
   calm();
@@ -220,18 +216,13 @@ test("the first file that is dropped is judged: before the page is ready, as soo
     await page.close();
   }
   const page = await browser.newPage();
-  const held = [];
-  await page.route("**/consensus_playground_bg.wasm", (route) =>
-    new Promise((resolve) => held.push(resolve)).then(() => route.continue()),
-  );
+  const core = await hold(page, "consensus_playground_bg.wasm");
   await page.goto(server.address, { waitUntil: "commit" });
-  while (held.length === 0) await page.waitForTimeout(20);
+  await core.requested;
   await page.waitForFunction(() => document.querySelector("#toasts"));
   await page.waitForLoadState("domcontentloaded");
   await drop(page, "early.jsonl", history);
-  // Later requests, the judge's own core among them, go through.
-  held.push = (release) => release();
-  for (const release of held) release();
+  core.release();
   await panelOf(page)
     .getByText(/Satisfies Strict serializable/)
     .waitFor();
@@ -379,17 +370,7 @@ test("a long check leaves the page alone, can be stopped, and what it has not fo
   const stop = panel.getByRole("button", { name: "Stop" });
   await stop.waitFor();
   await panel.getByText(/orders tried/).waitFor();
-  const longest = await page.evaluate(async () => {
-    let worst = 0,
-      last = performance.now();
-    for (let frame = 0; frame < 20; frame++) {
-      await new Promise(requestAnimationFrame);
-      worst = Math.max(worst, performance.now() - last);
-      last = performance.now();
-    }
-    return worst;
-  });
-  assert.ok(longest < 1000, `a frame took ${longest} ms`);
+  await assertWorkersDoIt(page, () => panel.getByText(/orders tried/).innerText());
   await stop.click();
   await panel.getByText("Stopped. Models without a sign are undecided.").waitFor();
   assert.match(await model(page, "Linearizable").getAttribute("aria-label"), /not known yet/);
@@ -435,7 +416,7 @@ test("without a worker the page itself checks in slices", async () => {
     };
   });
   await page.goto(`${server.address}?scenario=quorum/stale-read`);
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(page);
   await atEnd(page);
   const panel = await openPanel(page);
   await settled(page);
@@ -458,15 +439,13 @@ test("a worker that breaks down is no dead end", async () => {
     };
   });
   await page.goto(`${server.address}?scenario=quorum/stale-read`);
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(page);
   await atEnd(page);
   const panel = await openPanel(page);
   await settled(page);
   await drop(page, "hard.jsonl", hard());
   await panel.getByText(/orders tried/).waitFor();
-  await page.evaluate(() =>
-    globalThis.workers[0].onmessage({ data: { kind: "failed", id: 2, message: "out of memory" } }),
-  );
+  await page.evaluate(() => probe.failWorker(globalThis.workers[0], "out of memory"));
   await panel.getByText(/broke off: out of memory/).waitFor();
   await panel.getByRole("button", { name: "Back to the run" }).click();
   await settled(page);

@@ -2,7 +2,9 @@
 // answers; challenges whose goal the engine sees reached.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, drawn, keptWorks, open, server, state, useBrowser, works } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { act, openScenario, seek, state } from "./internals.mjs";
+import { browser, keptWorks, open, pressPlay, server, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
 
@@ -23,7 +25,7 @@ async function lesson(id, options = STILL, query = "") {
 const at = (page, index) =>
   page.waitForFunction(
     (wanted) => {
-      const { frame, playing } = globalThis.consensusPlayground;
+      const { frame, playing } = probe;
       return frame.cursor.index === wanted && !playing;
     },
     index,
@@ -64,7 +66,7 @@ test("a lesson goes on and back by buttons and keys, and only what was told is d
   await press(page, "next");
   await at(page, 11);
   assert.match(await say(page), /^Client A has written x = old/);
-  const told = await page.evaluate(() => globalThis.consensusPlayground.toldUntil);
+  const told = await page.evaluate(() => probe.lessonIndex);
   assert.equal(told, 11, "what comes is to be guessed");
   await page.keyboard.press("PageDown");
   await at(page, 14);
@@ -74,8 +76,8 @@ test("a lesson goes on and back by buttons and keys, and only what was told is d
   await page.keyboard.press("n");
   await at(page, 14);
   // Rewound by the page's own controls, the lesson follows.
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 3));
-  await drawn(page);
+  await seek(page, 3);
+  await idle(page);
   assert.match(await say(page), /^Three nodes each keep a copy/);
   await page.keyboard.press("n");
   await at(page, 11);
@@ -130,9 +132,8 @@ test("a movement is played, can be paused on its way and goes on to where its se
   const paused = page.evaluate(
     () =>
       new Promise((resolve) => {
-        const app = globalThis.consensusPlayground;
-        const off = app.on("refresh", () => {
-          if (app.frame.cursor.index < 3) return;
+        const off = probe.onFrame(() => {
+          if (probe.frame.cursor.index < 3) return;
           off();
           document.querySelector("[data-lesson=pause]").click();
           resolve();
@@ -141,13 +142,13 @@ test("a movement is played, can be paused on its way and goes on to where its se
   );
   await press(page, "next");
   await paused;
-  await drawn(page);
+  await idle(page);
   const { index, playing } = await state(page);
   assert.ok(!playing && index >= 3 && index < 7, `${index}`);
   assert.match(await say(page), /^Two would/);
   assert.equal(await page.locator("[data-lesson=pause]").getAttribute("aria-label"), "Go on");
   // The page's own play goes on as well, and stops at the sentence.
-  await page.evaluate(() => globalThis.consensusPlayground.play());
+  await pressPlay(page);
   await at(page, 7);
   // A reader in a hurry need not wait for it.
   await page.evaluate(() => {
@@ -162,11 +163,11 @@ test("a movement is played, can be paused on its way and goes on to where its se
 
 test("long movements are played faster, and the person's own speed comes back", async () => {
   const { page, calm } = await lesson("bank-and-lock", {});
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 252));
+  await seek(page, 252);
   await press(page, "next");
-  await page.waitForFunction(() => globalThis.consensusPlayground.loop.speed > 1);
+  await page.waitForFunction(() => probe.speed > 1);
   await at(page, 362);
-  assert.equal(await page.evaluate(() => globalThis.consensusPlayground.loop.speed), 1);
+  assert.equal(await page.evaluate(() => probe.speed), 1);
   calm();
   await page.close();
 });
@@ -176,8 +177,8 @@ test("the run is taken over, and the lesson waits where it was", async () => {
   await press(page, "next");
   await at(page, 12);
   const mine = await say(page);
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "crash", node: 2 }));
-  await drawn(page);
+  await act(page, { type: "crash", node: 2 });
+  await idle(page);
   assert.match(await verdict(page), /^You have taken over/);
   assert.match(await say(page), /^n3 has crashed/);
   assert.equal(await page.locator("[data-lesson=next]").isVisible(), false);
@@ -188,16 +189,16 @@ test("the run is taken over, and the lesson waits where it was", async () => {
   assert.equal((await state(page)).branch, 0);
   assert.equal(await say(page), mine);
   // Another run is opened: the way back leads through the scenario.
-  await page.evaluate(() => globalThis.consensusPlayground.openScenario("raft/figure-8"));
-  await drawn(page);
+  await openScenario(page, "raft/figure-8");
+  await idle(page);
   assert.match(await say(page), /^Another run is open/);
   assert.ok(await page.locator("#sentence > .sentence-words").isVisible(), "that run narrates itself");
   await press(page, "home");
-  await page.waitForFunction(() => globalThis.consensusPlayground.scenarioId === "primary_backup/five-steps");
+  await page.waitForFunction(() => probe.scenarioId === "primary_backup/five-steps");
   await at(page, 12);
   assert.equal(await say(page), mine);
   await press(page, "close");
-  await drawn(page);
+  await idle(page);
   assert.equal(await page.locator(".lesson").isVisible(), false);
   assert.ok(await page.locator("#sentence > .sentence-words").isVisible());
   calm();
@@ -211,28 +212,27 @@ test("a challenge is reached by hand, counted at its action, and remembered", as
     /^Not reached yet\. Goal: reply A ok · violated durable-acknowledged · no message /,
   );
   await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
     const inFlight = () => {
-      const { messages } = app.frame;
+      const { messages } = probe.frame;
       return Array.from({ length: messages.length / 9 }, (_, row) => [...messages.slice(9 * row, 9 * row + 9)]);
     };
     const message = (kind) => inFlight().find((row) => row[3] === kind)[0];
-    app.act({ type: "invoke", client: 0, operation: "put x 5", node: 0 });
-    app.act({ type: "deliver", message: message(200) });
-    app.act({ type: "deliver", message: message(201) });
-    for (const [id] of inFlight()) app.act({ type: "drop", message: id });
-    app.act({ type: "crash", node: 0 });
+    probe.act({ type: "invoke", client: 0, operation: "put x 5", node: 0 });
+    probe.act({ type: "deliver", message: message(200) });
+    probe.act({ type: "deliver", message: message(201) });
+    for (const [id] of inFlight()) probe.act({ type: "drop", message: id });
+    probe.act({ type: "crash", node: 0 });
   });
-  await drawn(page);
+  await idle(page);
   assert.match(await verdict(page), /^Not reached yet/);
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "lose-disk", node: 0 }));
+  await act(page, { type: "lose-disk", node: 0 });
   await page.locator(".lesson-verdict.ok").waitFor();
   const reached = await verdict(page);
   assert.equal(reached, `Reached at step ${(await state(page)).index}.`);
   await screenshot(page, "reached");
   // Going back takes nothing away.
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 0));
-  await drawn(page);
+  await seek(page, 0);
+  await idle(page);
   assert.equal(await verdict(page), reached);
   await press(page, "list");
   const entry = page.locator("[data-item=lose-a-write]");
@@ -246,15 +246,12 @@ test("a challenge is reached by hand, counted at its action, and remembered", as
 test("a rule that was switched off by hand makes a goal not count", async () => {
   const { page, calm } = await lesson("two-leaders");
   await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    const timer = (node) => app.frame.nodes[node].timers.find(({ name }) => name === "election").timer;
-    for (const rule of ["pre-vote", "election-needs-majority"]) app.setRule(rule, false);
-    app.act({ type: "fire", node: 1, timer: timer(1) });
+    const timer = (node) => probe.frame.nodes[node].timers.find(({ name }) => name === "election").timer;
+    for (const rule of ["pre-vote", "election-needs-majority"]) probe.act({ type: "rule", rule, on: false });
+    probe.act({ type: "fire", node: 1, timer: timer(1) });
   });
-  await drawn(page);
-  const leaders = await page.evaluate(
-    () => globalThis.consensusPlayground.frame.nodes.filter(({ view }) => view.shape === "double").length,
-  );
+  await idle(page);
+  const leaders = await page.evaluate(() => probe.frame.nodes.filter(({ view }) => view.shape === "double").length);
   assert.equal(leaders, 2, "two nodes lead");
   assert.match(await verdict(page), /^Not reached yet/);
   calm();
@@ -274,7 +271,7 @@ test("every challenge's stored run is shown and reaches its goal, and counts as 
     await page.waitForFunction(() =>
       document.querySelector(".lesson-verdict")?.textContent?.startsWith("A stored run"),
     );
-    await page.evaluate(() => globalThis.consensusPlayground.seek(0, 1e9));
+    await seek(page, 1e9);
     await page.locator(".lesson-verdict.ok").waitFor();
     assert.match(await verdict(page), /^A stored run is shown: it reaches the goal at step \d+\.$/, id);
   }
@@ -294,8 +291,8 @@ test("every lesson is led from its first sentence to its last, and is done then"
     while ((await page.locator("[data-lesson=next]").getAttribute("aria-disabled")) === "false") {
       const { index } = await state(page);
       await press(page, "next");
-      await page.waitForFunction((before) => globalThis.consensusPlayground.frame.cursor.index > before, index);
-      await drawn(page);
+      await page.waitForFunction((before) => probe.frame.cursor.index > before, index);
+      await idle(page);
       const words = await say(page);
       assert.ok(!said.has(words), `${id}: “${words}” twice`);
       said.add(words);
@@ -402,7 +399,7 @@ test("without storage the course works and forgets", async () => {
 
 test("a challenge that is only looked at does not take the place of somebody's own work", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-7", { ...STILL, clock: true });
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "crash", node: 0 }));
+  await act(page, { type: "crash", node: 0 });
   await keptWorks(page);
   const kept = await works(page);
   await page.getByRole("button", { name: "Course", exact: true }).click();

@@ -4,9 +4,12 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { after, before, test } from "node:test";
+import { siteFolder } from "./files.mjs";
+import { idle, until } from "./idle.mjs";
+import { comparisonReady, ready } from "./internals.mjs";
 import { launch, showPanel } from "./lib.mjs";
 
-const SITE = process.env.PLAYGROUND_DIST ?? "target/xtask/dist";
+const SITE = siteFolder();
 const TYPES = {
   ".html": "text/html",
   ".js": "text/javascript",
@@ -18,7 +21,7 @@ const TYPES = {
 
 /** The files below a folder of the server: files by their paths. @type {Map<string, Map<string, Buffer>>} */
 const sites = new Map();
-let server, browser, origin, address, present;
+let server, browser, origin, address, present, small;
 let isOff = false;
 before(async () => {
   assert.ok(existsSync(join(SITE, "sw.js")), `${SITE} holds no site; write it with cargo xtask dist --out ${SITE}`);
@@ -29,6 +32,7 @@ before(async () => {
       .filter((path) => !/^consensus-playground/.test(path))
       .map((path) => [path.replaceAll("\\", "/"), readFileSync(join(SITE, path))]),
   );
+  small = withOneScenario(present);
   sites.set("/some/where/", present);
   browser = await launch();
   server = createServer((request, response) => {
@@ -60,9 +64,9 @@ test("a scenario's page and a lesson's has its title and leads to it; a frame wo
   page.on("response", (response) => response.status() >= 400 && missing.push(response.url()));
   const list = JSON.parse(present.get(`${versionOf(present)}/pkg/scenarios.json`));
   for (const { id } of list) assert.ok(existsSync(join(SITE, "s", id, "index.html")), id);
-  const small = readFileSync(join(SITE, "s", list[0].id, "index.html"), "utf8");
-  assert.match(small, /<meta name="description" content="[^"]{20,}">/);
-  // As the test step has them drawn (xtask/src/test.rs).
+  const first = readFileSync(join(SITE, "s", list[0].id, "index.html"), "utf8");
+  assert.match(first, /<meta name="description" content="[^"]{20,}">/);
+  // As the test step has them drawn (xtask/src/dist.rs).
   for (const id of ["raft/figure-8", "gossip/hundred-nodes"]) {
     const png = readFileSync(join(SITE, "s", id, "picture.png"));
     assert.deepEqual([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)], ["PNG", 1200, 630]);
@@ -89,12 +93,12 @@ test("a scenario's page and a lesson's has its title and leads to it; a frame wo
       assert.ok(existsSync(join(SITE, "l", id, "index.html")), id);
   }
   await page.goto(`${address}l/election/`);
-  await page.waitForFunction(() => globalThis.consensusPlayground?.lessonTitle);
+  await page.locator(".lesson").waitFor();
   assert.equal(new URL(page.url()).search, "?lesson=election");
-  assert.equal(await page.evaluate(() => globalThis.consensusPlayground.scenarioId), "raft/leader-election");
+  assert.equal(await page.evaluate(() => probe.scenarioId), "raft/leader-election");
   await page.goto(`${address}s/${list[0].id}/`);
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
-  assert.equal(await page.evaluate(() => globalThis.consensusPlayground.scenarioId), list[0].id);
+  await ready(page);
+  assert.equal(await page.evaluate(() => probe.scenarioId), list[0].id);
   assert.equal(new URL(page.url()).search, `?scenario=${list[0].id}`);
   await page.goto(`${address}embed/?scenario=${list[0].id}`);
   await page.waitForFunction(() => document.querySelector("consensus-playground")?.state);
@@ -118,9 +122,21 @@ function another(site, name) {
   );
 }
 
+/** This site with its first scenario alone: caching hundreds of them is most of the time that a visit takes. */
+function withOneScenario(site) {
+  const isKept = (path) => !/(^|\/)scenarios\//.test(path) || path.endsWith("/raft/leader-election.txt");
+  const shorter = (_, files) =>
+    `const FILES = ${JSON.stringify(Object.fromEntries(Object.entries(JSON.parse(files)).filter(([path]) => isKept(path))))};`;
+  const worker = site
+    .get("sw.js")
+    .toString()
+    .replace(/^const FILES = (.*);$/m, shorter);
+  return new Map([...site].filter(([path]) => isKept(path))).set("sw.js", Buffer.from(worker));
+}
+
 /** Waits until a page runs, and says which versions its files are of. */
 async function running(page) {
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(page);
   return page.evaluate(() => [
     ...new Set(
       [
@@ -139,7 +155,7 @@ async function kept(page, version) {
       const { active, installing, waiting } = await navigator.serviceWorker.ready;
       return names.some((each) => each.endsWith(name)) && active.state === "activated" && !installing && !waiting;
     }, version);
-  while (!(await isKept())) await page.waitForTimeout(100);
+  await until(page, isKept);
 }
 
 test("after the first visit it needs no network: neither the pages, nor those of scenarios and lessons, nor the frame", async () => {
@@ -158,12 +174,12 @@ test("after the first visit it needs no network: neither the pages, nor those of
     ]) {
       await page.goto(address + query);
       await running(page);
-      if (protocol) assert.equal(await page.evaluate(() => globalThis.consensusPlayground.about.protocol), protocol);
+      if (protocol) assert.equal(await page.evaluate(() => probe.about.protocol), protocol);
     }
     await page.goto(`${address}l/election/`);
-    await page.waitForFunction(() => globalThis.consensusPlayground?.lessonTitle);
+    await page.locator(".lesson").waitFor();
     await page.goto(`${address}compare.html`);
-    await page.waitForFunction(() => globalThis.consensusComparison?.columns[0].frame);
+    await comparisonReady(page);
     await page.goto(`${address}embed/?scenario=raft/figure-8`);
     await page.waitForFunction(() => document.querySelector("consensus-playground")?.state);
   } finally {
@@ -194,19 +210,23 @@ const UPLOADS = {
 
 for (const [name, mix] of Object.entries(UPLOADS)) {
   test(`a visit during an upload sees one version, and ends with the new one: ${name}`, async () => {
-    const next = another(present, "b");
+    const next = another(small, "b");
     const folder = `/${name.replaceAll(" ", "-")}/`;
-    sites.set(folder, new Map(mix(present, next)));
+    sites.set(folder, new Map(mix(small, next)));
     const context = await browser.newContext({ locale: "zh-CN" });
     const page = await context.newPage();
     await page.goto(origin + folder);
     const isWhole = name.startsWith("the list");
-    if (isWhole) assert.deepEqual(await running(page), [versionOf(present)]);
+    if (isWhole) assert.deepEqual(await running(page), [versionOf(small)]);
     else await page.getByText(/演练场的一部分尚未到达|正在更新版本/).waitFor();
-    // The attempt to cache it is given up: one that begins anew may be on its way meanwhile.
-    const names = () => page.evaluate(() => caches.keys()).catch(() => null);
-    for (let empty = 0; empty < 3; empty = (await names())?.length === 0 ? empty + 1 : 0)
-      await page.waitForTimeout(100);
+    // The attempt to cache it is given up. The page may reload itself meanwhile.
+    const isGivenUp = async () =>
+      !(await navigator.serviceWorker.getRegistration())?.installing && (await caches.keys()).length === 0;
+    await until(page, () =>
+      idle(page)
+        .then(() => page.evaluate(isGivenUp))
+        .catch(() => false),
+    );
     sites.set(folder, next);
     // It comes by itself, or with the next visit where one could work meanwhile.
     const again = page.getByRole("button", { name: "重试" });
@@ -227,7 +247,7 @@ for (const [name, mix] of Object.entries(UPLOADS)) {
 
 test("two sites of one origin keep their own, whatever the other does; an open page keeps its version", async () => {
   const [one, two] = ["/", "/below/"].map((folder) => `/two${folder}`);
-  for (const folder of [two, one]) sites.set(folder, present);
+  for (const folder of [two, one]) sites.set(folder, small);
   const context = await browser.newContext();
   const [first, second] = [await context.newPage(), await context.newPage()];
   // The caches of version 0.1.0, of both.
@@ -245,11 +265,11 @@ test("two sites of one origin keep their own, whatever the other does; an open p
     [second, two],
   ]) {
     await page.goto(origin + folder);
-    await kept(page, versionOf(present));
+    await kept(page, versionOf(small));
     await page.reload();
     await running(page);
   }
-  sites.set(one, another(present, "c"));
+  sites.set(one, another(small, "c"));
   const visitor = await context.newPage();
   await visitor.goto(origin + one);
   await kept(visitor, versionOf(sites.get(one)));
@@ -258,19 +278,19 @@ test("two sites of one origin keep their own, whatever the other does; an open p
   assert.deepEqual(
     names.sort(),
     [
-      `consensus-playground ${one} ${versionOf(present)}`,
+      `consensus-playground ${one} ${versionOf(small)}`,
       `consensus-playground ${one} ${versionOf(sites.get(one))}`,
-      `consensus-playground ${two} ${versionOf(present)}`,
+      `consensus-playground ${two} ${versionOf(small)}`,
       `consensus-playground-${"1".repeat(16)}`,
     ].sort(),
   );
   await showPanel(first, "share");
   await first.locator("#panel-share .copy-field").first().waitFor();
-  assert.deepEqual(await running(first), [versionOf(present)]);
+  assert.deepEqual(await running(first), [versionOf(small)]);
   isOff = true;
   try {
     await second.reload();
-    assert.deepEqual(await running(second), [versionOf(present)]);
+    assert.deepEqual(await running(second), [versionOf(small)]);
     await first.reload();
     assert.deepEqual(await running(first), [versionOf(sites.get(one))]);
   } finally {

@@ -2,8 +2,11 @@
 // hosts as strict and as strange as they come.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { checkout } from "./files.mjs";
 import { ask, breakCore, ELEMENT, framed, frameOpened, opened, SCENARIO, stateOf, useHost, visit } from "./host.mjs";
-import { browser, drawn, server, watchShifts } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { browser, hold, server, watchShifts } from "./lib.mjs";
 
 useHost();
 
@@ -51,7 +54,7 @@ test("a strict Content-Security-Policy has nothing against it", async () => {
   assert.equal((await page.locator(ELEMENT).boundingBox()).height, 360);
   const { index } = await stateOf(page);
   await page.locator(ELEMENT).getByRole("button", { name: "One step forward" }).click();
-  await drawn(page);
+  await idle(page);
   assert.equal((await stateOf(page)).index, index + 1);
   calm();
   await page.close();
@@ -73,7 +76,7 @@ test("taken out it is freed, moved it goes on, put in again it opens again", asy
   assert.equal((await stateOf(page)).index, 3);
   await page.evaluate((name) => document.querySelector(name).step(), ELEMENT);
   await page.evaluate((name) => document.querySelector("#two").append(document.querySelector(name)), ELEMENT);
-  await drawn(page);
+  await idle(page);
   assert.equal((await stateOf(page)).index, 4, "moved, it is the same run");
   await page.evaluate((name) => {
     globalThis.kept = document.querySelector(name);
@@ -89,7 +92,8 @@ test("taken out it is freed, moved it goes on, put in again it opens again", asy
     async ([name, scenario]) => {
       for (let round = 0; round < 5; round++) {
         document.body.innerHTML = `<p><${name} scenario="${scenario}" loading="eager"></${name}></p>`;
-        await new Promise((resolve) => setTimeout(resolve, round * 15));
+        // Each is interrupted at a later stage of its start.
+        for (let frame = 0; frame < round; frame++) await new Promise(requestAnimationFrame);
       }
     },
     [ELEMENT, SCENARIO],
@@ -159,10 +163,10 @@ test("its colours are those of the page around, and follow it", async () => {
     assert.equal(await inside(page), expected, name);
     if (name === "declared") {
       await page.evaluate(() => (document.documentElement.style.colorScheme = "light"));
-      await drawn(page);
+      await idle(page);
       assert.equal(await inside(page), light, "the page's switch is followed");
       await page.evaluate((one) => document.querySelector(one).setAttribute("theme", "dark"), ELEMENT);
-      await drawn(page);
+      await idle(page);
       assert.equal(await inside(page), dark, "the attribute wins");
     }
     calm();
@@ -251,17 +255,8 @@ test("a frame asks for all that it needs before its own script runs, and its fir
   const page = await browser.newPage({ viewport: { width: 700, height: 460 }, colorScheme: "light" });
   const fetched = new Set();
   page.on("request", (request) => fetched.add(new URL(request.url()).pathname));
-  const held = new Map();
-  const hold = (name) =>
-    page.route(`**/${name}`, (route) => new Promise((resolve) => held.set(name, resolve)).then(() => route.continue()));
-  const until = (name) =>
-    page
-      .waitForFunction(() => true)
-      .then(async () => {
-        while (!held.has(name)) await page.waitForTimeout(20);
-      });
-  await hold("frame.js");
-  await hold("consensus_playground_bg.wasm");
+  const script = await hold(page, "frame.js");
+  const core = await hold(page, "consensus_playground_bg.wasm");
   await watchShifts(page);
   await page.goto(`${server.address}embed/?scenario=${SCENARIO}&lang=zh&theme=dark`, { waitUntil: "commit" });
   const words = page.locator("#first p:visible");
@@ -272,23 +267,22 @@ test("a frame asks for all that it needs before its own script runs, and its fir
     await page.evaluate(() => getComputedStyle(document.querySelector("main")).backgroundColor),
     "rgb(21, 22, 26)",
   );
-  await until("frame.js");
-  await until("consensus_playground_bg.wasm");
+  await Promise.all([script.requested, core.requested]);
   const ahead = new Set(fetched);
-  held.get("frame.js")();
+  script.release();
   // Before the core has come it says what it will be, in the scenario's own words.
   await page.locator(ELEMENT).locator(".title").filter({ hasText: "领导者选举" }).waitFor();
   assert.match(await page.locator(ELEMENT).locator(".sentence").innerText(), /五个节点/);
   assert.equal(await page.locator(ELEMENT).getByRole("button", { name: "播放" }).isDisabled(), true);
   assert.equal(await words.count(), 1);
-  held.get("consensus_playground_bg.wasm")();
+  core.release();
   await page.waitForFunction(
     (name) => document.querySelector(name).state && !document.querySelector("#first"),
     ELEMENT,
   );
   const later = [...fetched].filter((path) => !ahead.has(path) && !/words|zh/.test(path));
   assert.deepEqual(later, [], "asked for only by what came before");
-  await drawn(page);
+  await idle(page);
   const shifted = await page.evaluate(() => globalThis.shifted);
   assert.ok(shifted < 0.02, `it jumps by ${shifted}`);
   await page.close();
@@ -315,7 +309,7 @@ test("the picture stands still from one sentence to the next, whatever their len
       const rows = [];
       for (let index = 0; index < 90; index += 9) {
         for (const run of document.querySelectorAll(name)) run.seek(index);
-        for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+        await pendingWork.idle();
         for (const { shadowRoot } of document.querySelectorAll(name)) {
           const part = (kind) => shadowRoot.querySelector(kind);
           const [words, bar] = [part(".saying").getBoundingClientRect(), part(".frame > .bar").getBoundingClientRect()];
@@ -346,10 +340,7 @@ test("a poster stays until the picture is drawn, and the focus is not lost", asy
     "poster",
     `<${ELEMENT} scenario="${SCENARIO}" loading="click" poster="${poster}"></${ELEMENT}>`,
   );
-  let letCore;
-  await page.route("**/consensus_playground_bg.wasm", (route) =>
-    new Promise((resolve) => (letCore = resolve)).then(() => route.continue()),
-  );
+  const core = await hold(page, "consensus_playground_bg.wasm");
   const run = page.locator(ELEMENT);
   await run.getByRole("button", { name: "Play" }).press("Enter");
   await run.locator(".title").filter({ hasText: "Leader election" }).waitFor({ state: "attached" });
@@ -361,7 +352,7 @@ test("a poster stays until the picture is drawn, and the focus is not lost", asy
       return { x: x + 1, y: y + 1, width: width - 2, height: height - 2 };
     }),
   );
-  letCore();
+  core.release();
   await opened(page);
   await run.locator(".offer").waitFor({ state: "detached" });
   assert.match(
@@ -409,11 +400,12 @@ test("what stands between its tags is for those without scripts", async () => {
 });
 
 test("it can be imported where there is no document", async () => {
+  const folder = pathToFileURL(`${await checkout()}/pkg/embed/`);
   for (const name of ["element.js", "auto.js"]) {
-    const module = await import(new URL(`../../pkg/embed/${name}`, import.meta.url));
+    const module = await import(new URL(name, folder));
     assert.equal(typeof module, "object");
   }
-  const { define, ConsensusPlayground } = await import(new URL("../../pkg/embed/element.js", import.meta.url));
+  const { define, ConsensusPlayground } = await import(new URL("element.js", folder));
   define();
   assert.ok(ConsensusPlayground.observedAttributes.includes("scenario"));
 });
@@ -448,7 +440,7 @@ test("a defect in one leaves the others running, and each comes back where it wa
     // Only the request at the moment of the defect is lost.
     for (let step = 0; step < 3; step++) {
       await page.evaluate(([name, place]) => document.querySelectorAll(name)[place].step(), [ELEMENT, at]);
-      await drawn(page);
+      await idle(page);
       seen.push((await stateOf(page, at)).index);
     }
     assert.ok(seen[0] >= index && seen[2] > seen[0] && seen[2] <= index + 3, `element ${at} went on by ${seen}`);

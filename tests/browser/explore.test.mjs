@@ -2,7 +2,19 @@
 // workers, the page stays as it is.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, drawn, open, server, showPanel, state, useBrowser } from "./lib.mjs";
+import { idle, until } from "./idle.mjs";
+import { act, openText, pause, state } from "./internals.mjs";
+import {
+  assertWorkersDoIt,
+  browser,
+  open,
+  runTitle,
+  server,
+  showPanel,
+  stepForward,
+  titled,
+  useBrowser,
+} from "./lib.mjs";
 
 useBrowser();
 
@@ -21,10 +33,8 @@ async function exploring(text, options = {}) {
   if (cores)
     await page.evaluate((count) => Object.defineProperty(navigator, "hardwareConcurrency", { value: count }), cores);
   await page.evaluate(async (source) => {
-    const app = globalThis.consensusPlayground;
-    await app.openText(source);
-    app.pause();
-    app.seek(0, 0);
+    await probe.openText(source);
+    probe.seek(0);
   }, text);
   await showPanel(page, "explore");
   await panel(page).locator("button[type=submit]").waitFor();
@@ -64,18 +74,16 @@ test("a rule is switched off, the run that breaks it is found, played, and linke
   assert.equal(lines.length, 6, lines.join("\n"));
   const link = await panel(page).getByRole("textbox", { name: "Link to the run" }).inputValue();
   // It plays by itself, up to where the invariant breaks, and says what it is about.
-  await page.waitForFunction((length) => globalThis.consensusPlayground.frame.cursor.index === length, lines.length);
+  await page.waitForFunction((length) => probe.frame.cursor.index === length, lines.length);
   assert.match(await reasonShown(page), /^Both n\d and n\d became leader of term 1\./);
-  const title = await page.evaluate(() => globalThis.consensusPlayground.about.title.en);
+  const title = await runTitle(page).textContent();
   assert.equal(title, "Without the rule “vote once per term”");
-  const checks = await page.evaluate(() =>
-    globalThis.consensusPlayground.frame.checks.filter(({ violated }) => violated),
-  );
+  const checks = await page.evaluate(() => probe.frame.checks.filter(({ violated }) => violated));
   assert.deepEqual(
     checks.map(({ id }) => id),
     ["election-safety"],
   );
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
+  await pause(page);
   // A search from there says that this is broken already.
   assert.match(
     await panel(page).locator(".explore-form").innerText(),
@@ -84,10 +92,7 @@ test("a rule is switched off, the run that breaks it is found, played, and linke
   const played = await state(page);
   await page.evaluate((address) => (location.hash = new URL(address).hash), link);
   await page.waitForFunction(
-    () =>
-      globalThis.consensusPlayground.divergence === undefined &&
-      globalThis.consensusPlayground.frame.cursor.index > 0 &&
-      !globalThis.consensusPlayground.playing,
+    () => probe.core.divergence() === undefined && probe.frame.cursor.index > 0 && !probe.playing,
   );
   assert.equal((await state(page)).fingerprint, played.fingerprint, "the link leads to the same run");
   calm();
@@ -104,17 +109,15 @@ test("figure 8 of Raft, with all that it takes, is found by one button", async (
   );
   const began = Date.now();
   await hunts.getByRole("button", { name: "Find this run and play it" }).click();
-  await page.waitForFunction(() => globalThis.consensusPlayground.frame.cursor.length === 18, undefined, {
+  await page.waitForFunction(() => probe.frame.cursor.length === 18, undefined, {
     timeout: 120_000,
   });
   context.diagnostic(`found and playing ${Date.now() - began} ms after the button`);
   assert.equal(await states(page), 52_598, "as many states as the native library looks at");
-  await page.waitForFunction(() => globalThis.consensusPlayground.frame.cursor.index === 18, undefined, {
+  await page.waitForFunction(() => probe.frame.cursor.index === 18, undefined, {
     timeout: 60_000,
   });
-  const checks = await page.evaluate(() =>
-    globalThis.consensusPlayground.frame.checks.filter(({ violated }) => violated).map(({ id }) => id),
-  );
+  const checks = await page.evaluate(() => probe.frame.checks.filter(({ violated }) => violated).map(({ id }) => id));
   assert.ok(checks.includes("leader-completeness"), checks.join());
   // The form shows what was asked, to be changed.
   const form = panel(page).locator(".explore-form");
@@ -128,12 +131,12 @@ test("figure 8 of Raft, with all that it takes, is found by one button", async (
 
 test("the work that a found run takes the place of is kept, and one click away", async () => {
   const { page, calm } = await exploring("protocol raft\nnodes 5\ntitle Mine\n");
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "crash", node: 1 }));
+  await act(page, { type: "crash", node: 1 });
   await panel(page).locator(".explore-hunts").getByRole("button", { name: "Find this run and play it" }).click();
   await result(page, /^Found/);
   await page.getByRole("button", { name: "Back to my last run" }).click();
-  await page.waitForFunction(() => globalThis.consensusPlayground.about.title.en === "Mine");
-  await drawn(page);
+  await titled(page, "Mine");
+  await idle(page);
   assert.equal(await panel(page).getByRole("button", { name: "Back to the start of the search" }).count(), 0);
   assert.equal((await state(page)).index, 1);
   calm();
@@ -158,7 +161,7 @@ test("of a rule that no invariant protects it is told, in the page's language, w
     /^n1 last-answer .*\nn1 operations-open 0\nn3 value x absent\n/,
   );
   // A run that is known, of a property that is none of the invariants, with timers called by their Chinese names.
-  await page.evaluate(() => globalThis.consensusPlayground.openText("protocol multi_paxos\n"));
+  await openText(page, "protocol multi_paxos\n");
   await hunts.getByLabel("关闭").selectOption("back-off");
   assert.match(await hunts.innerText(), /被违反\s+一切恢复后仍得不到答复的客户端/);
   const afterClick = await hunts.getByRole("button", { name: "找到这个运行并播放" }).evaluate((button) => {
@@ -205,8 +208,7 @@ test("a guided search finds a violation that it does not call a shortest one", a
   );
   await panel(page).getByRole("button", { name: "Play it", exact: true }).click();
   await page.waitForFunction(
-    () =>
-      globalThis.consensusPlayground.frame.checks.some(({ id, violated }) => id === "durable-committed" && violated),
+    () => probe.frame.checks.some(({ id, violated }) => id === "durable-committed" && violated),
     undefined,
     { timeout: 60_000 },
   );
@@ -264,7 +266,7 @@ test("a history that is not linearizable, and a client that nobody answers, are 
 async function backToWhereItBegan(page, index) {
   await panel(page).getByRole("button", { name: "Back to the start of the search" }).click();
   await page.waitForFunction((begun) => {
-    const { frame, playing } = globalThis.consensusPlayground;
+    const { frame, playing } = probe;
     return frame.cursor.index === begun && frame.cursor.length > begun && !playing;
   }, index);
 }
@@ -276,7 +278,7 @@ test("a run after which nobody is answered is played from where it was searched"
   await panel(page).getByRole("button", { name: "Explore", exact: true }).click();
   await result(page, /^Found/);
   // Later actions belong to the run, too, but it begins where the search did.
-  await page.waitForFunction(() => globalThis.consensusPlayground.frame.cursor.length > 0);
+  await page.waitForFunction(() => probe.frame.cursor.length > 0);
   await backToWhereItBegan(page, 0);
   calm();
   await page.close();
@@ -292,7 +294,7 @@ test("what is found in one scenario stays its own when another is opened meanwhi
     document.querySelector("#panel-explore .explore-form button[type=submit]").click();
     // Not before the other one is open.
     document.querySelector('#panel-explore [data-do="pause"]').click();
-    await globalThis.consensusPlayground.openText("protocol paxos\ntitle Other\n");
+    await probe.openText("protocol paxos\ntitle Other\n");
     document.querySelector('#panel-explore [data-do="pause"]').click();
   });
   await result(page, /^Found/);
@@ -301,9 +303,9 @@ test("what is found in one scenario stays its own when another is opened meanwhi
   assert.match(words, /Violated: durable committed\. What is committed is on the disks of a majority\./);
   // It does not take the place of what was opened, until it is asked to.
   await page.clock.runFor(300);
-  assert.equal(await page.evaluate(() => globalThis.consensusPlayground.about.title.en), "Other");
+  assert.equal(await runTitle(page).textContent(), "Other");
   await panel(page).getByRole("button", { name: "Play it", exact: true }).click();
-  await page.waitForFunction(() => globalThis.consensusPlayground.about.title.en === "Counted alone");
+  await titled(page, "Counted alone");
   calm();
   await page.close();
 });
@@ -322,13 +324,10 @@ test("a found run can be had with all that changes in it, and what was counted s
   // Whoever is sent it reads what it shows, and at its end why.
   const link = await panel(page).getByRole("textbox", { name: "Link to the run" }).inputValue();
   const reader = await open(browser, server.address, new URL(link).hash);
-  await reader.page.waitForFunction(() => globalThis.consensusPlayground.frame.cursor.index === 3, undefined, {
+  await reader.page.waitForFunction(() => probe.frame.cursor.index === 3, undefined, {
     timeout: 60_000,
   });
-  assert.equal(
-    await reader.page.evaluate(() => globalThis.consensusPlayground.about.title.en),
-    "A run that breaks “durable committed”",
-  );
+  assert.equal(await runTitle(reader.page).textContent(), "A run that breaks “durable committed”");
   assert.match(await reasonShown(reader.page), /^“T1 blank” is committed at place 1, but only 1 of 3 disks hold it\./);
   reader.calm();
   await reader.page.close();
@@ -341,10 +340,9 @@ test("a found run can be had with all that changes in it, and what was counted s
 test("from the moment shown on: what was done so far stays before what is found", async () => {
   const { page, calm } = await exploring(SMALL);
   await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.seek(0, 0);
-    for (let step = 0; step < 12; step++) app.step(1);
-    app.setRule("commit-needs-majority", false);
+    probe.seek(0);
+    for (let step = 0; step < 12; step++) probe.step();
+    probe.act({ type: "rule", rule: "commit-needs-majority", on: false });
   });
   const { index, fingerprint } = await state(page);
   await budget(page, { operations: 1, timers: 0, crashes: 1 });
@@ -352,15 +350,15 @@ test("from the moment shown on: what was done so far stays before what is found"
   await result(page, /^Found/);
   const found = await panel(page).locator(".explore-run li").count();
   // It plays by itself, since the moment that it was searched from was still shown; and it leads back there.
-  await page.waitForFunction((length) => globalThis.consensusPlayground.frame.cursor.length === length, index + found);
-  await page.waitForFunction((length) => globalThis.consensusPlayground.frame.cursor.index === length, index + found, {
+  await page.waitForFunction((length) => probe.frame.cursor.length === length, index + found);
+  await page.waitForFunction((length) => probe.frame.cursor.index === length, index + found, {
     timeout: 60_000,
   });
   await backToWhereItBegan(page, index);
   assert.equal((await state(page)).fingerprint, fingerprint);
   await page.getByRole("button", { name: "Back to my last run" }).first().waitFor();
   await panel(page).getByRole("button", { name: "Play it", exact: true }).click();
-  await page.waitForFunction((length) => globalThis.consensusPlayground.frame.cursor.index === length, index + found, {
+  await page.waitForFunction((length) => probe.frame.cursor.index === length, index + found, {
     timeout: 60_000,
   });
   calm();
@@ -393,7 +391,7 @@ test("a goal is reached, and one that cannot be read is told", async () => {
   assert.match(await panel(page).innerText(), /This can happen: two candidates at once/);
   await page.waitForFunction(
     () => {
-      const { index, length } = globalThis.consensusPlayground.frame.cursor;
+      const { index, length } = probe.frame.cursor;
       return length > 0 && index === length;
     },
     undefined,
@@ -425,39 +423,16 @@ async function searching(page) {
 }
 /** Waits until the browser has ended every worker, which it does in its own time. */
 async function noWorkers(page) {
-  for (let look = 0; page.workers().length > 0 && look < 200; look++) await page.waitForTimeout(50);
-  assert.equal(page.workers().length, 0);
+  await until(page, () => page.workers().length === 0);
 }
 const states = async (page) =>
   Number((await panel(page).locator('.explore-facts [data-key="states"] dd').innerText()).replace(/\D/g, ""));
 
-test("a search is paused, goes on and is stopped, and the page keeps drawing meanwhile", async (context) => {
-  const { page, calm } = await exploring(LARGE, { hasAllFrames: true });
+test("a search is paused, goes on and is stopped, and the page keeps drawing meanwhile", async () => {
+  const { page, calm } = await exploring(LARGE);
   const mine = await state(page);
   await searching(page);
-  // Frames are counted, not timed: between two of the search's tidings, five a second at most, the page
-  // draws several. A search that held up the page would leave it one for each of its slices.
-  const { frames, tidings } = await page.evaluate(
-    () =>
-      new Promise((resolve) => {
-        const shown = document.querySelector('.explore-facts [data-key="states"] dd');
-        let counted = -1,
-          last = shown.textContent,
-          drawn = 0;
-        const frame = () => {
-          drawn++;
-          if (shown.textContent !== last) {
-            last = shown.textContent;
-            if (++counted === 0) drawn = 0;
-          }
-          if (counted < 10) requestAnimationFrame(frame);
-          else resolve({ frames: drawn, tidings: counted });
-        };
-        requestAnimationFrame(frame);
-      }),
-  );
-  context.diagnostic(`${frames} frames between ${tidings} tidings`);
-  assert.ok(frames >= 4 * tidings, `${frames} frames between ${tidings} tidings`);
+  await assertWorkersDoIt(page, () => states(page));
   // The bar moves though no budget has been searched to its end.
   const share = await panel(page)
     .locator("progress")
@@ -476,8 +451,7 @@ test("a search is paused, goes on and is stopped, and the page keeps drawing mea
           .workers()
           .map((worker) => worker.evaluate(() => new Promise((resolve) => setTimeout(resolve))).catch(() => {})),
       );
-    // The panel shows a count within 200 ms, which are twelve frames.
-    for (let round = 0; round < 5; round++) await drawn(page);
+    await idle(page);
   };
   // The slice that was under way is told; then the count stands still.
   await turns();
@@ -503,7 +477,7 @@ test("a search is paused, goes on and is stopped, and the page keeps drawing mea
 });
 
 test("workers that die leave a partial result and a page as it was", async () => {
-  const { page } = await exploring(LARGE, { hasAllFrames: true });
+  const { page } = await exploring(LARGE);
   const mine = await state(page);
   await searching(page);
   for (const worker of page.workers()) {
@@ -520,7 +494,7 @@ test("workers that die leave a partial result and a page as it was", async () =>
   await noWorkers(page);
   assert.deepEqual(await state(page), mine);
   assert.equal(await page.locator("#trouble:not([hidden])").count(), 0);
-  await page.evaluate(() => globalThis.consensusPlayground.step(1));
+  await stepForward(page);
   assert.equal((await state(page)).index, mine.index + 1);
   await page.close();
 });
@@ -529,7 +503,7 @@ test("the graph around a moment is walked by hand, with reasons for what is impo
   const { page, calm } = await exploring(SMALL, { query: "?lang=zh", tab: "探索" });
   const graph = panel(page).locator(".explore-around");
   await graph.getByRole("button", { name: "n1 的定时器到期：选举" }).press("Enter");
-  await page.waitForFunction(() => globalThis.consensusPlayground.frame.cursor.index === 1);
+  await page.waitForFunction(() => probe.frame.cursor.index === 1);
   assert.match((await state(page)).last, /^n1 的定时器到期：选举/);
   await graph
     .getByRole("button", { name: /^送达 n1 → n2/ })
@@ -540,7 +514,7 @@ test("the graph around a moment is walked by hand, with reasons for what is impo
   assert.equal(await impossible.getByRole("button").getAttribute("aria-disabled"), "true");
   assert.ok((await impossible.locator(".quiet").innerText()).length > 3);
   await graph.getByRole("button", { name: /^返回/ }).click();
-  await page.waitForFunction(() => globalThis.consensusPlayground.frame.cursor.index === 0);
+  await page.waitForFunction(() => probe.frame.cursor.index === 0);
   calm();
   await page.close();
 });
@@ -561,7 +535,7 @@ test("nothing overflows on a phone", async () => {
   await result(page, /^Found/);
   await page.waitForFunction(() => {
     const { top, bottom } = document.getElementById("stage").getBoundingClientRect();
-    return globalThis.consensusPlayground.frame.cursor.length > 0 && top >= -1 && bottom <= innerHeight + 1;
+    return probe.frame.cursor.length > 0 && top >= -1 && bottom <= innerHeight + 1;
   });
   calm();
   await page.close();

@@ -5,12 +5,14 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { siteFolder } from "./files.mjs";
+import { comparisonReady, openText, ready, seekEnd } from "./internals.mjs";
 import { launch, showPanel, unfold } from "./lib.mjs";
 
-const SITE = process.env.PLAYGROUND_DIST ?? "target/xtask/dist";
+const SITE = siteFolder();
 const FILE = resolve(SITE, "consensus-playground.html");
 const ADDRESS = pathToFileURL(FILE).href;
-/** The target of its links; see Step::Browser in xtask/src/test.rs. */
+/** The target of its links; see TEST_ADDRESS in xtask/src/dist.rs. */
 const LINKS = "https://playground.example/";
 
 let browser;
@@ -19,8 +21,6 @@ before(async () => {
   browser = await launch();
 });
 after(() => browser?.close());
-
-const READY = () => globalThis.consensusPlayground?.frame ?? globalThis.consensusComparison?.columns[0].frame;
 
 /** Opens the file; whatever it asks for but itself is a complaint. */
 async function visit(rest = "", address = ADDRESS) {
@@ -33,7 +33,7 @@ async function visit(rest = "", address = ADDRESS) {
     if (!asked.startsWith(address) && !/^(blob|data):/.test(asked)) complaints.push(`left: ${asked}`);
   });
   await page.goto(address + rest);
-  await page.waitForFunction(READY);
+  await ready(page);
   return { page, calm: () => assert.deepEqual(complaints, []) };
 }
 
@@ -44,11 +44,10 @@ test("it opens from the disk, and holds every protocol and every scenario", asyn
   const list = JSON.parse(readFileSync("pkg/scenarios.json", "utf8"));
   const opened = await page.evaluate(
     async (ids) => {
-      const app = globalThis.consensusPlayground;
       const seen = new Set();
       for (const id of ids) {
-        await app.openScenario(id);
-        if (app.scenarioId === id) seen.add(app.about.protocol);
+        await probe.openScenario(id);
+        if (probe.scenarioId === id) seen.add(probe.about.protocol);
       }
       return [...seen];
     },
@@ -66,18 +65,14 @@ test("it opens from the disk, and holds every protocol and every scenario", asyn
 
 test("its workers judge and search", async () => {
   const { page, calm } = await visit("?scenario=quorum/stale-read");
-  await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.pause();
-    app.seek(app.frame.cursor.branch, app.frame.cursor.length);
-  });
+  await seekEnd(page);
   await showPanel(page, "consistency");
   await page
     .locator("#panel-consistency")
     .getByText(/Satisfies .*Sequential/)
     .waitFor();
   assert.ok(page.workers().length > 0, "beside the page");
-  await page.evaluate(() => globalThis.consensusPlayground.openText("protocol raft\nnodes 3\nclients 1\n"));
+  await openText(page, "protocol raft\nnodes 3\nclients 1\n");
   await showPanel(page, "rules");
   const rule = page.locator('#panel-rules [data-key="rule-vote-once-per-term"]');
   await rule.getByRole("switch").click();
@@ -100,8 +95,8 @@ test("links lead to a playground that others can open; they are opened here, too
   assert.ok(link.startsWith(`${LINKS}#v1.`), link);
   await page.goto(`${ADDRESS}${link.slice(link.indexOf("#"))}`);
   await page.reload();
-  await page.waitForFunction(READY);
-  assert.equal(await page.evaluate(() => globalThis.consensusPlayground.about.protocol), "raft");
+  await ready(page);
+  assert.equal(await page.evaluate(() => probe.about.protocol), "raft");
   calm();
   await page.close();
 });
@@ -145,13 +140,13 @@ test("the comparison is in it, and the way back", async () => {
   const { page, calm } = await visit("?scenario=raft/leader-crash&lang=en");
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await page.getByRole("menuitem", { name: /^Compare/ }).click();
-  await page.waitForFunction(() => globalThis.consensusComparison?.columns[1].frame);
+  await comparisonReady(page);
   await page.getByRole("navigation").getByRole("link").nth(1).click();
   await page.waitForFunction(() => new URLSearchParams(location.search).has("ready"));
   await page.reload();
-  await page.waitForFunction(() => globalThis.consensusComparison?.columns[1].frame);
+  await comparisonReady(page);
   await page.getByRole("link", { name: "Consensus Playground" }).click();
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(page);
   calm();
   await page.close();
 });

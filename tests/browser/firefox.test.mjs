@@ -8,8 +8,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { siteFolder } from "./files.mjs";
+import { installProbe } from "./internals.mjs";
 
-const FILE = join(process.env.PLAYGROUND_DIST ?? "target/xtask/dist", "consensus-playground.html");
 const firefox = [process.env.FIREFOX_PATH ?? "", "firefox-esr", "firefox"].find(
   (name) => name && !spawnSync(name, ["--version"]).error,
 );
@@ -18,12 +19,9 @@ const WAIT_MS = 120_000;
 /** Runs in the page: opens, judges, searches, shares, compares, and tells of each. */
 async function walk(tell) {
   const until = async (look) => {
-    for (const end = performance.now() + 60_000; performance.now() < end;) {
-      const found = look();
-      if (found) return found;
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
-    throw new Error(`nothing came of ${look}`);
+    // Nothing drives this browser, so there is no signal but the next frame. WAIT_MS ends a walk that is stuck.
+    while (!look()) await new Promise(requestAnimationFrame);
+    return look();
   };
   const show = async (name) => {
     const tab = () => document.querySelector(`[role=tab][aria-controls="panel-${name}"]`);
@@ -32,18 +30,17 @@ async function walk(tell) {
   };
   const panel = (name) => document.querySelector(`#panel-${name}`);
   if (new URLSearchParams(location.search).has("view")) {
-    await until(() => globalThis.consensusComparison?.columns[1].frame);
+    await until(() => probe.comparison.sides?.[1].frame);
     return tell("compared", "");
   }
-  const app = await until(() => globalThis.consensusPlayground?.frame && globalThis.consensusPlayground);
-  await app.openScenario("quorum/stale-read");
-  app.pause();
-  app.seek(0, app.frame.cursor.length);
+  await until(() => probe.frame);
+  await probe.openScenario("quorum/stale-read");
+  probe.seek(probe.frame.cursor.length);
   await show("consistency");
   await until(() => /Satisfies .*Sequential/.test(panel("consistency")?.innerText));
   await tell("judged", "");
-  await app.openText("protocol raft\nnodes 3\nclients 1\n");
-  app.pause();
+  await probe.openText("protocol raft\nnodes 3\nclients 1\n");
+  probe.pause();
   await show("explore");
   (await until(() => panel("explore")?.querySelector("button[type=submit]"))).click();
   await until(() => /states a second\s+[1-9]/.test(panel("explore").innerText));
@@ -76,9 +73,13 @@ test(
       image.src = "${origin}/" + word + "?text=" + encodeURIComponent(text);
     });
     addEventListener("error", (event) => tell("failed", event.message));
+    (${installProbe})();
     (${walk})(tell).catch((error) => tell("failed", String(error)));`;
     const copy = join(folder, "copy.html");
-    const file = readFileSync(FILE, "utf8").replace("img-src", `img-src ${origin}`);
+    const file = readFileSync(join(siteFolder(), "consensus-playground.html"), "utf8").replace(
+      "img-src",
+      `img-src ${origin}`,
+    );
     // The page's own script writes pages, too.
     const end = file.lastIndexOf("</body>");
     writeFileSync(copy, `${file.slice(0, end)}<script>${script}</script>${file.slice(end)}`);

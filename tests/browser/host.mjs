@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { after, before } from "node:test";
+import { until } from "./idle.mjs";
 import { browser, server, useBrowser } from "./lib.mjs";
 
 export const ELEMENT = "consensus-playground";
@@ -64,7 +65,7 @@ export const ask = (page, message) =>
   page.evaluate(
     (content) =>
       new Promise((resolve) => {
-        const id = Math.floor(performance.now() * 1000);
+        const id = (globalThis.questions = (globalThis.questions ?? 0) + 1);
         addEventListener("message", function hear({ data }) {
           if (data.event !== "answer" || data.id !== id) return;
           removeEventListener("message", hear);
@@ -79,17 +80,8 @@ export const ask = (page, message) =>
 
 /** Waits until a frame's run is open: its title is there before that. */
 export async function frameOpened(page) {
-  while (!(await ask(page, { command: "state" })).state) await page.waitForTimeout(20);
+  await until(page, async () => (await ask(page, { command: "state" })).state);
 }
 
-/** Lets the core of a page's runs panic: it comes through the door that the page's tests use. */
-export const breakCore = (page) =>
-  page.evaluate(async (address) => {
-    const { lastPanic, panicOnPurpose } = await import(`${address}pkg/embed/player.js`);
-    try {
-      panicOnPurpose();
-    } catch {
-      // That is what it is for. As in a player that meets one, the next call is none on what is lost.
-      lastPanic();
-    }
-  }, server.address);
+/** Lets the core of a page's runs panic. */
+export const breakCore = (page) => page.evaluate((address) => probe.panicEmbedded(address), server.address);

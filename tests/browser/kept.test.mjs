@@ -2,7 +2,8 @@
 // nothing more.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, keptWorks, open, server, useBrowser, works } from "./lib.mjs";
+import { act, ready } from "./internals.mjs";
+import { browser, keptWorks, open, server, titled, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
 
@@ -10,8 +11,7 @@ const STILL = { viewport: { width: 1400, height: 900 }, reducedMotion: "reduce" 
 
 /** A tab of a person's browser that stands still. */
 const tab = async (context, query, options = {}) => (await open(context, server.address, query, options)).page;
-const crash = (page, node) =>
-  page.evaluate((which) => globalThis.consensusPlayground.act({ type: "crash", node: which }), node);
+const crash = (page, node) => act(page, { type: "crash", node });
 const titles = async (page) => (await works(page)).map(({ title }) => title.en.split(":")[0].trim());
 
 test("two tabs keep their works beside each other, and two that go on from one do", async () => {
@@ -34,7 +34,7 @@ test("two tabs keep their works beside each other, and two that go on from one d
   const three = await tab(context, "?scenario=raft/leader-crash", { clock: true });
   await three.locator(".chooser").click();
   await three.locator(".own-run").filter({ hasText: "Figure 7" }).click();
-  await three.waitForFunction(() => globalThis.consensusPlayground.frame.nodes[2].status === "down");
+  await three.getByRole("button", { name: /^Node n3, .*crashed/ }).waitFor();
   await three.clock.runFor(1500);
   assert.equal((await works(three)).length, 2);
   await crash(three, 1);
@@ -73,7 +73,7 @@ test("what version 0.1.0 kept is offered by name, and the twenty last works stay
     );
   });
   await page.reload();
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(page);
   const former = ["Last", ...Array.from({ length: 19 }, (_, place) => `From ${1900 - 100 * place}`)];
   assert.deepEqual(await titles(page), former);
   assert.equal(await page.evaluate(() => localStorage.getItem("consensus-playground.session")), null);
@@ -82,7 +82,7 @@ test("what version 0.1.0 kept is offered by name, and the twenty last works stay
   assert.deepEqual(await titles(page), ["Figure 7", ...former.slice(0, -1)]);
   await page.locator(".chooser").click();
   await page.locator(".own-run").filter({ hasText: "Last" }).click();
-  await page.waitForFunction(() => globalThis.consensusPlayground.about.title.en === "Last");
+  await titled(page, "Last");
   await context.close();
 });
 

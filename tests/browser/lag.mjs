@@ -20,8 +20,12 @@ export async function laggingServer(server) {
   return { ...server, address: `http://127.0.0.1:${proxy.address().port}/` };
 }
 
-/** Slows the frames and workers of every page of a browser. */
-export function laggingBrowser(browser) {
+/** Slows the frames and workers of every page of a browser context. */
+export async function addLag(context) {
+  if (LAG_MS) await context.addInitScript(lag, LAG_MS);
+}
+
+function laggingBrowser(browser) {
   if (!LAG_MS) return browser;
   const newContext = browser.newContext.bind(browser);
   // `newPage` makes its context by this method too.

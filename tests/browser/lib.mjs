@@ -2,24 +2,33 @@
 // everything noted that should not happen.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { after, before } from "node:test";
 import { chromium } from "playwright-core";
-import { laggingBrowser, laggingServer } from "./lag.mjs";
+import { BINARY, binaryEnvironment, checkServer } from "./files.mjs";
+import { idle, trackWork, until } from "./idle.mjs";
+import { installProbe } from "./internals.mjs";
+import { addLag, laggingServer } from "./lag.mjs";
+
+/** Where Debian has it; the headless shell is the faster one. */
+const CHROMIUM = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"];
 
 /** Starts the binary on a free port. */
-export async function serve() {
-  const binary = process.env.PLAYGROUND_BINARY ?? "target/debug/consensus-playground";
-  const server = spawn(binary, ["--port", "0"], { stdio: ["ignore", "pipe", "inherit"] });
+async function serve() {
+  const env = await binaryEnvironment();
+  const server = spawn(BINARY, ["--port", "0"], { env, stdio: ["ignore", "pipe", "inherit"] });
   for await (const line of createInterface({ input: server.stdout })) {
-    return laggingServer({ address: line.match(/http:\S+/)[0], stop: () => server.kill() });
+    const [address] = line.match(/http:\S+/);
+    await checkServer(address).catch((error) => (server.kill(), Promise.reject(error)));
+    return laggingServer({ address, stop: () => server.kill() });
   }
   throw new Error("the server printed no address");
 }
 
 export async function launch() {
   const chromiumBrowser = await chromium.launch({
-    executablePath: process.env.CHROMIUM_PATH ?? "/usr/bin/chromium",
+    executablePath: process.env.CHROMIUM_PATH ?? CHROMIUM.find(existsSync),
     // The headless shell dies of a panic in the module while traps are caught by signals.
     args: [
       "--no-sandbox",
@@ -29,7 +38,16 @@ export async function launch() {
       "--disable-features=WebAssemblyTrapHandler",
     ],
   });
-  return laggingBrowser(chromiumBrowser);
+  const newContext = chromiumBrowser.newContext.bind(chromiumBrowser);
+  // `newPage` makes its context by this method too.
+  chromiumBrowser.newContext = async (options) => {
+    const context = await newContext(options);
+    await context.addInitScript(installProbe);
+    await addLag(context);
+    await trackWork(context);
+    return context;
+  };
+  return chromiumBrowser;
 }
 
 /** The server and browser of a file's tests, from `useBrowser` on. */
@@ -38,7 +56,8 @@ export let server, browser;
 /** Starts the server and a browser before the tests of a file, and stops both after them. */
 export function useBrowser() {
   before(async () => {
-    [server, browser] = await Promise.all([serve(), launch()]);
+    server = await serve();
+    browser = await launch();
   });
   after(async () => {
     await browser?.close();
@@ -46,10 +65,28 @@ export function useBrowser() {
   });
 }
 
-/** Draws every second frame only: nobody looks, and it takes a fifth of the work off the processor. */
+/**
+ * Slows an animation to about 16 frames a second: nobody looks, and drawing is most of the work. The page's clock
+ * keeps its pace up to 64 ms a frame. A frame that answers an event comes at once.
+ */
 function skipFrames() {
-  const next = globalThis.requestAnimationFrame.bind(globalThis);
-  globalThis.requestAnimationFrame = (draw) => next(() => next(draw));
+  const { requestAnimationFrame, cancelAnimationFrame, setTimeout } = globalThis;
+  const cancelled = new Set();
+  let isDrawing = false;
+  globalThis.cancelAnimationFrame = (id) => (cancelled.add(id), cancelAnimationFrame(id));
+  globalThis.requestAnimationFrame = (draw) => {
+    const drawNow = (ms) => {
+      if (cancelled.delete(id)) return;
+      isDrawing = true;
+      try {
+        draw(ms);
+      } finally {
+        isDrawing = false;
+      }
+    };
+    const id = requestAnimationFrame(isDrawing ? () => setTimeout(() => requestAnimationFrame(drawNow), 25) : drawNow);
+    return id;
+  };
 }
 
 /**
@@ -72,31 +109,61 @@ export async function open(browser, address, query = "", { clock = false, hasAll
   });
   if (!hasAllFrames) await page.addInitScript(skipFrames);
   await page.goto(address + query);
-  await page.waitForFunction(
-    () =>
-      globalThis.consensusPlayground?.frame ||
-      globalThis.consensusComparison?.columns[0].frame ||
-      document.querySelector("#trouble:not([hidden])"),
-  );
+  await page.waitForSelector("body.ready, #trouble:not([hidden])", { state: "attached" });
   return { page, complaints, calm: () => assert.deepEqual(complaints, []) };
 }
 
-/** Holds back the module that makes links, until the returned function is called. */
-export async function holdLinkCode(page) {
-  let release;
+/**
+ * Holds back the requests for a file until `release` is called; `requested` resolves at the first of them.
+ * @param {import("playwright-core").Page | import("playwright-core").BrowserContext} where
+ */
+export async function hold(where, name) {
+  let release, notice;
   const released = new Promise((resolve) => (release = resolve));
-  await page.route("**/part_more.wasm", (route) => released.then(() => route.continue()));
-  return release;
+  const requested = new Promise((resolve) => (notice = resolve));
+  await where.route(`**/${name}`, (route) => (notice(), released.then(() => route.continue())));
+  return { requested, release };
 }
 
-/** Waits until what changed has been drawn, panels and names included. */
-export const drawn = (page) =>
-  page.evaluate(
-    () =>
-      new Promise((resolve) => {
-        requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-      }),
-  );
+/** Holds back the module that makes links, until the returned function is called. */
+export const holdLinkCode = async (page) => (await hold(page, "part_more.wasm")).release;
+
+/**
+ * Asserts that a worker does the work whose progress `read` gives: while the workers are blocked the page becomes
+ * idle and the progress stands still, and afterwards it moves on.
+ */
+export async function assertWorkersDoIt(page, read) {
+  assert.ok(page.workers().length > 0, "there is a worker");
+  const blocks = [];
+  for (const [place, worker] of page.workers().entries()) {
+    const block = await hold(page, `?block-${place}`);
+    const blocked = worker.evaluate((address) => {
+      const request = new XMLHttpRequest();
+      request.open("GET", address, false);
+      request.send();
+    }, `${server.address}?block-${place}`);
+    // A worker may end before it is blocked, and when it is released.
+    await Promise.race([block.requested, blocked.catch(() => {})]);
+    blocks.push(block);
+  }
+  await idle(page, { exceptWorkers: true });
+  const before = await read();
+  await idle(page, { exceptWorkers: true });
+  assert.equal(await read(), before, "the page itself does none of the work");
+  for (const { release } of blocks) release();
+  await until(page, async () => (await read()) !== before, { exceptWorkers: true });
+}
+
+const transport = (page, name) => page.getByRole("toolbar").getByRole("button", { name });
+export const stepForward = (page) => transport(page, /^(One step forward|前进一步)/).click();
+export const stepBack = (page) => transport(page, /^(One step back|后退一步)/).click();
+export const pressPlay = (page) => transport(page, /^(Play|播放)$/).click();
+/** Waits until the run plays: its button offers to pause it. */
+export const plays = (page) => transport(page, /^(Pause|暂停)$/).waitFor();
+/** The title of the open run. */
+export const runTitle = (page) => page.locator(".crumb-title");
+/** Waits until the run with this title is open. */
+export const titled = (page, title) => runTitle(page).getByText(title, { exact: true }).waitFor();
 
 /** Opens the list of what waits at a node, as one does with a mouse: the count comes up when one points at it. */
 export const openInbox = async (page, node) => {
@@ -129,15 +196,6 @@ export const keptWorks = (page, count = 1) =>
       Object.keys(localStorage).filter((name) => name.startsWith("consensus-playground.work.")).length >= least,
     count,
   );
-
-/** The present moment, fingerprint and last action. */
-export const state = (page) =>
-  page.evaluate(async () => {
-    // The module that makes links also tells fingerprints, and is fetched on demand.
-    await globalThis.consensusPlayground.link();
-    const { frame, playground, playing } = globalThis.consensusPlayground;
-    return { ...frame.cursor, last: frame.last.text, fingerprint: playground.fingerprint(), playing };
-  });
 
 /** The way to each panel: by a button, or by a row of the menu for what is rare. */
 const WAYS = {

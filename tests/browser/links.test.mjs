@@ -1,41 +1,32 @@
 // Links as they are opened: nobody loses work by one, and what chats and mail programs do to it is undone, or said.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { keptWorks, launch, open, serve, state, works } from "./lib.mjs";
+import { test } from "node:test";
+import { act, ready, state } from "./internals.mjs";
+import { browser, keptWorks, open, server, useBrowser, works } from "./lib.mjs";
 
 const SCENARIO = "?scenario=raft/figure-8";
 
-let server, browser;
-before(async () => {
-  [server, browser] = await Promise.all([serve(), launch()]);
-});
-after(async () => {
-  await browser?.close();
-  server?.stop();
-});
+useBrowser();
 
 test("an opened link costs nobody their work, not even when they go on from it", async () => {
   const context = await browser.newContext({ viewport: { width: 1400, height: 900 } });
   const { page, calm } = await open(context, server.address, SCENARIO, {});
   await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.pause();
-    app.seek(0, 7);
-    app.act({ type: "crash", node: 1 });
+    probe.seek(7);
+    probe.act({ type: "crash", node: 1 });
   });
   await keptWorks(page);
   const mine = await state(page);
   const foreign = await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    const { Playground } = app.engine;
+    const { Playground } = probe;
     return Playground.fromText("protocol raft\nnodes 3\npace by-hand\ntitle Of somebody else\ncrash n1\n").link(true);
   });
   // A colleague's link comes by mail, and is played with.
   await page.goto(`${server.address}#${foreign}`);
   await page.reload();
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(page);
   await page.locator("#toasts").getByText("Your own work was kept.").waitFor();
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "crash", node: 2 }));
+  await act(page, { type: "crash", node: 2 });
   await keptWorks(page, 2);
   assert.deepEqual(
     (await works(page)).map(({ title }) => title.en.slice(0, 8)),
@@ -50,18 +41,12 @@ test("an opened link costs nobody their work, not even when they go on from it",
     await entry.click();
   };
   await restore("Figure 8");
-  await page.waitForFunction(
-    (fingerprint) => globalThis.consensusPlayground.playground.fingerprint() === fingerprint,
-    mine.fingerprint,
-  );
+  await page.waitForFunction((fingerprint) => probe.core.fingerprint() === fingerprint, mine.fingerprint);
   const back = await state(page);
   assert.deepEqual([back.index, back.length], [mine.index, mine.length]);
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "restart", node: 1 }));
+  await act(page, { type: "restart", node: 1 });
   await restore("Of somebody else");
-  await page.waitForFunction(
-    (fingerprint) => globalThis.consensusPlayground.playground.fingerprint() === fingerprint,
-    theirs.fingerprint,
-  );
+  await page.waitForFunction((fingerprint) => probe.core.fingerprint() === fingerprint, theirs.fingerprint);
   assert.equal((await state(page)).index, theirs.index);
   calm();
   await context.close();
@@ -71,10 +56,8 @@ test("what chats and mail programs do to a link is undone, or said", async () =>
   const context = await browser.newContext({ viewport: { width: 1400, height: 900 } });
   const { page, calm } = await open(context, server.address, SCENARIO, {});
   const { link, fingerprint } = await page.evaluate(async () => {
-    const app = globalThis.consensusPlayground;
-    app.pause();
-    app.seek(0, 20);
-    return { link: (await app.link()).replace(/^#/, ""), fingerprint: app.playground.fingerprint() };
+    probe.seek(20);
+    return { link: (await probe.link()).replace(/^#/, ""), fingerprint: probe.core.fingerprint() };
   });
   const encoded = link.replace(".", "%2E").replaceAll("-", "%2D");
   const harmless = [
@@ -96,11 +79,9 @@ test("what chats and mail programs do to a link is undone, or said", async () =>
   for (const hash of harmless) {
     await page.goto("about:blank");
     await page.goto(`${server.address}#${hash}`);
-    await page.waitForFunction(
-      () => globalThis.consensusPlayground?.frame || document.querySelector("#trouble:not([hidden])"),
-    );
+    await page.waitForFunction(() => probe.frame || document.querySelector("#trouble:not([hidden])"));
     assert.equal(
-      await page.evaluate(() => globalThis.consensusPlayground.playground?.fingerprint()),
+      await page.evaluate(() => probe.core?.fingerprint()),
       fingerprint,
       hash.replace(link, "LINK").slice(0, 60),
     );
@@ -113,7 +94,7 @@ test("what chats and mail programs do to a link is undone, or said", async () =>
       .locator("#trouble")
       .getByText(new RegExp(`cut off: ${missing} characters? (is|are) missing`))
       .waitFor();
-    assert.equal(await page.evaluate(() => globalThis.consensusPlayground.frame), null);
+    assert.equal(await page.evaluate(() => probe.frame), null);
   }
   calm();
   await context.close();

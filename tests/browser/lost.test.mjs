@@ -3,7 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ELEMENT, SCENARIO, opened, useHost, visit } from "./host.mjs";
-import { browser, drawn, server, showPanel } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { comparisonReady, ready } from "./internals.mjs";
+import { browser, server, showPanel } from "./lib.mjs";
 
 useHost();
 
@@ -21,7 +23,7 @@ async function without(files, query, language = "en") {
   return { page, off: () => (isOff = true), on: () => (isOff = false), close: () => context.close() };
 }
 
-const scenarioOf = (page) => page.evaluate(() => globalThis.consensusPlayground?.scenarioId);
+const scenarioOf = (page) => page.evaluate(() => probe.scenarioId);
 
 for (const language of ["en", "zh"]) {
   const [lost, again, why] = WORDS[language];
@@ -37,8 +39,8 @@ for (const language of ["en", "zh"]) {
       await trouble.getByRole("heading", { name: lost }).waitFor();
       on();
       await trouble.getByRole("button", { name: again }).click();
-      await page.waitForFunction(() => globalThis.consensusPlayground?.scenarioId === "raft/figure-8");
-      await drawn(page);
+      await page.waitForFunction(() => probe.scenarioId === "raft/figure-8");
+      await idle(page);
       assert.equal(await trouble.isVisible(), false);
       await close();
     }
@@ -47,7 +49,7 @@ for (const language of ["en", "zh"]) {
   test(`a scenario of another protocol, a lesson, a panel and the comparison, ${language}`, async () => {
     const { page, on, off, close } = await without(/protocol_abd|\/course\/|part_course|page\/share\.js/, "", language);
     const trouble = page.locator("#trouble");
-    await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+    await ready(page);
     const before = await scenarioOf(page);
     await page.locator(".chooser").click();
     await page.locator(".chooser-search").fill("abd");
@@ -56,7 +58,7 @@ for (const language of ["en", "zh"]) {
     assert.equal(await scenarioOf(page), before, "what was open stays");
     on();
     await trouble.getByRole("button", { name: again }).click();
-    await page.waitForFunction(() => globalThis.consensusPlayground.about.protocol === "abd");
+    await page.waitForFunction(() => probe.about.protocol === "abd");
 
     off();
     await showPanel(page, "share");
@@ -80,7 +82,7 @@ for (const language of ["en", "zh"]) {
     assert.doesNotMatch(await compared.page.locator("#trouble").innerText(), DEFECT);
     compared.on();
     await compared.page.locator("#trouble").getByRole("button", { name: again }).click();
-    await compared.page.waitForFunction(() => globalThis.consensusComparison?.columns[1].frame);
+    await comparisonReady(compared.page);
     await compared.close();
   });
 
@@ -106,11 +108,10 @@ for (const language of ["en", "zh"]) {
 
 test("a history is judged when the judge can be had", async () => {
   const { page, on, close } = await without(/part_judge|history-worker/, "?protocol=raft&nodes=3&clients=1");
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(page);
   await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.pause();
-    app.act({ type: "invoke", client: 0, node: 0, operation: "put x tea" });
+    probe.pause();
+    probe.act({ type: "invoke", client: 0, node: 0, operation: "put x tea" });
   });
   await showPanel(page, "consistency");
   const panel = page.locator("#panel-consistency");

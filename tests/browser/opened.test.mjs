@@ -2,7 +2,9 @@
 // keyboard and by touch, that it waits its turn, and what happens where it cannot be had.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, drawn, open, server, state, useBrowser } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { openScenario, pause, state } from "./internals.mjs";
+import { browser, hold, open, plays, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -22,7 +24,7 @@ async function start(query = "", options = {}, prepare = async () => {}) {
     if (pathname.endsWith(".js")) scripts.push(pathname.slice(pathname.lastIndexOf("/") + 1));
   });
   const opened = await open({ newPage: () => context.newPage() }, server.address, query);
-  await opened.page.waitForLoadState("networkidle");
+  await idle(opened.page);
   return { ...opened, scripts, close: () => context.close() };
 }
 
@@ -32,7 +34,7 @@ const noKeys = (text) =>
 
 /** Clicks a message on its way between two nodes, which is found by what the pointer says of it. */
 async function clickMessage(page) {
-  await page.waitForFunction(() => globalThis.consensusPlayground.frame.messages.length > 0);
+  await page.waitForFunction(() => probe.frame.messages.length > 0);
   const nodes = await page.locator("[data-endpoint]").evaluateAll((all) =>
     all.map((button) => {
       const { x, y, width, height } = button.getBoundingClientRect();
@@ -93,7 +95,7 @@ test("the first key opens the help, and a node's menu with the focus in it", asy
   assert.match(await panel.innerText(), /On disk/);
   noKeys(await panel.innerText());
   await again.page.keyboard.press("Enter");
-  await again.page.waitForFunction(() => globalThis.consensusPlayground.frame.nodes[0].status === "down");
+  await again.page.getByRole("button", { name: /^Node n1, .*crashed/ }).waitFor();
   again.calm();
   await again.close();
 });
@@ -109,11 +111,11 @@ test("the first touch opens each of them, at 390 px and in Chinese", async () =>
   for (const [button, wanted] of openers) {
     const { page, calm, close } = await start("?lang=zh&scenario=raft/figure-8", PHONE);
     await page.evaluate(() => {
-      globalThis.consensusPlayground.seek(0, 6);
+      probe.seek(6);
       // Messages that wait at a node are counted there once it is chosen.
-      globalThis.consensusPlayground.select({ type: "node", node: 0 });
+      probe.select({ type: "node", node: 0 });
     });
-    await drawn(page);
+    await idle(page);
     await button(page).tap();
     const panel = page.locator(wanted);
     await panel.waitFor();
@@ -128,40 +130,27 @@ test("the first touch opens each of them, at 390 px and in Chinese", async () =>
 });
 
 test("where it comes late only the last that was asked for opens", async () => {
-  let release;
-  const held = new Promise((resolve) => (release = resolve));
-  const { page, calm, close } = await start("", {}, (context) =>
-    context.route("**/overlays.js", async (route) => {
-      await held;
-      await route.continue();
-    }),
-  );
+  const { page, calm, close } = await start();
+  const { release } = await hold(page, "overlays.js");
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await page.keyboard.press("ArrowRight");
   assert.equal((await state(page)).index > 0, true, "the page goes on meanwhile");
   await page.locator("#cut").click();
   release();
   await page.locator(".pop-form").waitFor();
-  await drawn(page);
+  await idle(page);
   assert.equal(await page.locator(".pop").count(), 1);
   calm();
   await close();
 });
 
 test("what was asked for in one run does not open in another", async () => {
-  let release;
-  const held = new Promise((resolve) => (release = resolve));
-  const { page, calm, close } = await start("", {}, (context) =>
-    context.route("**/overlays.js", async (route) => {
-      await held;
-      await route.continue();
-    }),
-  );
+  const { page, calm, close } = await start();
+  const { release } = await hold(page, "overlays.js");
   await page.locator("#cut").click();
-  await page.evaluate(() => globalThis.consensusPlayground.openScenario("raft/figure-7"));
+  await openScenario(page, "raft/figure-7");
   release();
-  await page.evaluate(() => import("/pkg/page/overlays.js"));
-  await drawn(page);
+  await idle(page);
   assert.equal(await page.locator(".pop").count(), 0);
   calm();
   await close();
@@ -188,18 +177,17 @@ test("where it cannot be had the page says so, goes on, and asks again", async (
 
   // A message that was clicked held the run up; it goes on.
   await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.play();
-    app.loop.setSpeed(0.25);
+    probe.play();
+    probe.setSpeed(0.25);
   });
   // It flies on while the hand comes down, and may be missed.
-  const isHit = () => page.evaluate(() => globalThis.consensusPlayground.selection?.type === "message");
+  const isHit = () => page.evaluate(() => probe.selection?.type === "message");
   do await clickMessage(page);
   while (!(await isHit()));
-  await page.waitForFunction(() => globalThis.consensusPlayground.playing);
-  await drawn(page);
+  await plays(page);
+  await idle(page);
   assert.equal(await page.locator(".pop").count(), 0);
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
+  await pause(page);
 
   isOff = false;
   await page.keyboard.press("2");

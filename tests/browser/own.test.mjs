@@ -2,7 +2,9 @@
 // the last thing done is taken back.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, drawn, keptWorks, open, server, state, useBrowser } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { act, ready, seek, state } from "./internals.mjs";
+import { browser, keptWorks, open, plays, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -13,8 +15,6 @@ const SIZES = {
 const opened = (page, title) =>
   page.waitForFunction((wanted) => document.querySelector(".crumb-title")?.textContent.startsWith(wanted), title);
 const follows = (page, pattern) => page.waitForFunction((text) => new RegExp(text).test(location.href), pattern.source);
-const act = (page, action) => page.evaluate((asked) => globalThis.consensusPlayground.act(asked), action);
-const seek = (page, index) => page.evaluate((to) => globalThis.consensusPlayground.seek(0, to), index);
 
 for (const [size, options] of Object.entries(SIZES)) {
   test(`the address follows the run, and a reload, back and forward return to its moment, ${size}`, async () => {
@@ -23,7 +23,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     await seek(page, 9);
     await follows(page, /at=9$/);
     await page.reload();
-    await page.waitForFunction(() => globalThis.consensusPlayground?.frame?.cursor.index === 9);
+    await page.waitForFunction(() => probe.frame?.cursor.index === 9);
 
     // Another one, chosen by hand.
     await page.locator(".chooser").click();
@@ -44,23 +44,23 @@ for (const [size, options] of Object.entries(SIZES)) {
     await opened(page, "Figure 7");
     assert.equal((await state(page)).fingerprint, mine.fingerprint);
     await page.reload();
-    await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+    await ready(page);
     const again = await state(page);
     assert.deepEqual([again.index, again.fingerprint], [mine.index, mine.fingerprint]);
     // The narration from before the change is not shown again.
-    await drawn(page);
+    await idle(page);
     assert.match(await page.locator("#sentence").innerText(), /^n2 has crashed/);
     calm();
 
     // Whoever gets the address sees the same, standing still, and is invited to play it.
     const friend = await open(browser, page.url(), "", options);
     assert.equal((await state(friend.page)).fingerprint, mine.fingerprint);
-    await drawn(friend.page);
+    await idle(friend.page);
     assert.match(await friend.page.locator("#sentence").innerText(), /^From here on this run goes a way of its own/);
     assert.ok(await friend.page.locator(".play.invites").isVisible());
     await friend.page.locator(".play").click();
-    await friend.page.waitForFunction(() => globalThis.consensusPlayground.playing);
-    await drawn(friend.page);
+    await plays(friend.page);
+    await idle(friend.page);
     assert.equal(await friend.page.locator(".play.invites").count(), 0);
     friend.calm();
     await friend.page.close();
@@ -74,7 +74,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     });
     await seek(page, 1e9);
     const { index, length, fingerprint } = await state(page);
-    await drawn(page);
+    await idle(page);
     const told = await page.locator("#sentence").innerText();
     await act(page, { type: "crash", node: 3 });
     await act(page, { type: "crash", node: 1 });
@@ -89,11 +89,11 @@ for (const [size, options] of Object.entries(SIZES)) {
       .getByText(/^n4 has crashed/)
       .waitFor();
     await undo.click();
-    await page.waitForFunction((at) => globalThis.consensusPlayground.frame.cursor.length === at, length);
+    await page.waitForFunction((at) => probe.frame.cursor.length === at, length);
     const back = await state(page);
     // Nothing of it is left ahead, either: played on, nobody crashes.
     assert.deepEqual([back.index, back.length, back.fingerprint], [index, length, fingerprint]);
-    await drawn(page);
+    await idle(page);
     assert.equal(await page.locator("#sentence").innerText(), told);
     assert.equal(await undo.isVisible(), false);
     await page.keyboard.press("ArrowRight");
@@ -104,7 +104,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     await act(page, { type: "crash", node: 0 });
     assert.equal((await state(page)).branch, 1);
     await page.keyboard.press("Control+z");
-    await page.waitForFunction(() => globalThis.consensusPlayground.frame.cursor.branch === 0);
+    await page.waitForFunction(() => probe.frame.cursor.branch === 0);
     assert.equal((await state(page)).index, 12);
     calm();
     await page.close();
@@ -116,8 +116,8 @@ test("a run stands still while something is open, and goes on after it", async (
     ...SIZES["1280×720"],
     clock: true,
   });
-  const playing = () => page.evaluate(() => globalThis.consensusPlayground.playing);
-  await page.waitForFunction(() => globalThis.consensusPlayground.playing);
+  const playing = () => page.evaluate(() => probe.playing);
+  await plays(page);
   await page.getByRole("button", { name: "Request…" }).click();
   await page.locator(".pop-form").waitFor();
   const { index } = await state(page);
@@ -125,7 +125,7 @@ test("a run stands still while something is open, and goes on after it", async (
   await page.clock.runFor(600);
   assert.equal((await state(page)).index, index);
   await page.keyboard.press("Escape");
-  await page.waitForFunction(() => globalThis.consensusPlayground.playing);
+  await plays(page);
   // The button says "Play" meanwhile, and does that.
   await page.getByRole("button", { name: "Cut…" }).click();
   await page.locator(".pop-form").waitFor();

@@ -1,16 +1,16 @@
 // The page itself: what it does with bad links, panics, small screens, languages and themes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, open, server, showPanel, state, useBrowser } from "./lib.mjs";
+import { pause, ready, seek, state } from "./internals.mjs";
+import { browser, open, plays, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
 test("a damaged link says so, shows no other scenario, and loses nothing", async () => {
   const { page, complaints } = await open(browser, server.address, "?scenario=raft/figure-8");
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 12));
+  await seek(page, 12);
   const mine = await state(page);
-  const link = await page.evaluate(() => globalThis.consensusPlayground.link());
+  const link = await page.evaluate(() => probe.link());
   await page.evaluate(
     (text) => {
       location.hash = text;
@@ -31,54 +31,38 @@ test("a damaged link at the start offers a way on", async () => {
   const trouble = page.locator("#trouble");
   await trouble.waitFor();
   await trouble.getByRole("button").first().click();
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(page);
   await page.close();
 });
 
 test("after a panic in the core the page says what happened and goes on where it was", async () => {
   const { page } = await open(browser, server.address, "?scenario=raft/figure-7");
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 9));
+  await seek(page, 9);
   const mine = await state(page);
-  await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    try {
-      app.engine.panicOnPurpose();
-    } catch (error) {
-      app.onPanic(error);
-    }
-  });
+  await page.evaluate(() => probe.panic());
   const trouble = page.locator("#trouble");
   await trouble.waitFor();
   assert.match(await trouble.innerText(), /The simulation had an internal error\s+This is a bug in the playground/);
   assert.match(await trouble.innerText(), /asked to panic/);
   await page.getByRole("button", { name: /go on/i }).click();
-  await page.waitForFunction((index) => globalThis.consensusPlayground.frame.cursor.index === index, mine.index);
+  await page.waitForFunction((index) => probe.frame.cursor.index === index, mine.index);
   assert.equal((await state(page)).fingerprint, mine.fingerprint);
-  await page.evaluate(() => globalThis.consensusPlayground.step(1));
+  await stepForward(page);
   assert.equal((await state(page)).index, mine.index + 1);
   await page.close();
 });
 
 test("what a panic says stays English, marked as such; what the page says of it is in the page's language", async () => {
-  for (const [query, panicked, said, goOn] of [
+  for (const [query, said, goOn] of [
     [
       "?scenario=raft/figure-7&lang=zh",
-      "consensusPlayground",
       /模拟因内部错误而停止\s+这是演练场的错误，不是协议的问题。内容没有丢失/,
       "从出错前继续",
     ],
-    ["compare.html?lang=zh", "consensusComparison", /模拟因内部错误而停止\s+这是演练场的错误，不是协议的问题。/, null],
+    ["compare.html?lang=zh", /模拟因内部错误而停止\s+这是演练场的错误，不是协议的问题。/, null],
   ]) {
     const { page } = await open(browser, server.address, query);
-    await page.evaluate((name) => {
-      const app = globalThis[name];
-      try {
-        app.engine.panicOnPurpose();
-      } catch (error) {
-        app.onPanic(error);
-      }
-    }, panicked);
+    await page.evaluate(() => probe.panic());
     const trouble = page.locator("#trouble");
     await trouble.locator("pre").waitFor();
     assert.match(await trouble.innerText(), said, query);
@@ -92,7 +76,7 @@ test("what a panic says stays English, marked as such; what the page says of it 
 
 test("a wrong scenario text keeps the text and says line and column", async () => {
   const { page, calm } = await open(browser, server.address);
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
+  await pause(page);
   const mine = await state(page);
   await showPanel(page, "scenario");
   const editor = page.locator("[role=tabpanel]:not([hidden]) textarea").first();
@@ -131,10 +115,8 @@ for (const lang of ["en", "zh"]) {
       });
       // With a count beside the rules that are off and one beside what is violated.
       await page.evaluate(() => {
-        const app = globalThis.consensusPlayground;
-        app.pause();
-        app.seek(0, 1e9);
-        app.act({ type: "rule", rule: app.frame.rules.find(({ on }) => on).id, on: false });
+        probe.seek(1e9);
+        probe.act({ type: "rule", rule: probe.frame.rules.find(({ on }) => on).id, on: false });
       });
       await showPanel(page, "rules");
       await page.locator("#tab-rules .badge").waitFor();
@@ -164,8 +146,7 @@ test("with reduced motion nothing starts by itself", async () => {
 
 test("rules, checks, inspector and share tell what they know, without a mouse", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/stale-read");
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 1e9));
+  await seek(page, 1e9);
   const panel = page.locator("[role=tabpanel]:not([hidden])");
   await page.locator("#rules").focus();
   await page.keyboard.press("Enter");
@@ -191,19 +172,9 @@ test("rules, checks, inspector and share tell what they know, without a mouse", 
 
 test("while a run plays, what the panel puts off is shown although nothing else happens", async () => {
   const { page, calm } = await open(browser, server.address);
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
+  await pause(page);
   await showPanel(page, "inspector");
-  await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    // As if it played: two actions at once, and then none for long.
-    app.loop.setSpeed(0);
-    app.loop.playing = true;
-    for (const index of [1, 12]) {
-      app.playground.seek(0, index);
-      app.refresh("step");
-      app.emit("change");
-    }
-  });
+  await page.evaluate(() => probe.playThrough([1, 12]));
   await page.waitForFunction(() =>
     [...document.querySelectorAll(".inspector tr")].some((line) => line.textContent?.startsWith("n4candidate")),
   );
@@ -217,8 +188,7 @@ test("what a node does is written whole at 390 px, however long it is", async ()
   });
   // The words on the stage, as they are written there.
   const written = await page.evaluate(async () => {
-    const app = globalThis.consensusPlayground;
-    app.pause();
+    probe.pause();
     const texts = new Set();
     const { fillText } = CanvasRenderingContext2D.prototype;
     CanvasRenderingContext2D.prototype.fillText = function (text, ...places) {
@@ -226,10 +196,10 @@ test("what a node does is written whole at 390 px, however long it is", async ()
       return fillText.call(this, text, ...places);
     };
     const activities = new Set();
-    for (let index = 0; index <= app.frame.cursor.length; index++) {
-      app.seek(0, index);
-      for (const { view, card } of app.frame.nodes) activities.add(card.activity || view.role);
-      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    for (let index = 0; index <= probe.frame.cursor.length; index++) {
+      probe.seek(index);
+      for (const { view, card } of probe.frame.nodes) activities.add(card.activity || view.role);
+      await pendingWork.idle();
     }
     return { texts: [...texts], activities: [...activities] };
   });
@@ -248,13 +218,12 @@ for (const lang of ["en", "zh"]) {
     const { page, calm } = await open(browser, server.address, `?scenario=raft/figure-8&lang=${lang}`);
     // The labels of messages in flight, at each moment up to the one that is looked at.
     const { flown, last } = await page.evaluate(() => {
-      const app = globalThis.consensusPlayground;
-      app.pause();
+      probe.pause();
       const labels = new Set();
       for (let index = 0; index <= 12; index++) {
-        app.seek(0, index);
-        const { messages } = app.frame;
-        for (let at = 0; at < messages.length; at += 9) labels.add(app.playground.label(messages[at]).short);
+        probe.seek(index);
+        const { messages } = probe.frame;
+        for (let at = 0; at < messages.length; at += 9) labels.add(probe.core.label(messages[at]).short);
       }
       globalThis.written = new Set();
       const { fillText } = CanvasRenderingContext2D.prototype;
@@ -262,7 +231,7 @@ for (const lang of ["en", "zh"]) {
         if (this.canvas.closest(".timeline-plot")) globalThis.written.add(text);
         return fillText.call(this, text, ...places);
       };
-      return { flown: [...labels], last: app.frame.last.text };
+      return { flown: [...labels], last: probe.frame.last.text };
     });
     assert.ok(flown.length >= 3, flown.join());
     await page.locator(".strip-open").click();
@@ -293,12 +262,11 @@ for (const [size, options, share] of [
     const { page, calm } = await open(browser, server.address, "?scenario=raft/leader-crash", options);
     // Through all that is told, whatever its length.
     const seen = await page.evaluate(async () => {
-      const app = globalThis.consensusPlayground;
-      app.loop.setSpeed(8);
-      app.play();
+      probe.setSpeed(8);
+      probe.play();
       const heights = new Set();
       const told = new Set();
-      while (app.playing && told.size < 4) {
+      while (probe.playing && told.size < 4) {
         await new Promise((resolve) => requestAnimationFrame(resolve));
         heights.add(document.querySelector("#stage").getBoundingClientRect().height);
         told.add(document.querySelector("#sentence").textContent);
@@ -331,18 +299,18 @@ test("on a phone a finger that wipes changes nothing, and a tap opens a sheet", 
       });
     await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   };
-  await page.waitForFunction(() => globalThis.consensusPlayground.playing);
+  await plays(page);
   await wipe("[data-endpoint='0']", 0, -120);
   await wipe("[data-endpoint='1']", -150, 120);
   await wipe(".strip-slider", 0, -80);
   const after = await page.evaluate(() => {
-    const { playing, frame, deeds } = globalThis.consensusPlayground;
-    return { playing, cuts: frame.cuts.flat(), deeds: deeds.count };
+    const { playing, frame, undoCount } = probe;
+    return { playing, cuts: frame.cuts.flat(), undoCount };
   });
-  assert.deepEqual(after, { playing: true, cuts: [], deeds: 0 });
+  assert.deepEqual(after, { playing: true, cuts: [], undoCount: 0 });
   await page.locator("[data-endpoint='0']").tap();
   await page.locator("#panel-inspector .who").waitFor();
-  assert.equal(await page.evaluate(() => globalThis.consensusPlayground.deeds.count), 0);
+  assert.equal(await page.evaluate(() => probe.undoCount), 0);
   const stage = await page.locator("#stage").boundingBox();
   assert.ok(stage.height > 0.4 * 844, `the picture stays in sight: ${stage.height} px`);
 

@@ -7,11 +7,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
+import { BINARY, binaryEnvironment } from "./files.mjs";
 import { browser, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
-const BINARY = process.env.PLAYGROUND_BINARY ?? "target/debug/consensus-playground";
 const EXAMPLES = join(import.meta.dirname, "../../examples/nodes/javascript");
 const NODES = ["nodes", "-w", "broadcast", "--node-count", "3"];
 const PROGRAM = ["--", "node", join(EXAMPLES, "broadcast.mjs")];
@@ -19,6 +19,7 @@ const PROGRAM = ["--", "node", join(EXAMPLES, "broadcast.mjs")];
 /** Starts the command; its page's address, and how it ends. */
 async function watched(rate = "0") {
   const command = spawn(BINARY, [...NODES, "--live", "--rate", rate, "--no-open", ...PROGRAM], {
+    env: await binaryEnvironment(),
     stdio: ["ignore", "pipe", "inherit"],
   });
   const ended = new Promise((resolve) => command.on("exit", resolve));
@@ -112,9 +113,7 @@ test("one's own programs are seen live, held, changed and judged", async (contex
   await button("One event back").click();
   await button("Go to now").click();
   // From before the crash, the programs do it all again.
-  const moment = await page.evaluate(() =>
-    consensusPrograms.recording.events.findIndex(({ text }) => /crash n2/.test(text)),
-  );
+  const moment = await page.evaluate(() => probe.programs.events.findIndex(({ text }) => /crash n2/.test(text)));
   await page.getByRole("slider", { name: "Time" }).fill(String(moment));
   await button("Do otherwise from here").click();
   await page
@@ -181,7 +180,7 @@ test("a recorded run is opened from its file, and a wrong one is told", async ()
     .getByText(/all 3 nodes hold/)
     .waitFor();
   await page.getByRole("button", { name: "Play" }).click();
-  await page.waitForFunction(() => globalThis.consensusPrograms.frame.messages.length > 0);
+  await page.waitForFunction(() => probe.programs.frame.messages.length > 0);
   calm();
   await page.close();
 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ask, ELEMENT, framed, frameOpened, opened, SCENARIO, stateOf, useHost, visit } from "./host.mjs";
+import { openText, pause, ready } from "./internals.mjs";
 import { server, showPanel, unfold } from "./lib.mjs";
 
 useHost();
@@ -45,16 +46,16 @@ test("the playground that a pasted frame opens works: clients, lessons, verdicts
   const complaints = [];
   popup.on("pageerror", (error) => complaints.push(String(error)));
   popup.on("console", (message) => message.type() === "error" && complaints.push(message.text()));
-  await popup.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(popup);
   assert.equal(await popup.evaluate(() => globalThis.origin), "null", "it is in the sandbox");
-  await popup.evaluate(() => globalThis.consensusPlayground.openText("protocol raft\nnodes 3\nclients 1\n"));
-  await popup.evaluate(() => globalThis.consensusPlayground.pause());
+  await openText(popup, "protocol raft\nnodes 3\nclients 1\n");
+  await pause(popup);
 
   await popup.getByRole("button", { name: /^Client A/ }).click();
   await popup.keyboard.press("Escape");
   const client = (await showPanel(popup, "inspector")).locator("form");
   await client.getByRole("button").click();
-  await popup.waitForFunction(() => globalThis.consensusPlayground.frame.clients[0].open);
+  await popup.waitForFunction(() => probe.frame.clients[0].open);
   await popup
     .locator("#toasts")
     .getByText(/does not keep your work/)
@@ -98,7 +99,7 @@ test("what the Share panel gives opens a playground of its own", async () => {
   );
   await frameOpened(page);
   const [popup] = await Promise.all([page.waitForEvent("popup"), page.frameLocator("#frame").locator(".open").click()]);
-  await popup.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(popup);
   assert.equal(await popup.evaluate(() => globalThis.origin), new URL(server.address).origin);
   await page.context().close();
 });

@@ -1,31 +1,28 @@
 // Every shipped scenario, opened in the page and taken to its end; and the chooser that finds one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, drawn, open, server, useBrowser } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { browser, open, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
 test("every shipped scenario opens and goes to its end without an error", async () => {
   const { page, complaints } = await open(browser, server.address, "", { hasAllFrames: true });
-  const ids = await page.evaluate(async () => {
-    const { scenarioList } = await import("./core/engine.js");
-    return (await scenarioList()).map(({ id }) => id);
-  });
+  const ids = (await (await fetch(`${server.address}pkg/scenarios.json`)).json()).map(({ id }) => id);
   assert.ok(ids.length > 200, `${ids.length} scenarios`);
   for (const id of ids) {
     const seen = await page.evaluate(async (scenario) => {
-      const app = globalThis.consensusPlayground;
-      await app.openScenario(scenario);
-      app.pause();
-      const { branch, length } = app.frame.cursor;
-      let isNarrated = app.frame.note !== null;
+      await probe.openScenario(scenario);
+      probe.pause();
+      const { branch, length } = probe.frame.cursor;
+      let isNarrated = probe.frame.note !== null;
       for (const index of [Math.floor(length / 2), length]) {
-        app.seek(branch, index);
-        isNarrated ||= Boolean(app.frame.note?.en && app.frame.note.zh);
-        await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+        probe.seek(index, branch);
+        isNarrated ||= Boolean(probe.frame.note?.en && probe.frame.note.zh);
+        await pendingWork.idle();
       }
       const isTroubled = document.querySelector("#trouble:not([hidden])") !== null;
-      return { open: app.scenarioId, atEnd: app.frame.cursor.index === length, isNarrated, isTroubled };
+      return { open: probe.scenarioId, atEnd: probe.frame.cursor.index === length, isNarrated, isTroubled };
     }, id);
     assert.deepEqual(seen, { open: id, atEnd: true, isNarrated: true, isTroubled: false }, id);
     assert.deepEqual(complaints, [], id);
@@ -56,8 +53,8 @@ test("the chooser opens the present protocol first and finds a scenario by a wor
   await search.press("ArrowDown");
   await search.fill("joint-consensus");
   await search.press("Enter");
-  await page.waitForFunction(() => globalThis.consensusPlayground.scenarioId === "raft/joint-consensus");
-  await drawn(page);
+  await page.waitForFunction(() => probe.scenarioId === "raft/joint-consensus");
+  await idle(page);
   assert.equal(await page.locator(".pop-chooser").count(), 0);
   calm();
   await page.close();

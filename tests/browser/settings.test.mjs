@@ -2,7 +2,9 @@
 // workload, and the operations that clients are offered.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, drawn, open, server, showPanel, state, useBrowser, works } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { act, openScenario, pause, state } from "./internals.mjs";
+import { browser, open, server, showPanel, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
 
@@ -14,7 +16,7 @@ async function openSettings(page) {
   return panelOf(page);
 }
 
-const about = (page) => page.evaluate(() => globalThis.consensusPlayground.about);
+const about = (page) => page.evaluate(() => probe.about);
 const valueOf = async (page, id) => (await about(page)).settings.find((setting) => setting.id === id).value;
 /** Waits until a control shows what a change made of it. */
 const shows = (page, selector, value) =>
@@ -48,13 +50,13 @@ test("a quorum setting changes its formula, and the picture says who is in both"
 
   // Looking at the picture shows the sets on the stage.
   const pixels = () => page.evaluate(() => document.querySelector(".stage-canvas").toDataURL());
-  await drawn(page);
+  await idle(page);
   const without = await pixels();
   await formula.locator(".quorums").focus();
-  await drawn(page);
+  await idle(page);
   assert.notEqual(await pixels(), without, "rings around the nodes");
   await page.getByRole("tab", { name: "Settings" }).focus();
-  await drawn(page);
+  await idle(page);
   assert.equal(await pixels(), without, "and none when nobody looks");
   calm();
   await page.close();
@@ -62,18 +64,7 @@ test("a quorum setting changes its formula, and the picture says who is in both"
 
 test("quorums are drawn as far apart as they can be, however many there are", async () => {
   const { page, calm } = await open(browser, server.address, "?protocol=abd&nodes=3");
-  const shared = (count, ...sizes) =>
-    page.evaluate(
-      async ([nodes, all]) => {
-        const { namesOf, quorumSets } = await import("/core/quorums.js");
-        const found = quorumSets(
-          all.map((size) => ({ name: "q", size })),
-          nodes,
-        );
-        return [found.sets.map(({ members }) => members.size).join(), namesOf(found.shared, (node) => `n${node + 1}`)];
-      },
-      [count, sizes],
-    );
+  const shared = (count, ...sizes) => page.evaluate((given) => probe.quorums(...given), [count, sizes]);
   assert.deepEqual(await shared(3, 2, 2), ["2,2", "n2"]);
   assert.deepEqual(await shared(4, 2, 2), ["2,2", ""]);
   assert.deepEqual(await shared(5, 5, 1), ["5,1", "n5"]);
@@ -88,10 +79,8 @@ test("quorums are drawn as far apart as they can be, however many there are", as
 
 test("an impossible setting is refused in words, and nothing is lost", async () => {
   const { page, calm } = await open(browser, server.address, "?protocol=abd&nodes=3&clients=1");
-  await page.evaluate(() =>
-    globalThis.consensusPlayground.act({ type: "invoke", client: 0, node: 0, operation: "put x 1" }),
-  );
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
+  await act(page, { type: "invoke", client: 0, node: 0, operation: "put x 1" });
+  await pause(page);
   const panel = await openSettings(page);
   const mine = await state(page);
   for (const [id, wrong, words] of [
@@ -117,11 +106,9 @@ test("an impossible setting is refused in words, and nothing is lost", async () 
 
 test("what was done by hand before a change can be brought back", async () => {
   const { page, calm } = await open(browser, server.address, "?protocol=abd&nodes=3&clients=1");
-  await page.evaluate(() =>
-    globalThis.consensusPlayground.act({ type: "invoke", client: 0, node: 0, operation: "put x mine" }),
-  );
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "crash", node: 2 }));
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
+  await act(page, { type: "invoke", client: 0, node: 0, operation: "put x mine" });
+  await act(page, { type: "crash", node: 2 });
+  await pause(page);
   const panel = await openSettings(page);
   const mine = await state(page);
   await panel.getByRole("button", { name: "nodes: one more", exact: true }).click();
@@ -144,7 +131,7 @@ test("what was done by hand before a change can be brought back", async () => {
   const restored = await state(page);
   assert.deepEqual([restored.index, restored.fingerprint], [mine.index, mine.fingerprint]);
   assert.equal(await back.count(), 0);
-  assert.equal(await page.evaluate(() => globalThis.consensusPlayground.ownWork), true);
+  assert.equal(await page.evaluate(() => probe.isOwnWork), true);
   calm();
   await page.close();
 });
@@ -163,12 +150,12 @@ test("the network and the cluster are settings too", async () => {
   await set("network-loss", "2.5");
   await set("network-duplicate", "1");
   await panel.getByLabel("in order", { exact: true }).check();
-  await page.waitForFunction(() => /ordered/.test(globalThis.consensusPlayground.about.network));
+  await page.waitForFunction(() => /ordered/.test(probe.about.network));
   assert.equal((await about(page)).network, "delay 40..90 loss 2.5% duplicate 1% ordered");
   await set("start-clients", "3");
   await set("start-seed", "77");
   await panel.getByRole("button", { name: "Another" }).click();
-  await page.waitForFunction(() => globalThis.consensusPlayground.about.seed !== "77");
+  await page.waitForFunction(() => probe.about.seed !== "77");
   const { clients, network } = await about(page);
   assert.deepEqual([clients, network], [3, "delay 40..90 loss 2.5% duplicate 1% ordered"]);
   calm();
@@ -183,21 +170,19 @@ test("with a workload clients ask by themselves, until it is taken out", async (
     .evaluateAll((options) => options.map((option) => option.value));
   assert.deepEqual(offered, ["", ...(await about(page)).workloads.map(({ id }) => id)]);
   await panel.locator("#workload").selectOption("database");
-  await page.evaluate(() => globalThis.consensusPlayground.loop.setSpeed(8));
-  await page.waitForFunction(() =>
-    globalThis.consensusPlayground.playground.operations(0).some(({ outcome }) => outcome !== null),
-  );
+  await page.evaluate(() => probe.setSpeed(8));
+  await page.waitForFunction(() => probe.core.operations(0).some(({ outcome }) => outcome !== null));
   assert.match((await about(page)).workload, /^database every 100\.\.300$/);
   await panel.locator("#workload-high").fill("500");
   await panel.locator("#workload-high").press("Enter");
-  await page.waitForFunction(() => globalThis.consensusPlayground.about.workload === "database every 100..500");
+  await page.waitForFunction(() => probe.about.workload === "database every 100..500");
 
   // The form that asks a client by hand has this switch, too.
   await page.getByRole("button", { name: "Request…" }).click();
   await page.locator("#client-workload").selectOption("");
-  await page.waitForFunction(() => globalThis.consensusPlayground.about.workload === null);
+  await page.waitForFunction(() => probe.about.workload === null);
   assert.equal(await panel.locator("#workload").inputValue(), "");
-  await drawn(page);
+  await idle(page);
   assert.equal(await panel.locator("#workload-high").count(), 0);
   calm();
   await page.close();
@@ -206,8 +191,8 @@ test("with a workload clients ask by themselves, until it is taken out", async (
 for (const protocol of ["raft", "multi_paxos", "abd"]) {
   test(`a client is offered what the sheet of ${protocol} offers, with its parts`, async () => {
     const { page, calm } = await open(browser, server.address, `?protocol=${protocol}&nodes=3&clients=1`);
-    await page.evaluate(() => globalThis.consensusPlayground.pause());
-    const sheet = await page.evaluate(() => globalThis.consensusPlayground.sheet.operations);
+    await pause(page);
+    const sheet = await page.evaluate(() => probe.sheet.operations);
     await page.getByRole("button", { name: "Request…" }).click();
     const operation = page.locator("#client-operation");
     await operation.waitFor();
@@ -235,7 +220,7 @@ for (const protocol of ["raft", "multi_paxos", "abd"]) {
     await page.locator("#client-value").fill("41");
     await page.locator("#client-value").press("Enter");
     assert.match((await state(page)).last, /^invoke A put colour 41/);
-    await page.evaluate(() => globalThis.consensusPlayground.act({ type: "give-up", client: 0 }));
+    await act(page, { type: "give-up", client: 0 });
     await page.getByRole("button", { name: "Request…" }).click();
     assert.equal(await page.locator("#client-key").inputValue(), "colour");
     assert.equal(await page.locator("#client-value").inputValue(), "42");
@@ -260,15 +245,8 @@ for (const protocol of ["raft", "multi_paxos", "abd"]) {
 test("meters are in sight without opening anything, and read aloud", async () => {
   const { page, calm } = await open(browser, server.address, "?protocol=abd&nodes=3");
   const meters = page.locator(".meters");
-  assert.equal(
-    await meters.isVisible(),
-    (await page.evaluate(() => globalThis.consensusPlayground.playground.meters().length)) > 0,
-  );
-  await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.playground.meters = () => [{ name: "nodes that agree", value: 2, of: 3 }];
-    app.refresh("jump");
-  });
+  assert.equal(await meters.isVisible(), (await page.evaluate(() => probe.core.meters().length)) > 0);
+  await page.evaluate(() => probe.showMeters([{ name: "nodes that agree", value: 2, of: 3 }]));
   const meter = page.getByRole("meter", { name: "nodes that agree" });
   await meter.waitFor();
   assert.equal(await meter.getAttribute("aria-valuetext"), "2 of 3");
@@ -307,11 +285,9 @@ test("what follows from a formula is said in sentences", async () => {
   let count = 0;
   for (const protocol of new Set(list.map((entry) => entry.protocol))) {
     const { id } = list.find((entry) => entry.protocol === protocol);
-    await page.evaluate((scenario) => globalThis.consensusPlayground.openScenario(scenario), id);
-    await page.evaluate(() => globalThis.consensusPlayground.pause());
-    const filled = await page.evaluate(() =>
-      globalThis.consensusPlayground.playground.formulas().map((formula) => formula.filled),
-    );
+    await openScenario(page, id);
+    await pause(page);
+    const filled = await page.evaluate(() => probe.core.formulas().map((formula) => formula.filled));
     await page.waitForFunction((wanted) => {
       const shown = [...document.querySelectorAll("#panel-settings .formula-text b")].map((bold) => bold.textContent);
       return String(shown) === String(wanted);

@@ -7,21 +7,23 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { drawn, launch, open, serve, state, unfold } from "./lib.mjs";
+import { idle, until } from "./idle.mjs";
+import { openScenario, openText, pause, seek, state } from "./internals.mjs";
+import { browser, open, server, showPanel, unfold, useBrowser } from "./lib.mjs";
 
-let server, browser, folder, host;
+useBrowser();
+
+let folder, host;
 /** The answer of the host, which is another origin than the playground's. */
 let pasted = "";
 before(async () => {
-  [server, browser, folder] = await Promise.all([serve(), launch(), mkdtemp(join(tmpdir(), "share-"))]);
+  folder = await mkdtemp(join(tmpdir(), "share-"));
   host = createServer((_, response) =>
     response.writeHead(200, { "content-type": "text/html; charset=utf-8" }).end(pasted),
   );
   await new Promise((resolve) => host.listen(0, "127.0.0.1", resolve));
 });
 after(async () => {
-  await browser?.close();
-  server?.stop();
   host?.close();
   if (folder) await rm(folder, { recursive: true });
 });
@@ -44,19 +46,17 @@ async function share(query = SCENARIO, { at = 12, text = null, ...options } = {}
   const { page } = opened;
   await page.evaluate(
     async ([source, index]) => {
-      const app = globalThis.consensusPlayground;
-      app.pause();
-      if (source) await app.openText(source);
-      app.pause();
-      app.seek(0, index);
-      app.showTab("share");
+      probe.pause();
+      if (source) await probe.openText(source);
+      probe.seek(index);
     },
     [text, at],
   );
+  await showPanel(page, "share");
   const panel = page.locator(".panel.share");
   await unfold(panel);
   await panel.locator(".preview").waitFor();
-  await drawn(page);
+  await idle(page);
   return { ...opened, panel, context };
 }
 
@@ -86,10 +86,7 @@ test("a link says how long it is and what that means, and a keyboard copies it",
     { length: 400 },
     (_, at) => `note ${Math.abs(Math.sin(at + 1)).toString(36)}\ncrash n1\nrestart n1\n`,
   );
-  await page.evaluate(
-    (text) => globalThis.consensusPlayground.openText(text),
-    `protocol raft\nnodes 3\npace by-hand\n${notes.join("")}`,
-  );
+  await openText(page, `protocol raft\nnodes 3\npace by-hand\n${notes.join("")}`);
   await panel.getByText(/over 4,000: most chats/).waitFor();
   await panel.getByRole("button", { name: "Show QR code" }).click();
   await panel.getByText("No QR code holds a link this long").waitFor();
@@ -119,10 +116,8 @@ for (const [screen, options] of Object.entries({
         // Before that the touch that opened the panel may still end.
         await page.locator("#side:not(.arriving)").waitFor();
         await part.getByRole("button").click();
-        await page.waitForFunction(
-          async ([text]) => (await navigator.clipboard.readText()).replace("\n", "") === text,
-          [await part.getByRole("textbox").inputValue()],
-        );
+        const text = await part.getByRole("textbox").inputValue();
+        await until(page, async () => (await clipboard(page)).replace("\n", "") === text);
       }
       calm();
       await context.close();
@@ -159,7 +154,7 @@ test("the QR code shows exactly the modules that were made of the link", async (
   // tests/qr.rs has another program read these modules; here they are compared with what is seen.
   const differ = await page.evaluate(
     async ([address, source]) => {
-      const { Playground } = globalThis.consensusPlayground.engine;
+      const { Playground } = probe;
       const modules = Playground.qrModules(address);
       const side = Math.sqrt(modules.length);
       const picture = new Image();
@@ -188,8 +183,8 @@ test("the QR code shows exactly the modules that were made of the link", async (
   assert.equal(differ.wrong, 0);
   assert.ok(differ.side >= 21 && differ.dark > differ.side, JSON.stringify(differ));
   // An unchanged run has a short name, which makes a code that phones read.
-  await page.evaluate(() => globalThis.consensusPlayground.openScenario("raft/figure-8"));
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
+  await openScenario(page, "raft/figure-8");
+  await pause(page);
   await panel.getByText("It holds the readable link").waitFor();
   calm();
   await context.close();
@@ -321,7 +316,7 @@ for (const [name, query, at] of [
     const { page, panel, calm, context } = await share(query, { at });
     for (const theme of ["light", "dark"]) {
       await panel.getByRole("radio", { name: theme }).check();
-      await drawn(page);
+      await idle(page);
       const svg = await save(page, panel.getByRole("button", { name: "Save SVG" }).last());
       await toast(page, `Saved: ${svg.name}`);
       const png = await save(page, panel.getByRole("button", { name: "Save PNG" }));
@@ -440,11 +435,10 @@ test("a replay is one file that plays from disk, and every moment of it is a mom
   assert.match(await slider.getAttribute("aria-valuetext"), /^step 40 of/);
   const told = await viewer.getByRole("img").getAttribute("aria-label");
   const words = await page.evaluate(() => {
-    const app = globalThis.consensusPlayground;
-    app.seek(0, 40);
+    probe.seek(40);
     return {
-      said: app.words(app.frame.note) || app.frame.last.text,
-      names: app.frame.nodes.map(({ name, view }) => `${name} ${view.role}`),
+      said: probe.frame.note?.en || probe.frame.last.text,
+      names: probe.frame.nodes.map(({ name, view }) => `${name} ${view.role}`),
     };
   });
   assert.ok(told.includes(words.said), told);
@@ -521,11 +515,8 @@ test("JSON has all that happened, and its text makes the same run again", async 
   await toast(page, "Copied: JSON.");
   assert.deepEqual(JSON.parse(await clipboard(page)), run);
   for (const open of ["openText", "openLink"]) {
-    await page.evaluate(
-      ([way, text]) => globalThis.consensusPlayground[way](text),
-      [open, open === "openText" ? run.scenario : `#${run.link}`],
-    );
-    await page.evaluate((index) => globalThis.consensusPlayground.seek(0, index), mine.index);
+    await page.evaluate(([way, text]) => probe[way](text), [open, open === "openText" ? run.scenario : `#${run.link}`]);
+    await seek(page, mine.index);
     assert.equal((await state(page)).fingerprint, mine.fingerprint, open);
   }
   calm();

@@ -3,7 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ask, breakCore, ELEMENT, framed, frameOpened, opened, SCENARIO, stateOf, useHost, visit } from "./host.mjs";
-import { browser, drawn, holdLinkCode, open, server } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { ready } from "./internals.mjs";
+import { browser, holdLinkCode, open, server } from "./lib.mjs";
 
 useHost();
 
@@ -11,14 +13,14 @@ const node = (where, at) => where.locator(`[data-endpoint="${at}"]`);
 const row = (where, name) => where.getByRole("menuitem", { name, exact: true });
 const closed = (where) => where.locator(".pop").waitFor({ state: "detached" });
 /** The files fetched for menus alone. */
-const handsOf = (fetched) => fetched.filter((path) => /\/hands?[-.]/.test(path));
+const menuFiles = (fetched) => fetched.filter((path) => /\/(menus-and-forms|overlay-styles)\.js$/.test(path));
 const crash = async (where, at = 0) => {
   await node(where, at).click();
   await row(where, "Crash").click();
 };
 /** The names of nodes and clients, which change with the next frame. */
 const names = async (where) => {
-  await drawn(where.locator("canvas").first());
+  await idle(where.page());
   return where
     .locator("[data-endpoint]")
     .evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.getAttribute("aria-label")));
@@ -40,15 +42,15 @@ test("a click on a node opens its menu, under a strict policy and on another ori
   await run.getByRole("button", { name: "One step forward" }).click();
   await run.getByRole("button", { name: "One step back" }).click();
   await node(run, 1).hover();
-  assert.deepEqual(handsOf(fetched), []);
+  assert.deepEqual(menuFiles(fetched), []);
   await node(run, 0).click();
   await row(run, "Crash").waitFor();
-  assert.equal(handsOf(fetched).length, 2);
+  assert.equal(menuFiles(fetched).length, 2);
   const [menu, window] = [await run.locator(".pop").boundingBox(), page.viewportSize()];
   assert.ok(menu.x >= 0 && menu.y >= 0 && menu.x + menu.width <= window.width && menu.y + menu.height <= window.height);
   // It scrolls with what it is about.
   await page.evaluate(() => (document.body.style.paddingBottom = "3000px") && scrollBy(0, 60));
-  await drawn(page);
+  await idle(page);
   const [nodeBox, scrolled] = [await node(run, 0).boundingBox(), await run.locator(".pop").boundingBox()];
   assert.ok(Math.abs(menu.y - 60 - scrolled.y) < 1, `${menu.y} became ${scrolled.y}, the node is at ${nodeBox.y}`);
   await row(run, "Crash").click();
@@ -59,7 +61,7 @@ test("a click on a node opens its menu, under a strict policy and on another ori
   assert.match((await names(run))[0], /Node n1, crashed/);
   // The recorded run is gone on with, differently: n1 answers nobody.
   await page.evaluate((name) => document.querySelector(name).step(), ELEMENT);
-  await drawn(page);
+  await idle(page);
   assert.equal((await stateOf(page)).length, 22);
   await run.getByRole("button", { name: "Back to the shown run" }).click();
   await page.waitForFunction((name) => document.querySelector(name).state.taken === false, ELEMENT);
@@ -76,7 +78,7 @@ test("a message that flies is stopped by a click, and dropped; a cut is healed b
     `<${ELEMENT} scenario="${SCENARIO}" at="20" height="480"></${ELEMENT}>`,
   );
   await opened(page);
-  await drawn(page);
+  await idle(page);
   const run = page.locator(ELEMENT);
   const area = await run.locator(".stage-area").boundingBox();
   /** Moves the pointer over the picture until it is over something that is none of the buttons. */
@@ -94,7 +96,7 @@ test("a message that flies is stopped by a click, and dropped; a cut is healed b
   await row(run, "Drop").waitFor();
   assert.equal(await run.locator(".menu-row").count(), 4);
   await row(run, "Drop").click();
-  await drawn(page);
+  await idle(page);
   assert.match((await stateOf(page)).words, /^drop n4->n\d AppendEntries/);
   // From node to node the direction is cut.
   const [from, to] = [await node(run, 1).boundingBox(), await node(run, 2).boundingBox()];
@@ -103,7 +105,7 @@ test("a message that flies is stopped by a click, and dropped; a cut is healed b
   await page.mouse.down();
   await page.mouse.move(...middle(to), { steps: 5 });
   await page.mouse.up();
-  await drawn(page);
+  await idle(page);
   assert.match((await stateOf(page)).words, /n2.*n3/);
   assert.equal(await run.locator(".pop").count(), 0, "no menu at the end of a drag");
   calm();
@@ -153,7 +155,7 @@ test("by keyboard alone: to a node, along the nodes, through the menu, to what w
   const { index } = await stateOf(page);
   await page.keyboard.press("Enter");
   await closed(run);
-  await drawn(page);
+  await idle(page);
   assert.deepEqual([(await stateOf(page)).taken, (await stateOf(page)).index > index], [true, true]);
   await tabTo(/Back to the shown run/);
   await page.keyboard.press("Enter");
@@ -179,12 +181,11 @@ test("in a sandboxed frame, in Chinese and dark; its messages tell of it and bri
   assert.deepEqual([state.taken, state.index], [true, 21]);
   assert.match(state.words, /n3.*崩溃/);
   assert.equal((await ask(page, { command: "back" })).ok, true);
-  await page.waitForFunction(() => true);
   await frame.getByRole("button", { name: "回到所示的运行" }).waitFor({ state: "hidden" });
   assert.deepEqual((await ask(page, { command: "state" })).state, before);
   // The embedding page may forbid changes again.
   await ask(page, { command: "set", name: "controls", value: "watch" });
-  await drawn(page);
+  await idle(page);
   assert.equal(await node(frame, 2).isVisible(), false);
   assert.equal(await frame.getByRole("button", { name: "播放" }).isVisible(), true);
   calm();
@@ -205,7 +206,7 @@ test("where it is only to be watched, no click does anything and nothing is fetc
     assert.equal(await node(run, 0).isVisible(), false);
     assert.equal(await run.getByRole("listitem").count(), 5, "the nodes can be read");
     assert.deepEqual(await stateOf(page), before);
-    assert.deepEqual(handsOf(fetched), []);
+    assert.deepEqual(menuFiles(fetched), []);
     calm();
     await page.close();
   }
@@ -252,7 +253,7 @@ test("the link into the playground carries the reader's run", async () => {
   const { index } = await stateOf(page);
   const there = await open(browser, server.address, href.slice(server.address.length));
   const seen = await there.page.evaluate(() => {
-    const { frame } = globalThis.consensusPlayground;
+    const { frame } = probe;
     return { index: frame.cursor.index, nodes: frame.nodes.map(({ status }) => status) };
   });
   assert.deepEqual(seen, { index, nodes: ["down", "down", "up", "up", "up"] });
@@ -270,8 +271,8 @@ test("the link into the playground carries the moment even if it is pressed at o
   await page.locator(`${ELEMENT} .open`).click();
   release();
   const there = await opening;
-  await there.waitForFunction(() => globalThis.consensusPlayground?.frame);
-  assert.equal(await there.evaluate(() => globalThis.consensusPlayground.frame.cursor.index), 20);
+  await ready(there);
+  assert.equal(await there.evaluate(() => probe.frame.cursor.index), 20);
   calm();
   await page.close();
 });
@@ -289,7 +290,7 @@ test("a run that nobody recorded is taken over and had back at the same moment, 
   assert.notDeepEqual(await names(run), named);
   await page.evaluate((name) => document.querySelector(name).back(), ELEMENT);
   await page.waitForFunction((name) => document.querySelector(name).state.taken === false, ELEMENT);
-  await drawn(page);
+  await idle(page);
   assert.deepEqual(await names(run), named);
   assert.equal((await stateOf(page)).index, 25);
   assert.equal((await stateOf(page)).ms, before.ms);
@@ -309,13 +310,13 @@ test("after a defect the reader's own run comes back, and the shown one can stil
   await breakCore(page);
   for (let step = 0; step < 2; step++) {
     await page.evaluate((name) => document.querySelector(name).step(), ELEMENT);
-    await drawn(page);
+    await idle(page);
   }
   assert.match((await names(run))[0], /Node n1, crashed/);
   assert.ok((await stateOf(page)).index >= 21);
   await page.evaluate((name) => document.querySelector(name).back(), ELEMENT);
   await page.waitForFunction((name) => document.querySelector(name).state.taken === false, ELEMENT);
-  await drawn(page);
+  await idle(page);
   assert.match((await names(run))[0], /Node n1, follower/);
   await page.close();
 });
@@ -358,7 +359,7 @@ test("menus that cannot be fetched are told of, and the run goes on", async () =
   await run.locator(".sentence.bad").waitFor();
   assert.match(await run.locator(".sentence").innerText(), /could not be loaded: no connection/);
   await run.getByRole("button", { name: "One step forward" }).click();
-  await drawn(page);
+  await idle(page);
   assert.equal((await stateOf(page)).index, 21);
   await page.unroute("**/menus-and-forms.js");
   await node(run, 0).click();

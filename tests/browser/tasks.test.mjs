@@ -5,7 +5,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { opened, stateOf, useHost, visit } from "./host.mjs";
-import { browser, drawn, open, server } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { browser, open, server } from "./lib.mjs";
 
 useHost();
 
@@ -82,7 +83,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await kept.waitFor(PATIENCE);
     assert.match(await kept.innerText(), /this time the invariant holds/);
     const state = await page.evaluate(() => {
-      const { frame } = globalThis.consensusPlayground;
+      const { frame } = probe;
       return { branches: frame.cursor.branches, broken: frame.checks.filter(({ violated }) => violated).length };
     });
     assert.deepEqual(state, { branches: 2, broken: 0 });
@@ -132,11 +133,11 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       const strip = page.locator(".strip-slider");
       const { width } = await strip.boundingBox();
       await strip.click({ position: { x: width * (0.3 + 0.2 * place), y: 20 } });
-      await drawn(page);
+      await idle(page);
       // The length of the run varies, so the click may hit the broken promise, where nobody can write.
       while (await broken.isVisible()) {
         await page.keyboard.press("ArrowLeft");
-        await drawn(page);
+        await idle(page);
       }
       await page.getByRole("button", { name: /^Write a note/ }).click();
       if (place === 0) await page.getByLabel("Title of this run").fill("A stale read");
@@ -204,7 +205,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await screenshot(page, `lost-${screen}`);
 
     // The address follows a moment later.
-    const link = await page.evaluate(() => globalThis.consensusPlayground.link());
+    const link = await page.evaluate(() => probe.link());
     await page.waitForFunction((link) => location.hash === `#${link}`, link);
     const { page: other, calm: otherCalm } = await open(browser, page.url(), "", options);
     assert.match(await (await card(other)).innerText(), /only 1 of 3 disks hold it/);

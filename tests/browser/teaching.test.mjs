@@ -1,7 +1,8 @@
 // Teaching: a task goes from a teacher to a student and back; hints, questions and the chart of a thousand runs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, open, server, showPanel, useBrowser } from "./lib.mjs";
+import { act, openText } from "./internals.mjs";
+import { browser, open, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -9,7 +10,7 @@ const LAPTOP = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce"
 const PATIENCE = { timeout: 60_000 };
 const press = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
 const shows = (page, selector, hasText) => page.locator(selector, { hasText }).first().waitFor(PATIENCE);
-const program = (page) => page.evaluate(() => globalThis.consensusPlayground.playground.program());
+const program = (page) => page.evaluate(() => probe.core.program());
 
 test("a teacher hides a line, a student fails and then passes, and the student's link shows it", async () => {
   const teacher = await open(browser, server.address, "?lang=en&scenario=written/election", LAPTOP);
@@ -37,8 +38,8 @@ test("a teacher hides a line, a student fails and then passes, and the student's
   await answer("my.votes.add(sender // 0)");
   await shows(page, ".task li.failed", /keep the invariants\. n\d failed/);
   await press(page, "Show the run");
-  await page.waitForFunction(() => globalThis.consensusPlayground.frame.cursor.length === 3);
-  await page.evaluate(() => globalThis.consensusPlayground.step(1));
+  await page.waitForFunction(() => probe.frame.cursor.length === 3);
+  await stepForward(page);
   await shows(page, "#sentence", /role = candidate.* sends RequestVote\. This makes step 2 possible\./);
   await answer("my.votes |= {sender}");
   await shows(page, ".task-verdict", "Passed.");
@@ -56,7 +57,7 @@ test("the hint names the next step from where the learner is, and a task of the 
   await press(page, "Hint");
   await press(page, "Tell me the next step");
   await shows(page, ".lesson-step", /The timer “election” of n\d fires\. Steps to the goal: 8\./);
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "fire", node: 2, timer: 0 }));
+  await act(page, { type: "fire", node: 2, timer: 0 });
   await shows(page, ".lesson-step", "Steps to the goal: 7.");
   await press(page, "Course");
   await page.locator("[data-item=write-a-counter]").click();
@@ -77,11 +78,9 @@ test("a question in free play is answered by the run, and a crash brings the nex
   const quiz = page.locator(".quiz");
   await press(quiz, "n4");
   await shows(page, ".quiz", "Right: n4. Your score: 1 of 1.");
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "crash", node: 3 }));
+  await act(page, { type: "crash", node: 3 });
   await press(quiz, "n4");
-  const leader = await page.evaluate(
-    () => globalThis.consensusPlayground.frame.nodes.find(({ view }) => view.role === "leader").name,
-  );
+  const leader = await page.evaluate(() => probe.frame.nodes.find(({ view }) => view.role === "leader").name);
   await shows(page, ".quiz", `No, it is ${leader}. Your score: 1 of 2.`);
   await press(quiz, "Stop asking");
   await page.locator("#sentence > .sentence-words").waitFor();
@@ -92,12 +91,12 @@ test("a question in free play is answered by the run, and a crash brings the nex
 test("two measurements of a thousand runs are named by the setting in which they differ", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en&protocol=quorum", LAPTOP);
   const text = "protocol quorum\nnodes 3\nnetwork delay 0..100\nset read-quorum 1\nset write-quorum 1\n";
-  await page.evaluate((own) => globalThis.consensusPlayground.openText(own), text);
+  await openText(page, text);
   const panel = await showPanel(page, "settings");
   await panel.getByText("Latency and staleness").click();
   await press(panel, "Measure these settings");
   await shows(page, ".survey-series", "of 1000 reads");
-  await page.evaluate((own) => globalThis.consensusPlayground.openText(own), text.replace("quorum 1", "quorum 3"));
+  await openText(page, text.replace("quorum 1", "quorum 3"));
   await press(panel, "Measure these settings");
   await shows(page, ".survey-series", /^read quorum 3Stale right after the write: 0 of 1000/);
   await shows(page, ".survey-series", /^read quorum 1Stale right after the write: \d\d+ of 1000/);
@@ -115,7 +114,7 @@ test("verdicts on a text that calls random() say that they cover one outcome", a
   await shows(page, ".task-verdict", "Passed.");
   await shows(page, ".task", "Only one outcome of each call is checked.");
   const text = "protocol written\nnodes 1\nprogram\nmemory(x = 0)\ndef on_start():\n    my.x = random(1, 6)\n";
-  await page.evaluate((own) => globalThis.consensusPlayground.openText(own), text);
+  await openText(page, text);
   await press(page, "Break it");
   await shows(page, ".explore-progress", /Nothing found with these random choices.*only one outcome of each/);
   calm();

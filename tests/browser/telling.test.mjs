@@ -2,7 +2,8 @@
 // links, and when the last thing done is taken back.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, open, server, state, useBrowser } from "./lib.mjs";
+import { seek, state } from "./internals.mjs";
+import { browser, open, plays, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -10,9 +11,7 @@ const SIZES = {
   "1280×720": { viewport: { width: 1280, height: 720 } },
   "390×844": { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
 };
-const seek = (page, index) => page.evaluate((to) => globalThis.consensusPlayground.seek(0, to), index);
-const notes = (page) =>
-  page.evaluate(() => globalThis.consensusPlayground.playground.notes().map(({ index, en, zh }) => [index, en ?? zh]));
+const notes = (page) => page.evaluate(() => probe.core.notes().map(({ index, en, zh }) => [index, en ?? zh]));
 const said = (page, words) => page.locator("#sentence").getByText(words).waitFor();
 const write = async (page, words) => {
   await page.getByRole("button", { name: /^Write a note/ }).click();
@@ -30,9 +29,8 @@ for (const [size, options] of Object.entries(SIZES)) {
     });
     const shipped = await notes(page);
     const end = await page.evaluate(() => {
-      const app = globalThis.consensusPlayground;
-      app.seek(0, 1e9);
-      return app.link().then(() => app.playground.fingerprint());
+      probe.seek(1e9);
+      return probe.link().then(() => probe.core.fingerprint());
     });
     // In the middle of a stretch that the scenario's text tells in one line.
     await seek(page, 17);
@@ -49,7 +47,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     assert.deepEqual(await notes(page), mine);
 
     // Somebody else reads the same at the same moments of the same run.
-    const link = await page.evaluate(() => globalThis.consensusPlayground.link());
+    const link = await page.evaluate(() => probe.link());
     const friend = await open(browser, server.address, `#${link.replace(/^#/, "")}`, options);
     await said(friend.page, "Now three.");
     assert.equal(await friend.page.locator(".crumb-title").innerText(), "My election");
@@ -84,7 +82,8 @@ for (const [size, options] of Object.entries(SIZES)) {
     await page.locator(".write-words").fill("五票中的三票。");
     await page.getByRole("button", { name: "Save" }).click();
     await said(page, "Three of five.");
-    await page.evaluate(() => globalThis.consensusPlayground.setLanguage("zh"));
+    await page.getByRole("button", { name: /^More/ }).click();
+    await page.getByRole("menuitemradio", { name: "中文" }).click();
     await said(page, "五票中的三票。");
     calm();
     await page.close();
@@ -93,7 +92,7 @@ for (const [size, options] of Object.entries(SIZES)) {
 
 test("nothing moves while somebody writes, and play says why", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/leader-election", SIZES["1280×720"]);
-  await page.waitForFunction(() => globalThis.consensusPlayground.playing);
+  await plays(page);
   await write(page);
   const { index } = await state(page);
   await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -103,7 +102,7 @@ test("nothing moves while somebody writes, and play says why", async () => {
     .waitFor();
   assert.equal((await state(page)).index, index);
   await page.locator(".write-words").press("Escape");
-  await page.waitForFunction((before) => globalThis.consensusPlayground.frame.cursor.index > before, index);
+  await page.waitForFunction((before) => probe.frame.cursor.index > before, index);
   calm();
   await page.close();
 });
@@ -114,9 +113,9 @@ test("a run whose protocol is a text is told and sent with that text", async () 
   await write(page, "A leader is there.");
   await said(page, "A leader is there.");
   const whole = () =>
-    globalThis.consensusPlayground.link().then((link) => {
-      const { playground } = globalThis.consensusPlayground;
-      return { link, program: playground.program(), fingerprint: playground.fingerprint() };
+    probe.link().then((link) => {
+      const { core } = probe;
+      return { link, program: core.program(), fingerprint: core.fingerprint() };
     });
   const mine = await page.evaluate(whole);
   assert.match(mine.program, /def on_RequestVote/);

@@ -2,12 +2,13 @@
 // sends a link to a colleague who sees the same thing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, drawn, open, openInbox, server, showPanel, state, useBrowser } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { act, pause, seek, state } from "./internals.mjs";
+import { browser, open, openInbox, server, showPanel, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
-const moved = (page, from) =>
-  page.waitForFunction((index) => globalThis.consensusPlayground.frame.cursor.index > index, from);
+const moved = (page, from) => page.waitForFunction((index) => probe.frame.cursor.index > index, from);
 const key = async (page, name) => {
   await page.keyboard.press(name);
   return state(page);
@@ -22,14 +23,11 @@ test("a newcomer sees an election, drops a message, rewinds, branches and shares
   assert.match(await page.locator("#sentence").innerText(), /n4/);
 
   // Playing on elects a leader; then the run is stopped with messages in flight.
-  await page.evaluate(() => globalThis.consensusPlayground.loop.setSpeed(8));
-  await page.waitForFunction(() =>
-    globalThis.consensusPlayground.frame.nodes.some((node) => node.view.shape === "double"),
-  );
+  await page.evaluate(() => probe.setSpeed(8));
+  await page.waitForFunction(() => probe.frame.nodes.some((node) => node.view.shape === "double"));
   await page.waitForFunction(() => {
-    const app = globalThis.consensusPlayground;
-    const enough = app.frame.messages.length > 0;
-    if (enough) app.pause();
+    const enough = probe.frame.messages.length > 0;
+    if (enough) probe.pause();
     return enough;
   });
   const paused = await state(page);
@@ -37,10 +35,9 @@ test("a newcomer sees an election, drops a message, rewinds, branches and shares
 
   // The messages wait in inboxes: dropping one by its menu is an action like any other.
   const boxes = page.locator(".pop .inbox-item:not(.timer)");
-  const openFullInbox = async () =>
-    openInbox(page, await page.evaluate(() => globalThis.consensusPlayground.frame.messages[2]));
+  const openFullInbox = async () => openInbox(page, await page.evaluate(() => probe.frame.messages[2]));
   await openFullInbox();
-  const inFlight = () => page.evaluate(() => globalThis.consensusPlayground.frame.messages.length);
+  const inFlight = () => page.evaluate(() => probe.frame.messages.length);
   const before = await inFlight();
   await boxes.first().click({ button: "right" });
   await page.getByRole("menuitem", { name: /drop/i }).click();
@@ -50,7 +47,7 @@ test("a newcomer sees an election, drops a message, rewinds, branches and shares
   assert.equal(dropped.branches, 2, "the recorded future was another, so this is a branch");
 
   // Clicking one delivers it.
-  await drawn(page);
+  await idle(page);
   await openFullInbox();
   await boxes.first().click();
   assert.match((await state(page)).last, /^deliver /);
@@ -63,14 +60,14 @@ test("a newcomer sees an election, drops a message, rewinds, branches and shares
   assert.deepEqual(await state(page), branched);
 
   // The other future is one click away.
-  await drawn(page);
+  await idle(page);
   await page.getByRole("button", { name: "Go to branch 1" }).click();
-  await drawn(page);
+  await idle(page);
   const original = await state(page);
   assert.equal(original.branch, 0);
-  await drawn(page);
+  await idle(page);
   await page.getByRole("button", { name: "Go to branch 2" }).click();
-  await drawn(page);
+  await idle(page);
   await key(page, "End");
   assert.equal((await state(page)).fingerprint, branched.fingerprint);
 
@@ -89,19 +86,18 @@ test("a newcomer sees an election, drops a message, rewinds, branches and shares
 
 test("figure 8 plays from its link and from its file, to the violation it promises", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-8-without-the-rule");
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
+  await pause(page);
   const ends = await page.evaluate(async () => {
-    const app = globalThis.consensusPlayground;
-    app.seek(0, 1e9);
-    const link = await app.link();
-    const file = app.playground.fingerprint();
-    return { file, link, violated: app.frame.checks.filter((check) => check.violated).map((check) => check.id) };
+    probe.seek(1e9);
+    const link = await probe.link();
+    const file = probe.core.fingerprint();
+    return { file, link, violated: probe.frame.checks.filter((check) => check.violated).map((check) => check.id) };
   });
   assert.ok(ends.violated.includes("leader-completeness"));
   await page.evaluate((link) => {
     location.hash = link;
   }, ends.link);
-  await page.waitForFunction((file) => globalThis.consensusPlayground.playground.fingerprint() === file, ends.file);
+  await page.waitForFunction((file) => probe.core.fingerprint() === file, ends.file);
   await showPanel(page, "checks");
   await page
     .locator("[role=tabpanel]:not([hidden])")
@@ -113,8 +109,7 @@ test("figure 8 plays from its link and from its file, to the violation it promis
 
 test("dragging on the diagram goes to another moment", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-7");
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 1e9));
+  await seek(page, 1e9);
   const late = await state(page);
   const slider = page.getByRole("slider").first();
   const box = await slider.boundingBox();
@@ -122,7 +117,7 @@ test("dragging on the diagram goes to another moment", async () => {
   await page.mouse.down();
   await page.mouse.move(box.x + box.width * 0.3, box.y + box.height / 2, { steps: 6 });
   await page.mouse.up();
-  await drawn(page);
+  await idle(page);
   const scrubbed = await state(page);
   assert.ok(scrubbed.index < late.index, `${scrubbed.index} is before ${late.index}`);
   assert.equal(scrubbed.branches, 1, "looking at the past changes nothing");
@@ -132,20 +127,19 @@ test("dragging on the diagram goes to another moment", async () => {
 
 test("faults by key, a partition by drag, and a client's request by form", async () => {
   const { page, calm } = await open(browser, server.address);
-  await page.evaluate(() => globalThis.consensusPlayground.pause());
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 1e9));
+  await seek(page, 1e9);
   await page.keyboard.press("2");
   assert.match((await key(page, "c")).last, /^crash n2/);
   assert.match((await key(page, "c")).last, /^restart n2/);
   assert.match((await key(page, "p")).last, /^pause n2/);
   assert.match((await key(page, "p")).last, /^resume n2/);
   // The next message of its inbox: copied, held up, dropped.
-  await page.evaluate(() => globalThis.consensusPlayground.act({ type: "fire", node: 3, timer: 1 }));
+  await act(page, { type: "fire", node: 3, timer: 1 });
   assert.match((await key(page, "u")).last, /^duplicate n4->n2 /);
   assert.match((await key(page, "l")).last, /^delay n4->n2 .* by 50 ms$/);
   assert.match((await key(page, "x")).last, /^drop n4->n2 /);
   const centre = async (node) => {
-    await drawn(page);
+    await idle(page);
     const box = await page.locator(`[data-endpoint="${node}"]`).boundingBox();
     return [box.x + box.width / 2, box.y + box.height / 2];
   };

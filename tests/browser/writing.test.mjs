@@ -2,7 +2,9 @@
 // that; a friend opens the link and edits on. What is typed replays the run, and none of it is lost.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { browser, keptWorks, open, server, state, useBrowser } from "./lib.mjs";
+import { idle } from "./idle.mjs";
+import { openScenario, openText, ready, seek, state } from "./internals.mjs";
+import { browser, keptWorks, open, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -14,7 +16,7 @@ const ELECTION = "?lang=en&scenario=written/election";
 /** The line of the editor that has these words. */
 const line = (page, words) => page.locator(".cm-line", { hasText: words }).first();
 const said = (page, words) => page.locator(".protocol-foot p").filter({ hasText: words }).waitFor(PATIENCE);
-const program = (page) => page.evaluate(() => globalThis.consensusPlayground.playground.program());
+const program = (page) => page.evaluate(() => probe.core.program());
 
 /** Opens the editor as a person does. */
 async function edit(page) {
@@ -28,7 +30,7 @@ async function typeBehind(page, words, text) {
   await line(page, words).click();
   // The first press stops where a long line wraps.
   for (const key of ["End", "End"]) await page.keyboard.press(key);
-  await page.keyboard.type(text, { delay: 15 });
+  await page.keyboard.type(text);
 }
 
 /** The link in the panel's field, as it is sent to a friend. */
@@ -71,7 +73,7 @@ test("from the landing page to a changed rule, its broken promise and a link, an
   for (const _ of " or True") await friend.page.keyboard.press("Backspace");
   await said(friend.page, /^From step \d on the run goes another way/);
   assert.doesNotMatch(await program(friend.page), /or True/);
-  const checks = await friend.page.evaluate(() => globalThis.consensusPlayground.frame.checks);
+  const checks = await friend.page.evaluate(() => probe.frame.checks);
   assert.deepEqual(
     checks.filter(({ violated }) => violated),
     [],
@@ -110,7 +112,7 @@ test("on a phone one reads, changes a number, switches a rule off and breaks a p
 
 test("a mistake is said below its line, the last code that ran stays, and what was typed outlives all", async () => {
   const { page, calm } = await open(browser, server.address, ELECTION, LAPTOP);
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 12));
+  await seek(page, 12);
   await edit(page);
   const before = await state(page);
   await typeBehind(page, "my.leader = sender", "r");
@@ -125,11 +127,11 @@ test("a mistake is said below its line, the last code that ran stays, and what w
   // The address has the name of the work by then.
   await page.waitForFunction(() => history.state?.work);
   await page.reload();
-  await page.waitForFunction(() => globalThis.consensusPlayground?.frame);
+  await ready(page);
   await edit(page);
   await typed();
   // Another run, and back.
-  await page.evaluate(() => globalThis.consensusPlayground.openScenario("raft/leader-election"));
+  await openScenario(page, "raft/leader-election");
   await page.getByRole("heading", { name: "A protocol of your own" }).waitFor();
   await page.goBack();
   await typed();
@@ -144,7 +146,7 @@ test("a mistake is said below its line, the last code that ran stays, and what w
 
 test("a change replays the run it was made on, however often the text changes, and is taken back", async () => {
   const { page, calm } = await open(browser, server.address, ELECTION, LAPTOP);
-  await page.evaluate(() => globalThis.consensusPlayground.seek(0, 12));
+  await seek(page, 12);
   const before = await state(page);
   await edit(page);
   // Nobody hears of the candidate, so little happens; with its question all is as it was.
@@ -174,7 +176,7 @@ test("names are completed, Tab indents, and Escape and Tab lead out of the text"
   page.on("request", (request) => asked.push(new URL(request.url()).pathname));
   await page.mouse.move(300, 300);
   await page.locator("#rules").hover();
-  await page.waitForLoadState("networkidle");
+  await idle(page);
   assert.ok(!asked.some((path) => path.includes("codemirror")), "the editor comes when it is opened");
   await edit(page);
   assert.ok(asked.some((path) => path.includes("codemirror")));
@@ -198,11 +200,11 @@ test("names are completed, Tab indents, and Escape and Tab lead out of the text"
 test("Break it finds a run that takes commands, and one that takes a second client", async () => {
   const { page, calm } = await open(browser, server.address, ELECTION, LAPTOP);
   for (const start of ["counter\nwithout count-once", "lock-server\nwithout one-holder"]) {
-    await page.evaluate((text) => globalThis.consensusPlayground.openText(text), `protocol written ${start}\n`);
+    await openText(page, `protocol written ${start}\n`);
     await page.mouse.move(300, 300);
     await page.getByRole("button", { name: "Edit protocol" }).click();
     await page.getByRole("button", { name: "Break it" }).click();
-    await page.waitForFunction(() => globalThis.consensusPlayground.safeText.includes("expect violated"));
+    await page.waitForFunction(() => probe.core.text().includes("expect violated"));
   }
   calm();
   await page.close();

@@ -5,7 +5,8 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { drawn, launch } from "../browser/lib.mjs";
+import { idle } from "../browser/idle.mjs";
+import { launch } from "../browser/lib.mjs";
 
 const BUILT = process.env.PLAYGROUND_EXAMPLES ?? "target/docs/examples";
 const SITE = process.env.PLAYGROUND_DIST ?? "target/xtask/dist";
@@ -91,7 +92,7 @@ async function openAll(page, expected) {
 }
 
 const inside = async (page) => {
-  await drawn(page);
+  await idle(page);
   return page.evaluate(
     (name) => getComputedStyle(document.querySelector(name).shadowRoot.querySelector(".frame")).backgroundColor,
     ELEMENT,
