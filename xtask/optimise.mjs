@@ -1,17 +1,46 @@
-// Optimises WebAssembly modules in place, as `wasm-opt -O3` does: `node xtask/optimise.mjs FILE…`.
-// One process takes many modules, because Node compiles Binaryen anew in each process.
+// Optimises WebAssembly modules in place, as `wasm-opt -O3` does: `node xtask/optimise.mjs CACHE FILE…`.
+// One process takes many modules, because Node compiles Binaryen anew in each process. The folder CACHE keeps the
+// last result for each file name, under the hash of everything that decides it.
 
-import { readFileSync, writeFileSync } from "node:fs";
-import binaryen from "binaryen";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 
-binaryen.setOptimizeLevel(3);
-binaryen.setShrinkLevel(0);
-binaryen.setGenerateStackIR(true);
-binaryen.setOptimizeStackIR(true);
-for (const path of process.argv.slice(2)) {
-  const module = binaryen.readBinary(readFileSync(path));
+const [cache, ...paths] = process.argv.slice(2);
+/** The optimiser's options and its version. */
+const recipe = [import.meta.url, new URL("package.json", import.meta.resolve("binaryen"))].map((url) =>
+  readFileSync(new URL(url)),
+);
+
+for (const path of paths) {
+  const input = readFileSync(path);
+  const hash = createHash("sha256")
+    .update(Buffer.concat([...recipe, input]))
+    .digest("hex");
+  const folder = join(cache, basename(path));
+  const result = join(folder, hash);
+  if (!existsSync(result)) {
+    console.log(`Optimising ${basename(path)}`);
+    rmSync(folder, { recursive: true, force: true });
+    mkdirSync(folder, { recursive: true });
+    // An interrupted write must not pass for a result.
+    writeFileSync(`${result}.partial`, await optimised(input));
+    renameSync(`${result}.partial`, result);
+  }
+  writeFileSync(path, readFileSync(result));
+}
+
+/** @param {Uint8Array} input */
+async function optimised(input) {
+  const { default: binaryen } = await import("binaryen");
+  binaryen.setOptimizeLevel(3);
+  binaryen.setShrinkLevel(0);
+  binaryen.setGenerateStackIR(true);
+  binaryen.setOptimizeStackIR(true);
+  const module = binaryen.readBinary(input);
   module.optimize();
   module.runPasses(["strip-target-features", "strip-producers"]);
-  writeFileSync(path, module.emitBinary());
+  const output = module.emitBinary();
   module.dispose();
+  return output;
 }

@@ -51,13 +51,34 @@ impl Site {
     }
 }
 
+/// The site's address in the tests, and in the examples' sources.
+pub const TEST_ADDRESS: &str = "https://playground.example/";
+
 /// The scenarios and lessons whose pages get a picture: these, or all.
-pub type Pictured<'a> = Option<&'a [&'a str]>;
+type Pictured<'a> = Option<&'a [&'a str]>;
 
 /// Writes the site to a folder that is empty, or holds an earlier one. `site` is where it will stand: there
 /// lead links of the single file, and pictures of scenarios are said to be.
-pub fn write(
+pub fn write(project: &Project, out: &Path, site: Option<&Site>) -> Result<()> {
+    write_from(project, &project.root.join("pkg"), out, site, None)
+}
+
+/// The folder of the site that the tests open.
+pub fn test_folder(project: &Project) -> PathBuf {
+    project.target.join("xtask").join(FOLDER)
+}
+
+/// Writes the site that the tests open, from the package in `pkg`.
+pub fn write_for_tests(project: &Project, pkg: &Path) -> Result<()> {
+    // All pictures would take as long as the tests.
+    let pictured = ["raft/figure-8", "gossip/hundred-nodes", "election", "two-leaders"];
+    let site = Site::read(TEST_ADDRESS)?;
+    write_from(project, pkg, &test_folder(project), Some(&site), Some(&pictured))
+}
+
+fn write_from(
     project: &Project,
+    pkg: &Path,
     out: &Path,
     site: Option<&Site>,
     pictured: Pictured<'_>,
@@ -67,7 +88,7 @@ pub fn write(
     if !is_empty && !out.join("sw.js").is_file() {
         bail!("{} holds something else; name an empty folder with --out", out.display());
     }
-    let files = make(project, site, pictured)?;
+    let files = make(project, pkg, site, pictured)?;
     shell.remove_path(out)?;
     for (name, content) in &files {
         shell.write_file(out.join(name), content)?;
@@ -77,14 +98,21 @@ pub fn write(
     Ok(())
 }
 
-fn make(project: &Project, site: Option<&Site>, pictured: Pictured<'_>) -> Result<Files> {
+fn make(
+    project: &Project,
+    pkg: &Path,
+    site: Option<&Site>,
+    pictured: Pictured<'_>,
+) -> Result<Files> {
     let shell = &project.shell;
     let page = |path| Ok((path, shell.read_file(project.root.join("www").join(path))?));
     let pages = PAGES.into_iter().map(page).collect::<Result<Vec<_>>>()?;
     let mut parts = Files::new();
-    for folder in ["pkg", "scenarios", "course", "words"] {
-        for path in files_below(project, &project.root.join(folder))? {
-            let below = path.strip_prefix(&project.root)?.to_string_lossy().replace('\\', "/");
+    for name in ["pkg", "scenarios", "course", "words"] {
+        let folder = if name == "pkg" { pkg.to_owned() } else { project.root.join(name) };
+        for path in files_below(project, &folder)? {
+            let below = Path::new(name).join(path.strip_prefix(&folder)?);
+            let below = below.to_string_lossy().replace('\\', "/");
             // Types and what programs import, no page fetches.
             let is_for_others = below.ends_with(".d.ts")
                 || FOR_PROGRAMS.contains(&below.as_str())

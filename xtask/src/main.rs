@@ -4,7 +4,6 @@
 //! They are written in Rust so that a machine with Rust, Node and npm needs nothing else to start with;
 //! what is missing beyond that, they fetch and say so.
 
-mod background;
 mod bench;
 mod dist;
 mod explore_all;
@@ -37,6 +36,9 @@ struct Arguments {
 enum Command {
     /// Build the WebAssembly package into pkg/.
     Build {
+        /// Only bundle the page again, after a change to JavaScript or CSS. Compiles no Rust.
+        #[arg(long)]
+        page: bool,
         /// Write the package to this folder instead of pkg/.
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
@@ -60,12 +62,11 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },
-    /// Run every check, in the order that finds mistakes soonest.
-    Test {
-        /// Run this step alone; may be given several times.
-        #[arg(long, value_name = "STEP", num_args = 1..)]
-        only: Vec<test::Step>,
-    },
+    /// Run every check, or some of them.
+    Test(test::Options),
+    /// Write the site that browser tests open, from www/ on disk, and print its folder last.
+    #[command(hide = true)]
+    TestSite,
     /// Run the benchmarks and print one table.
     Bench(bench::Options),
     /// Look for a run that breaks without each rule of each protocol, and print a table.
@@ -95,7 +96,10 @@ fn folder(project: &Project, named: Option<PathBuf>, usual: &str) -> Result<Path
 fn run(command: Command) -> Result<()> {
     let project = Project::open()?;
     match command {
-        Command::Build { out } => pkg::build(&project, &folder(&project, out, "pkg")?),
+        Command::Build { page: true, out } => {
+            pkg::build_page(&project, &folder(&project, out, "pkg")?)
+        }
+        Command::Build { page: false, out } => pkg::build(&project, &folder(&project, out, "pkg")?),
         Command::Parts { module, name } => {
             let question = module.as_deref().zip(name.as_deref());
             let question = question.map(|(module, name)| split::Question { module, name });
@@ -104,9 +108,16 @@ fn run(command: Command) -> Result<()> {
         }
         Command::Dist { out, site } => {
             let site = site.as_deref().map(dist::Site::read).transpose()?;
-            dist::write(&project, &folder(&project, out, dist::FOLDER)?, site.as_ref(), None)
+            dist::write(&project, &folder(&project, out, dist::FOLDER)?, site.as_ref())
         }
-        Command::Test { only } => test::run(&project, &only),
+        Command::Test(options) => test::run(&project, &options),
+        Command::TestSite => {
+            let pkg = project.target.join("xtask/pkg");
+            pkg::build_page(&project, &pkg)?;
+            dist::write_for_tests(&project, &pkg)?;
+            println!("{}", dist::test_folder(&project).display());
+            Ok(())
+        }
         Command::Bench(options) => bench::run(&project, &options),
         Command::ExploreAll(options) => explore_all::run(&project, &options),
     }

@@ -57,13 +57,20 @@ impl Remap {
 
     /// Fails if a folder of this machine is named in `content`.
     pub fn check(&self, file: &Path, content: &[u8]) -> Result<()> {
+        // xtask is not optimised, so the content is scanned once, not once for each folder.
+        let mut is_first = [false; 256];
+        for (folder, _) in &self.pairs {
+            is_first[usize::from(folder.as_os_str().as_encoded_bytes()[0])] = true;
+        }
+        let starts: Vec<usize> =
+            (0..content.len()).filter(|at| is_first[usize::from(content[*at])]).collect();
         for (folder, _) in &self.pairs {
             // A checkout in /src would be "found" in every path that goes through a folder src.
             if folder.components().count() < 3 {
                 continue;
             }
             let name = folder.as_os_str().as_encoded_bytes();
-            if content.windows(name.len()).any(|window| window == name) {
+            if starts.iter().any(|at| content[*at..].starts_with(name)) {
                 bail!(
                     "{} names the folder {}, so it would differ on every machine; \
                      add what put it there to xtask/src/paths.rs",
@@ -73,5 +80,18 @@ impl Remap {
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_of_this_machine_is_found_anywhere_in_a_file() {
+        let remap = Remap { pairs: vec![("/some/checkout".into(), "/playground".to_owned())] };
+        let check = |content: &[u8]| remap.check(Path::new("a.wasm"), content);
+        assert!(check(b"\xff/playground/src /some/check").is_ok());
+        assert!(check(b"\xff/a//some/checkout").is_err());
     }
 }

@@ -21,6 +21,7 @@ use crate::split::{self, Part, Question, Split, split};
 const MODULE: &str = "consensus_playground_bg.wasm";
 /// The readers of recorded runs.
 const TRACES: &str = "traces_bg.wasm";
+const TRACES_GLUE: &str = "traces.js";
 const GLUE: [&str; 3] =
     ["consensus_playground.js", "consensus_playground.d.ts", "consensus_playground_bg.wasm.d.ts"];
 
@@ -117,7 +118,25 @@ type Files = BTreeMap<String, Vec<u8>>;
 
 /// Builds the package into `out`.
 pub fn build(project: &Project, out: &Path) -> Result<()> {
-    let files = make(project)?;
+    write(project, &make(project)?, out)
+}
+
+/// Builds the package into `out` with the modules and the glue that pkg/ has, so without compiling.
+pub fn build_page(project: &Project, out: &Path) -> Result<()> {
+    setup::npm_packages(project)?;
+    let folder = project.root.join("pkg");
+    let is_bundled = |name: &str| {
+        name.split_once('/').is_some_and(|(_, file)| file != TRACES && file != TRACES_GLUE)
+    };
+    let mut files = page(project, &folder)?;
+    for name in names(project, &folder, "").into_iter().filter(|name| !is_bundled(name)) {
+        let content = project.shell.read_binary_file(folder.join(&name))?;
+        files.entry(name).or_insert(content);
+    }
+    write(project, &files, out)
+}
+
+fn write(project: &Project, files: &Files, out: &Path) -> Result<()> {
     let shell = &project.shell;
     for bundle in BUNDLES {
         shell.create_dir(out.join(bundle))?;
@@ -128,13 +147,13 @@ pub fn build(project: &Project, out: &Path) -> Result<()> {
             }
         }
     }
-    for (name, content) in &files {
+    for (name, content) in files {
         let path = out.join(name);
         // An unchanged file keeps its time, so the next `cargo run` need not embed it again.
         if shell.read_binary_file(&path).ok().as_ref() != Some(content) {
             shell.write_file(&path, content)?;
+            println!("{:>9} bytes  {}", content.len(), path.display());
         }
-        println!("{:>9} bytes  {}", content.len(), path.display());
     }
     Ok(())
 }
@@ -199,7 +218,7 @@ fn make(project: &Project) -> Result<Files> {
     // Beside the one page that loads it, since every module at the top is taken for a part of the core.
     let module = files.remove(TRACES).context("the module of crates/traces is missing")?;
     files.insert(format!("programs/{TRACES}"), module);
-    files.insert("programs/traces.js".to_owned(), readers);
+    files.insert(format!("programs/{TRACES_GLUE}"), readers);
     for name in GLUE {
         let text = shell.read_file(bound.join(name))?;
         let lines = text.lines().filter(|line| !split::is_for_modules(line));
@@ -214,15 +233,24 @@ fn make(project: &Project) -> Result<Files> {
             bail!("wasm-bindgen wrote {name}, which xtask/src/pkg.rs does not know how to ship");
         }
     }
+    files.extend(page(project, &bound)?);
+    for (name, content) in &files {
+        remap.check(Path::new(name), content)?;
+    }
+    Ok(files)
+}
+
+/// The files that need no compiler; `bound` is the folder with the glue.
+fn page(project: &Project, bound: &Path) -> Result<Files> {
+    // A folder of its own, since tests may bundle while the package is checked.
+    let work = project.shell.create_temp_dir()?;
+    let mut files = Files::new();
     for name in BUNDLES {
-        files.extend(bundle(project, &bound, &work.join(name), name)?);
+        files.extend(bundle(project, bound, &work.path().join(name), name)?);
     }
     files.insert("scenarios.json".to_owned(), scenarios::list(project)?.into_bytes());
     files.insert("package.json".to_owned(), PACKAGE.into());
     files.insert("node.js".to_owned(), NODE.into());
-    for (name, content) in &files {
-        remap.check(Path::new(name), content)?;
-    }
     Ok(files)
 }
 
@@ -276,7 +304,7 @@ fn bind_traces(project: &Project, work: &Path, modules: &Path) -> Result<Vec<u8>
     }
     bind("traces", &module.finish(), work)?;
     shell.copy_file(work.join(TRACES), modules.join(TRACES))?;
-    Ok(shell.read_binary_file(work.join("traces.js"))?)
+    Ok(shell.read_binary_file(work.join(TRACES_GLUE))?)
 }
 
 /// Writes a module with what JavaScript needs of it, the glue and the types.
@@ -297,7 +325,8 @@ fn bind(name: &str, module: &[u8], out: &Path) -> Result<()> {
 fn optimised(project: &Project, folder: &Path) -> Result<Files> {
     let shell = &project.shell;
     let paths = shell.read_dir(folder)?;
-    cmd!(shell, "node xtask/optimise.mjs").args(&paths).quiet().run()?;
+    let cache = project.target.join("xtask/optimised");
+    cmd!(shell, "node xtask/optimise.mjs {cache}").args(&paths).quiet().run()?;
     let mut files = Files::new();
     for path in paths {
         let module = shell.read_binary_file(&path)?;
@@ -309,7 +338,7 @@ fn optimised(project: &Project, folder: &Path) -> Result<Files> {
     Ok(files)
 }
 
-/// Makes one of the bundles with the glue that was just written.
+/// Makes one of the bundles with the glue in `bound`.
 fn bundle(project: &Project, bound: &Path, out: &Path, bundle: &str) -> Result<Files> {
     let shell = &project.shell;
     let glue = bound.join(GLUE[0]);

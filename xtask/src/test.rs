@@ -1,263 +1,165 @@
 //! `cargo xtask test`: every check the project has, one headline each, stopping at the first that fails.
 
+mod background;
+mod native;
+mod step;
+mod timing;
+
 use anyhow::{Context, Result, bail};
-use clap::ValueEnum;
-use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
-use xshell::cmd;
+use clap::{Args, ValueEnum};
+use serde_json::Value;
+use std::path::PathBuf;
 
-use crate::background::Background;
-use crate::project::{Project, WASM};
-use crate::{dist, install, npm, pkg, setup};
+use crate::project::Project;
+use background::Background;
+use native::Scope;
+use step::{Runner, Step};
+use timing::Timing;
 
-/// One check. The order here is the order they run in: cheap ones, and those whose failure explains
-/// others, first.
-#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum Step {
-    /// Rust and JavaScript are formatted.
-    Fmt,
-    /// Clippy has no complaint, natively and for the browser.
-    Clippy,
-    /// The JavaScript type-checks against the generated types.
-    Types,
-    /// Unit, integration and documentation tests.
-    Native,
-    /// The page works in Chromium.
-    Browser,
-    /// pkg/ is what the source builds, byte for byte.
-    Pkg,
-    /// The module in Node answers as the native library does.
-    Wasm,
-    /// The generators of examples/ are installed.
-    Generators,
-    /// Other people's documents with runs in them work in Chromium: examples/, built by their generators.
-    Docs,
-    /// Cargo and npm install from the repository, and both programs run a scenario elsewhere.
-    // Last, since it overwrites the library that the other steps have built.
-    Install,
+/// The arguments of `cargo xtask test`.
+#[derive(Args)]
+pub struct Options {
+    /// Format, lint, types, native tests with fewer seeds, and the tests in Node.
+    #[arg(long)]
+    quick: bool,
+    /// The native tests that are marked `#[ignore]` because they take minutes.
+    #[arg(long, conflicts_with_all = ["quick", "only"])]
+    long: bool,
+    /// Run only these steps: fmt, types, clippy, native, browser, generators, docs, wasm, pkg, install. Names
+    /// after `browser` are files of tests/browser/, which then test www/ as it is on disk.
+    #[arg(long, value_name = "STEP", num_args = 1..)]
+    only: Vec<String>,
+    /// Write the timings to this file, for the run that started this one.
+    #[arg(long, hide = true)]
+    timings: Option<PathBuf>,
 }
 
-/// The steps that a full run starts in the background: browser walks leave much of the processor idle.
-const BACKGROUND: [Step; 3] = [Step::Pkg, Step::Wasm, Step::Generators];
+const QUICK: [Step; 5] = [Step::Fmt, Step::Types, Step::Clippy, Step::Native, Step::Wasm];
 
-/// The packages that are tested together. With xtask its large dependencies would get other features, and be
-/// built again.
-const PACKAGES: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
+/// The steps that run in the background unless they were named: each with the step after which it starts, and
+/// its niceness. `pkg` is a long chain on one core, which must not be left for the end.
+const BACKGROUND: [(Step, Step, u8); 4] = [
+    (Step::Pkg, Step::Types, 0),
+    (Step::Wasm, Step::Types, 19),
+    (Step::Generators, Step::Types, 19),
+    (Step::Install, Step::Native, 19),
+];
 
-/// The site's address in the tests, and in the examples' sources.
-const SITE: &str = "https://playground.example/";
-
-impl Step {
-    fn headline(self) -> &'static str {
-        match self {
-            Step::Fmt => "formatting",
-            Step::Clippy => "clippy",
-            Step::Native => "native tests",
-            Step::Pkg => "pkg/ is fresh",
-            Step::Types => "JavaScript types",
-            Step::Wasm => "WebAssembly in Node",
-            Step::Browser => "the page in Chromium",
-            Step::Install => "installed from git",
-            Step::Generators => "generators of examples",
-            Step::Docs => "examples in Chromium",
-        }
-    }
-
-    /// The advice for a failed step, as a sentence.
-    fn advice(self) -> &'static str {
-        match self {
-            Step::Fmt => "Run `cargo fmt --all` and `npx oxfmt`.",
-            Step::Clippy => "Mend what clippy names above.",
-            Step::Native => "Mend the test named above; `cargo test NAME` runs it alone.",
-            Step::Pkg => "Run `cargo xtask build` and commit pkg/.",
-            Step::Types => "Mend the types named above; www/jsconfig.json says what is checked.",
-            Step::Wasm => {
-                "Mend the test named above; its file in tests/wasm/ also runs alone with `node --test FILE`."
-            }
-            Step::Browser => {
-                "Mend the test named above; `cargo xtask test --only browser` runs this step alone."
-            }
-            Step::Install => {
-                "Mend what the command above complains of: what is installed is what Cargo.toml and \
-                 package.json say, from the files that git would add."
-            }
-            Step::Generators => "Install what is named above, or check the network.",
-            Step::Docs => {
-                "Mend what is named above; `cargo xtask test --only docs` runs this step alone."
-            }
-        }
-    }
-
-    fn run(self, project: &Project) -> Result<()> {
-        let shell = &project.shell;
-        match self {
-            Step::Fmt => {
-                cmd!(shell, "cargo fmt --all --check").run()?;
-                setup::npm_packages(project)?;
-                let oxfmt = project.npm_tool("oxfmt/bin/oxfmt");
-                cmd!(shell, "node {oxfmt} --check").run()?;
-            }
-            Step::Clippy => {
-                setup::wasm_target(project)?;
-                cmd!(shell, "cargo clippy --workspace --all-targets --locked -- -D warnings")
-                    .run()?;
-                cmd!(shell, "cargo clippy --lib --target {WASM} --locked -- -D warnings").run()?;
-            }
-            Step::Native => {
-                // Unit tests compile each library again, and are too short to repay optimisation.
-                cmd!(shell, "cargo test {PACKAGES...} --profile dev --lib").run()?;
-                cmd!(shell, "cargo test --package xtask --locked --profile dev").run()?;
-                cmd!(shell, "cargo test {PACKAGES...} --bins --test *").run()?;
-                cmd!(shell, "cargo test {PACKAGES...} --doc").run()?;
-            }
-            Step::Pkg => {
-                let stale = pkg::stale_files(project)?;
-                if !stale.is_empty() {
-                    bail!("{}", stale.join("\n"));
-                }
-            }
-            Step::Types => {
-                setup::npm_packages(project)?;
-                let tsc = project.npm_tool("typescript/bin/tsc");
-                cmd!(shell, "node {tsc} --project www/jsconfig.json").run()?;
-            }
-            Step::Wasm => {
-                let files = test_files(project, "tests/wasm")?;
-                cmd!(shell, "node --test {files...}").run()?;
-            }
-            Step::Browser => {
-                setup::npm_packages(project)?;
-                let chromium = setup::chromium(project)?;
-                let files = test_files(project, "tests/browser")?;
-                build_binary(project)?;
-                // A walk waits for most of its time: two at once keep two processors busy.
-                cmd!(shell, "node --test --test-concurrency=2 {files...}")
-                    .env("PLAYGROUND_DIST", site(project)?)
-                    .env("CHROMIUM_PATH", chromium)
-                    .env("PLAYGROUND_BINARY", project.binary("debug"))
-                    .run()?;
-            }
-            Step::Install => install::check(project)?,
-            Step::Generators => {
-                let home = project.target.join("docs");
-                cmd!(shell, "node xtask/examples.mjs {home}").run()?;
-            }
-            Step::Docs => {
-                setup::npm_packages(project)?;
-                let chromium = setup::chromium(project)?;
-                let files = test_files(project, "tests/docs")?;
-                build_binary(project)?;
-                let documents = documents(&project.root.join("examples"))?;
-                let binary = project.binary("debug");
-                cmd!(shell, "{binary} check {documents...}").run()?;
-                let home = project.target.join("docs");
-                let package = npm::folder(project, Some(SITE))?;
-                cmd!(shell, "node xtask/examples.mjs {home} {package}").run()?;
-                cmd!(shell, "node --test {files...}")
-                    .env("PLAYGROUND_DIST", site(project)?)
-                    .env("PLAYGROUND_EXAMPLES", home.join("examples"))
-                    .env("CHROMIUM_PATH", chromium)
-                    .run()?;
-            }
-        }
-        Ok(())
-    }
+/// What became of a step.
+struct Outcome {
+    step: Step,
+    result: Result<()>,
+    /// Of the step, then of its parts.
+    timings: Vec<Timing>,
 }
 
-/// Runs the steps of `only`, or all of them.
-pub fn run(project: &Project, only: &[Step]) -> Result<()> {
-    let mut results: Vec<(Step, Option<(bool, Duration)>)> = Vec::new();
-    let mut failure = None;
-    let mut background = Vec::new();
-    for &step in Step::value_variants() {
-        if !only.is_empty() && !only.contains(&step) {
-            continue;
-        }
-        if failure.is_some() {
-            results.push((step, None));
-            continue;
-        }
-        println!("\n== {} ==", step.headline());
-        let start = Instant::now();
-        if step == Step::Clippy && only.is_empty() {
-            setup::wasm_target(project)?;
-            for later in BACKGROUND {
-                let name = later.to_possible_value().context("every step has a name")?;
-                background.push((later, Background::start(project, name.get_name())?));
-            }
-        }
-        let result = match background.iter().position(|(started, _)| *started == step) {
-            Some(place) => background.remove(place).1.wait(),
-            None => step.run(project),
-        };
-        let elapsed = start.elapsed();
-        println!("-- {}: {:.1} s", step.headline(), elapsed.as_secs_f64());
-        results.push((step, Some((result.is_ok(), elapsed))));
-        failure = result.err().map(|error| (step, error));
+/// Runs the steps that the options ask for.
+pub fn run(project: &Project, options: &Options) -> Result<()> {
+    let (named, files) = read_only(&options.only)?;
+    let (scope, usual) = match options {
+        Options { quick: true, .. } => (Scope::Quick, &QUICK[..]),
+        Options { long: true, .. } => (Scope::Long, &[Step::Native][..]),
+        _ => (Scope::Full, Step::value_variants()),
+    };
+    let steps = if named.is_empty() { usual } else { &named };
+    let runner = Runner::new(project, scope, files);
+    let (outcomes, total) = Timing::of("all", || run_steps(&runner, steps, named.is_empty()));
+    let outcomes = outcomes?;
+    print_summary(steps, &outcomes, &total);
+    if let Some(file) = &options.timings {
+        let timings = outcomes.iter().flat_map(|outcome| &outcome.timings).map(Timing::to_json);
+        std::fs::write(file, Value::from_iter(timings).to_string())?;
     }
-
-    println!("\nSummary");
-    for (step, outcome) in &results {
-        match outcome {
-            Some((passed, elapsed)) => {
-                let word = if *passed { "passed" } else { "FAILED" };
-                println!("  {:<22} {word:<8} {:>7.1} s", step.headline(), elapsed.as_secs_f64());
-            }
-            None => println!("  {:<22} not run", step.headline()),
-        }
-    }
-    match failure {
-        None => Ok(()),
-        Some((step, error)) => {
+    for Outcome { step, result, .. } in outcomes {
+        if let Err(error) = result {
             bail!("{} failed. {}\n\n{error:#}", step.headline(), step.advice());
         }
     }
-}
-
-/// Builds the binary as the native tests have it: alone it would be built anew, with other features of its
-/// dependencies.
-fn build_binary(project: &Project) -> Result<()> {
-    cmd!(project.shell, "cargo test {PACKAGES...} --test command --no-run").run()?;
     Ok(())
 }
 
-/// Writes the site below the target folder, once for all steps.
-fn site(project: &Project) -> Result<PathBuf> {
-    static IS_WRITTEN: AtomicBool = AtomicBool::new(false);
-    let site = project.target.join("xtask").join(dist::FOLDER);
-    if IS_WRITTEN.swap(true, Ordering::Relaxed) {
-        return Ok(site);
-    }
-    // All pictures would take as long as the tests.
-    let pictured = ["raft/figure-8", "gossip/hundred-nodes", "election", "two-leaders"];
-    dist::write(project, &site, Some(&dist::Site::read(SITE)?), Some(&pictured))?;
-    Ok(site)
-}
-
-/// The documents of a folder and of those below it.
-fn documents(folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
-    for entry in std::fs::read_dir(folder)? {
-        let path = entry?.path();
-        if path.is_dir() {
-            found.extend(documents(&path)?);
-        } else if path.extension().is_some_and(|end| end == "md" || end == "html") {
-            found.push(path);
+/// The steps among the words of `--only`, in their usual order, and the browser tests named after `browser`.
+fn read_only(words: &[String]) -> Result<(Vec<Step>, Vec<String>)> {
+    let (mut steps, mut files) = (Vec::new(), Vec::new());
+    for word in words {
+        match Step::from_str(word, false) {
+            Ok(step) => steps.push(step),
+            Err(_) if steps.last() == Some(&Step::Browser) => files.push(word.clone()),
+            Err(_) => {
+                let names: Vec<String> = Step::value_variants().iter().map(Step::name).collect();
+                bail!("--only: expected one of {}, found “{word}”", names.join(", "));
+            }
         }
     }
-    found.sort();
-    Ok(found)
+    steps.sort();
+    steps.dedup();
+    Ok((steps, files))
 }
 
-/// The tests of a folder, listed here because Node's own search in a folder changed between its versions.
-fn test_files(project: &Project, folder: &str) -> Result<Vec<PathBuf>> {
-    let mut files =
-        project.shell.read_dir(folder).with_context(|| format!("there is no folder {folder}/"))?;
-    files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
-    // No test at all must not look like a success.
-    if files.is_empty() {
-        bail!("{folder}/ holds no file named *.test.mjs");
+/// Runs steps up to the first that fails.
+fn run_steps(runner: &Runner<'_>, steps: &[Step], uses_background: bool) -> Result<Vec<Outcome>> {
+    let mut outcomes = Vec::new();
+    let mut started: Vec<(Step, Background)> = Vec::new();
+    for &step in steps {
+        println!("\n== {} ==", step.headline());
+        let (result, timings) = match started.iter().position(|(other, _)| *other == step) {
+            Some(place) => started.remove(place).1.wait()?,
+            None => {
+                let mut timings = Vec::new();
+                let (result, whole) =
+                    Timing::of(step.headline(), || runner.run(step, &mut timings));
+                timings.insert(0, whole);
+                (result, timings)
+            }
+        };
+        println!("-- {}: {}", step.headline(), timings.first().context("a step has no timing")?);
+        let has_failed = result.is_err();
+        outcomes.push(Outcome { step, result, timings });
+        if has_failed {
+            break;
+        }
+        for (later, after, niceness) in BACKGROUND {
+            if uses_background && after == step && steps.contains(&later) {
+                runner.prepare_for(later)?;
+                let is_quick = runner.scope == Scope::Quick;
+                let process = Background::start(runner.project, &later.name(), niceness, is_quick)?;
+                started.push((later, process));
+            }
+        }
     }
-    Ok(files)
+    Ok(outcomes)
+}
+
+fn print_summary(steps: &[Step], outcomes: &[Outcome], total: &Timing) {
+    println!("\nSummary");
+    for Outcome { result, timings, .. } in outcomes {
+        let verdict = if result.is_ok() { "passed" } else { "FAILED" };
+        for (place, timing) in timings.iter().enumerate() {
+            match place {
+                0 => println!("  {:<42}{verdict} {timing}", timing.name),
+                _ => println!("    {:<47}{timing}", timing.name),
+            }
+        }
+    }
+    for step in &steps[outcomes.len()..] {
+        println!("  {:<42}not run", step.headline());
+    }
+    println!("  {:<49}{total}", total.name);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(words: &str) -> Result<(Vec<Step>, Vec<String>)> {
+        read_only(&words.split(' ').map(str::to_owned).collect::<Vec<_>>())
+    }
+
+    #[test]
+    fn names_after_browser_are_its_files() {
+        let (steps, files) = read("browser share page fmt").unwrap();
+        assert_eq!(steps, [Step::Fmt, Step::Browser]);
+        assert_eq!(files, ["share", "page"]);
+        assert!(read("native share").unwrap_err().to_string().ends_with("found “share”"));
+    }
 }

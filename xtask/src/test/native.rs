@@ -1,0 +1,108 @@
+//! The Rust tests. Each test binary is run from here, so that each is timed.
+
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+use std::path::{Path, PathBuf};
+use xshell::cmd;
+
+use super::timing::Timing;
+use crate::project::Project;
+
+/// The packages that are tested together. With xtask its large dependencies would get other features, and be
+/// built again.
+const PACKAGES: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
+
+/// Unit tests compile each library again, and are too short to repay optimisation.
+const UNIT: [&str; 3] = ["--profile", "dev", "--lib"];
+const INTEGRATION: [&str; 3] = ["--bins", "--test", "*"];
+
+/// Fewer seeds and cases for a quick run. tests/common/sample.rs reads the first.
+pub const QUICK: [(&str, &str); 4] =
+    [("PLAYGROUND_QUICK", "1"), ("PROPTEST_CASES", "12"), ("MUTANTS", "2000"), ("PROGRAMS", "150")];
+
+/// Parts of the names of the tests that a quick run leaves out: they are slow, and have no seeds to cut.
+const SLOW: &[&str] = &["exhaustive::"];
+
+/// The tests to run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Scope {
+    /// A sample of the seeds, and no exhaustive search.
+    Quick,
+    /// All but those marked `#[ignore]`.
+    Full,
+    /// Those marked `#[ignore]`.
+    Long,
+}
+
+/// A test binary.
+struct Binary {
+    name: String,
+    path: PathBuf,
+    /// The folder of its package, where Cargo would run it.
+    folder: PathBuf,
+}
+
+/// Builds and runs the tests, and adds the time of each part to `timings`.
+pub fn run(project: &Project, scope: Scope, timings: &mut Vec<Timing>) -> Result<()> {
+    let shell = &project.shell;
+    let arguments: Vec<&str> = match scope {
+        Scope::Quick => SLOW.iter().flat_map(|name| ["--skip", name]).collect(),
+        Scope::Full => Vec::new(),
+        Scope::Long => vec!["--ignored"],
+    };
+    let variables = if scope == Scope::Quick { &QUICK[..] } else { &[] };
+    let builds = [
+        ("unit tests", [&PACKAGES[..], &UNIT].concat()),
+        ("xtask's tests", vec!["--package", "xtask", "--locked", "--profile", "dev"]),
+        ("integration tests", [&PACKAGES[..], &INTEGRATION].concat()),
+    ];
+    for (name, selection) in builds {
+        let name = format!("building {name}");
+        for Binary { name, path, folder } in timed(timings, &name, || build(project, &selection))? {
+            let _there = shell.push_dir(&folder);
+            let command = cmd!(shell, "{path}").args(&arguments).envs(variables.iter().copied());
+            timed(timings, &name, || Ok(command.env("CARGO_MANIFEST_DIR", &folder).run()?))?;
+        }
+    }
+    if scope != Scope::Long {
+        let command = cmd!(shell, "cargo test {PACKAGES...} --doc");
+        timed(timings, "documentation tests", || Ok(command.run()?))?;
+    }
+    Ok(())
+}
+
+/// Builds the playground's binary as the tests have it: alone it would be built anew, with other features of
+/// its dependencies.
+pub fn build_binary(project: &Project) -> Result<()> {
+    Ok(cmd!(project.shell, "cargo test {PACKAGES...} --test command --no-run").run()?)
+}
+
+fn timed<T>(timings: &mut Vec<Timing>, name: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+    let (result, timing) = Timing::of(name, work);
+    timings.push(timing);
+    result.with_context(|| format!("{name} failed"))
+}
+
+fn build(project: &Project, selection: &[&str]) -> Result<Vec<Binary>> {
+    let format = "json-render-diagnostics";
+    let command =
+        cmd!(project.shell, "cargo test {selection...} --no-run --message-format {format}");
+    eprintln!("$ {command}");
+    let messages = command.read()?;
+    let messages = messages.lines().filter_map(|line| serde_json::from_str(line).ok());
+    let mut binaries: Vec<Binary> = messages.filter_map(|it| binary(project, &it)).collect();
+    ensure!(!binaries.is_empty(), "Cargo built no test");
+    binaries.sort_by(|one, other| one.name.cmp(&other.name));
+    Ok(binaries)
+}
+
+/// The test binary that a message of Cargo announces, named by its source.
+fn binary(project: &Project, message: &Value) -> Option<Binary> {
+    let path = message["executable"].as_str().filter(|_| message["profile"]["test"] == true)?;
+    let source = Path::new(message["target"]["src_path"].as_str()?);
+    Some(Binary {
+        name: source.strip_prefix(&project.root).unwrap_or(source).display().to_string(),
+        path: path.into(),
+        folder: Path::new(message["manifest_path"].as_str()?).parent()?.to_owned(),
+    })
+}
