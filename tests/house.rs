@@ -38,7 +38,8 @@ fn sources() -> Vec<Source> {
             let path = entry.unwrap().path();
             let name = path.file_name().unwrap().to_string_lossy().into_owned();
             if path.is_dir() {
-                if name != "node_modules" && name != "target" {
+                let is_generated = path.ends_with("tests/released/frozen");
+                if name != "node_modules" && name != "target" && !is_generated {
                     folders.push(path);
                 }
                 continue;

@@ -1,7 +1,10 @@
 //! Programs written against a released version of this library go on compiling and working: its public names
 //! at their old paths, and one program that does what people use the library for.
 
-mod names;
+mod command_line;
+mod facts;
+mod frozen;
+mod new_types;
 mod protocol;
 
 use consensus_playground::action::{Action, ActionKind};

@@ -1,0 +1,119 @@
+//! The released command line: the lines of `commands.txt` end as they did, and print the JSON fields that they did.
+
+use std::process::{Command, Output, Stdio};
+
+use serde_json::Value;
+
+use crate::facts::{self, Facts};
+
+/// Fields whose values are words that programs compare.
+const KEYWORDS: [&str; 9] = [
+    "anomaly",
+    "format",
+    "guarantee",
+    "kind",
+    "object",
+    "property",
+    "result",
+    "search",
+    "workload",
+];
+
+/// The lines that a line with `{a,b}` stands for.
+fn expanded(line: &str) -> Vec<String> {
+    let Some((before, rest)) = line.split_once('{') else { return vec![line.to_owned()] };
+    let (choices, after) = rest.split_once('}').unwrap();
+    choices.split(',').flat_map(|choice| expanded(&format!("{before}{choice}{after}"))).collect()
+}
+
+fn command_lines() -> Vec<String> {
+    let lines = include_str!("commands.txt").lines();
+    lines.filter(|line| !line.is_empty() && !line.starts_with('#')).flat_map(expanded).collect()
+}
+
+fn run(line: &str) -> Output {
+    let out = concat!(env!("CARGO_TARGET_TMPDIR"), "/released-output");
+    Command::new(env!("CARGO_BIN_EXE_consensus-playground"))
+        .args(line.split(' ').map(|word| word.replace('~', " ").replace("OUT", out)))
+        .stdin(Stdio::null())
+        .output()
+        .unwrap()
+}
+
+/// Notes the path and type of every value.
+fn add_fields(path: &str, value: &Value, facts: &mut Facts) {
+    let kind = match value {
+        Value::Null => "null",
+        Value::Bool(_) => "boolean",
+        Value::Number(_) => "number",
+        Value::String(word) => {
+            if KEYWORDS.iter().any(|name| path.ends_with(&format!(".{name}"))) {
+                facts.insert(format!("{path} = {word}"));
+            }
+            "string"
+        }
+        Value::Array(items) => {
+            items.iter().for_each(|item| add_fields(&format!("{path}[]"), item, facts));
+            "array"
+        }
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                add_fields(&format!("{path}.{name}"), field, facts);
+            }
+            "object"
+        }
+    };
+    facts.insert(format!("{path}: {kind}"));
+}
+
+#[test]
+fn released_command_lines_keep_their_exit_codes_and_json_fields() {
+    let mut present = Facts::new();
+    for line in command_lines() {
+        let output = run(&line);
+        let refusal = if output.stderr.starts_with(b"error:") { " with an error" } else { "" };
+        present.insert(format!("{line} exits {}{refusal}", output.status.code().unwrap()));
+        if line.contains("--json") {
+            let path = format!("{} prints $", line.split(' ').next().unwrap());
+            for printed in String::from_utf8(output.stdout).unwrap().lines() {
+                let value =
+                    serde_json::from_str(printed).unwrap_or_else(|_| panic!("{line}: {printed}"));
+                add_fields(&path, &value, &mut present);
+            }
+        }
+    }
+    let lost = facts::lines(facts::released("command-line", &present).difference(&present));
+    assert!(lost.is_empty(), "released, and no longer true (docs/stability.md):\n{lost}");
+}
+
+/// A release adds the flags of its `--help` to the list, and each then needs a command line.
+#[test]
+fn every_released_flag_has_a_command_line() {
+    let lines = command_lines();
+    let help = |line: &str| String::from_utf8(run(line).stdout).unwrap();
+    let top = help("-h");
+    let listed = top.lines().skip_while(|line| *line != "Commands:").skip(1);
+    let commands = listed.map_while(|line| line.split_whitespace().next());
+    let mut flags = Facts::new();
+    for command in commands.filter(|command| *command != "help") {
+        for option in help(&format!("{command} -h")).lines().map(str::trim) {
+            let names = option.split([' ', ',']).filter(|word| !word.is_empty());
+            let names = names.take_while(|word| word.starts_with('-'));
+            flags.extend(
+                names
+                    .filter(|name| !["-h", "--help"].contains(name))
+                    .map(|name| format!("{command} {name}")),
+            );
+        }
+    }
+    let is_used = |flag: &&String| {
+        let (command, name) = flag.split_once(' ').unwrap();
+        let is_it = |word: &str| {
+            word.split('=').next() == Some(name) || name.len() == 2 && word.starts_with(name)
+        };
+        lines.iter().any(|line| line.starts_with(command) && line.split(' ').any(is_it))
+    };
+    let unused =
+        facts::lines(facts::released("flags", &flags).iter().filter(|flag| !is_used(flag)));
+    assert!(unused.is_empty(), "tests/released/commands.txt lacks\n{unused}");
+}
