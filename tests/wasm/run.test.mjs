@@ -221,3 +221,42 @@ test("a request for a panel travels with the event, and is kept nowhere", () => 
   panels.markShown("");
   assert.deepEqual(heard, [{ id: "explore", request: { without: "a-rule" } }, "explore"]);
 });
+
+test("a recording plays on the same clock, and the diagram reads its messages, faults and operations", async () => {
+  const { OwnRun } = await import("../../www/pages/programs/run.js");
+  const { Recording } = await import("../../www/pages/programs/recording.js");
+  const { diagramSource } = await import("../../www/pages/programs/diagram-source.js");
+  const { A, B, CODE, Code, ROW, SENT } = await import("../../www/diagram/rows.js");
+  const recording = new Recording();
+  const events = [
+    { trace: 1, nodes: ["n0", "n1"], clients: 1 },
+    { at: 0, do: "start", node: "n0" },
+    { at: 0, do: "start", node: "n1" },
+    { at: 1, do: "call", node: "c1", to: "n0", of: 1, body: { type: "read", key: 7 } },
+    { at: 2, do: "say", node: "n0", to: "n1", msg: 1, due: 5, body: { type: "ping", term: 3 } },
+    { at: 3, do: "log", node: "n0", text: "takes no step" },
+    { at: 5, do: "arrive", msg: 1 },
+    { at: 9, do: "crash", node: "n1" },
+    { at: 900, do: "return", node: "c1", of: 1, body: { type: "read_ok", value: 4 } },
+  ];
+  recording.read(events.map((event) => JSON.stringify(event)).join("\n"));
+  const run = new OwnRun();
+  const source = diagramSource(run);
+  run.open(recording);
+
+  const records = source.records();
+  const arrival = records.diagram(0, 0, 7).subarray(4 * ROW);
+  assert.deepEqual([arrival[CODE], arrival[A], arrival[B], arrival[SENT]], [Code.DELIVER, 0, 1, 4]);
+  assert.deepEqual([...records.statuses(0, 5), ...records.statuses(0, 6)], [0, 0, 0, 2]);
+  const [{ text, callIndex, returnIndex, outcome }] = records.operations();
+  assert.deepEqual([text, callIndex, returnIndex, outcome], ["read 7", 3, 7, "4"]);
+  assert.equal(source.label({ message: 1 }).period, 3);
+  source.seek(0, 4);
+  assert.deepEqual([run.index, source.run.frame.cursor.index, source.run.frame.messages[0]], [4, 4, 1]);
+  source.step(1);
+  assert.deepEqual([run.index, source.run.frame.cursor.index, source.run.frame.messages.length], [6, 5, 0]);
+
+  run.playback.play();
+  animate(600_000);
+  assert.deepEqual([run.playback.playing, run.index], [false, 8]);
+});
