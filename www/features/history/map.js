@@ -1,15 +1,16 @@
-// The map of models: a button each, an arrow from each to those that it implies. What it allows while the
-// network is cut is told by its frame and in words, what is known of the history by a sign and in words.
+// The map of models: a button each, an arrow from each to those that it implies. A button's border shows
+// the model's availability during a partition, and its icon the verdict.
 
 import { lookUp } from "../../i18n/i18n.js";
-import { h, icon } from "../../lib/dom.js";
+import { icon } from "../../ui/components.js";
+import { html, svg } from "../../ui/html.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./checker.js").Models} Models */
 /** @typedef {import("./record.js").Record} Record */
 
-/** Column and row of each model. @type {Record_<[number, number]>} */
-const PLACES = {
+/** Column and row of each model. @type {{[model: string]: [number, number]}} */
+const POSITIONS = {
   "strict-serializable": [1, 0],
   linearizable: [0, 1],
   serializable: [1, 1],
@@ -25,10 +26,8 @@ const PLACES = {
   "strong-eventual": [2, 2],
   eventual: [2, 3],
 };
-/** @template T @typedef {{[name: string]: T}} Record_ */
 const ROWS = 6;
-const SVG = "http://www.w3.org/2000/svg";
-/** @type {Record_<string>} */
+/** @type {{[state: string]: string}} */
 export const SIGNS = {
   holds: "check",
   violated: "cross",
@@ -52,56 +51,42 @@ export function titleOf(app, { id, title }) {
 
 /**
  * @param {App} app @param {Record} record @param {Models} models @param {string} selected
- * @param {(id: string) => string} chooser the name of what choosing does
+ * @param {(id: string) => void} choose
  */
-export function mapOf(app, record, models, selected, chooser) {
-  const at = (/** @type {string} */ id) => PLACES[id] ?? [2, 0];
-  const lines = models.implications.map(([from, to]) => {
-    const [x1, y1] = at(from),
-      [x2, y2] = at(to);
-    const isLit = stateOf(record, from) === "holds";
-    // In units of thirds of a column and of hundredths of a row; a button is 73 of them high.
-    return path(`M${x1 * 100 + 50} ${y1 * 100 + 73}L${x2 * 100 + 50} ${y2 * 100}`, isLit);
+export function mapOf(app, record, models, selected, choose) {
+  const positionOf = (/** @type {string} */ id) => POSITIONS[id] ?? [2, 0];
+  const arrows = models.implications.map(([from, to]) => {
+    const [[x1, y1], [x2, y2]] = [positionOf(from), positionOf(to)];
+    // In hundredths of a column and of a row; a button is 73 of them high.
+    return svg`
+      <path d="M${x1 * 100 + 50} ${y1 * 100 + 73}L${x2 * 100 + 50} ${y2 * 100}"
+        class=${stateOf(record, from) === "holds" && "lit"} vector-effect="non-scaling-stroke" />`;
   });
-  const edges = document.createElementNS(SVG, "svg");
-  edges.setAttribute("viewBox", `0 0 300 ${ROWS * 100}`);
-  edges.setAttribute("preserveAspectRatio", "none");
-  edges.setAttribute("aria-hidden", "true");
-  edges.append(...lines);
-  return h(
-    "div",
-    { class: "model-map", role: "group", "aria-label": app.t("consistency.map"), "data-key": "map" },
-    edges,
-    models.models.map((model) => {
-      const [x, y] = at(model.id);
-      const state = stateOf(record, model.id);
-      const title = titleOf(app, model);
-      return h(
-        "button",
-        {
-          type: "button",
-          class: `model ${model.availability} ${state}`,
-          "data-key": `model-${model.id}`,
-          "data-do": chooser(model.id),
-          "aria-pressed": String(model.id === selected),
-          style: { left: `${x * 33.33}%`, top: `${(y / ROWS) * 100}%` },
-          "data-former": record.isFormer(model.id) ? "yes" : null,
-          "aria-label": `${title}: ${app.t(`consistency.state.${state}`)}; ${app.t(`consistency.available.${model.availability}`)}`,
-        },
-        h("span", { class: "title" }, icon(SIGNS[state], 13), title),
-        h("small", null, app.t(`consistency.short.${model.availability}`)),
-      );
-    }),
+  const buttons = models.models.map((model) => {
+    const { id, availability } = model;
+    const [x, y] = positionOf(id);
+    const state = stateOf(record, id);
+    const title = titleOf(app, model);
+    return html`
+      <button type="button" class="model ${availability} ${state}" data-key="model-${id}"
+        data-former=${record.isFormer(id) && "yes"} aria-pressed=${String(id === selected)}
+        aria-label="${title}: ${app.t(`consistency.state.${state}`)}; ${app.t(`consistency.available.${availability}`)}"
+        .style=${`left: ${x * 33.33}%; top: ${(y / ROWS) * 100}%`} @click=${() => choose(id)}>
+        <span class="title">${icon(SIGNS[state], 13)}${title}</span>
+        <small>${app.t(`consistency.short.${availability}`)}</small>
+      </button>`;
+  });
+  const legend = /** @type {const} */ (["none", "sticky", "total"]).map(
+    (kind) => html`<li class=${kind}><i></i>${app.t(`consistency.available.${kind}`)}</li>`,
   );
-}
-
-/** @param {string} d @param {boolean} isLit */
-function path(d, isLit) {
-  const element = document.createElementNS(SVG, "path");
-  element.setAttribute("d", d);
-  element.setAttribute("class", isLit ? "lit" : "");
-  element.setAttribute("vector-effect", "non-scaling-stroke");
-  return element;
+  return html`
+    <div class="model-map" role="group" aria-label=${app.t("consistency.map")}>
+      <svg viewBox="0 0 300 ${ROWS * 100}" preserveAspectRatio="none" aria-hidden="true">${arrows}</svg>
+      ${buttons}
+    </div>
+    <ul class="model-legend" aria-label=${app.t("consistency.legend")}>
+      <li>${app.t("consistency.reading")}</li>${legend}
+    </ul>`;
 }
 
 /**
@@ -114,9 +99,9 @@ export function ends(record, models) {
   const implies = (/** @type {string} */ one, /** @type {string} */ other) =>
     models.implications.some(([from, to]) => from === one && (to === other || implies(to, other)));
   const ids = models.models.map(({ id }) => id);
-  const [holding, broken] = ["holds", "violated"].map((wanted) => ids.filter((id) => state(id) === wanted));
+  const [holding, violated] = ["holds", "violated"].map((wanted) => ids.filter((id) => state(id) === wanted));
   return {
     strongest: holding.filter((id) => !holding.some((other) => implies(other, id))),
-    weakest: broken.filter((id) => !broken.some((other) => implies(id, other))),
+    weakest: violated.filter((id) => !violated.some((other) => implies(id, other))),
   };
 }

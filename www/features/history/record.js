@@ -5,7 +5,6 @@ import { isCoreError, isLost } from "../../core/errors.js";
 import { loaded } from "../../core/engine.js";
 import { recall, remember } from "../../lib/storage.js";
 import { Checker } from "./client.js";
-import { optionsFor } from "./options.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./checker.js").Facts} Facts */
@@ -305,4 +304,12 @@ function textIn(content) {
 function choice(name, values, usual) {
   const value = Number(recall(name));
   return values.includes(value) ? value : usual;
+}
+
+/** The options that apply to a history. @param {import("./checker.js").Facts} facts */
+function optionsFor({ object, models }) {
+  if (object === "long-fork") return ["group-size"];
+  if (object === "bank")
+    return models[0] === "rule" ? ["total-amount", "negative-balances"] : ["guarantee", "initial", "nil"];
+  return object === "register" || object === "kv" ? ["initial", "nil"] : [];
 }

@@ -79,13 +79,13 @@ export function makers(app) {
 
     /**
      * Films the run from a copy of it, so that the page may go on.
-     * @param {{link: string | null, signal: AbortSignal, onProgress: (part: number) => void}} options
+     * @param {{link: string | null, onProgress: (part: number) => void}} options
      */
-    async film({ link, signal, onProgress }) {
+    async film({ link, onProgress }) {
       const { sheet } = app.run;
       const copy = await copyOf(app);
       try {
-        const made = await film(copy, { measure, t, words, language: app.language, onProgress, signal });
+        const made = await film(copy, { measure, t, words, language: app.language, onProgress });
         const html = replayPage(made, {
           title: title(),
           protocol: sheet.title,

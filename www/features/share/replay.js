@@ -143,10 +143,9 @@ class Reel {
  * @param {import("./picture.js").Style["words"]} options.words
  * @param {string} options.language
  * @param {(part: number) => void} [options.onProgress] from 0 to 1
- * @param {AbortSignal} [options.signal] ends it
  * @returns {Promise<Film>}
  */
-export async function film(playground, { measure, t, words, language, onProgress = () => {}, signal }) {
+export async function film(playground, { measure, t, words, language, onProgress = () => {} }) {
   const { branch, index, length } = playground.cursor();
   const [about, sheet] = [playground.about(), playground.sheet()];
   const style = { ...SIZE, colours: COLOURS, t, words, language };
@@ -164,7 +163,6 @@ export async function film(playground, { measure, t, words, language, onProgress
     if (performance.now() - sliceBegan > SLICE_MS) {
       onProgress((at - from) / Math.max(1, to - from));
       await new Promise((resolve) => setTimeout(resolve, 0));
-      signal?.throwIfAborted();
       sliceBegan = performance.now();
     }
     playground.seek(branch, at);

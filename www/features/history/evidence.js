@@ -1,0 +1,123 @@
+// The verdict on one model with its evidence: the conflicting operations and the cycle of dependencies behind a
+// violation, and the orders of operations that the checker found.
+
+import { lookUp } from "../../i18n/i18n.js";
+import { button, buttons, icon, quiet } from "../../ui/components.js";
+import { html, keyed } from "../../ui/html.js";
+import { SIGNS, stateOf } from "./map.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+/** @typedef {import("./checker.js").Verdict} Verdict */
+/** @typedef {import("../../../crates/consistency/src/types.js").DependencyView} Dependency */
+/** @typedef {{place: number, client: string, text: string, line?: number}} Operation */
+/** @typedef {(operation: Operation) => import("../../ui/html.js").Template} OperationButton */
+
+/** At most this many operations of an order are listed. */
+const LISTED_MAX = 400;
+
+/** A reason of the checker, in the page's language. @param {App} app @param {string} why */
+export const reasonWords = (app, why) => lookUp(app.language, `reason.${why}`) ?? app.say(why);
+
+/**
+ * The verdict, and what follows it.
+ * @param {App} app
+ * @param {{record: import("./record.js").Record, overlay: import("./overlay.js").Overlay, jump(index: number): void}} panel
+ * @param {string} model
+ * @param {string} [role] of the verdict
+ */
+export function evidence(app, { record, overlay, jump }, model, role) {
+  const verdict = record.verdict(model);
+  const state = stateOf(record, model);
+  /** @type {OperationButton} */
+  const operation = ({ place, client, text, line }) => html`
+    <button type="button" class="operation" data-place=${place} @click=${() => jump(place)}>
+      ${client}: ${text}
+      ${record.file && line ? html`<span class="quiet"> ${app.t("consistency.line", { line })}</span>` : null}
+    </button>`;
+  const violation =
+    verdict?.state === "violated" &&
+    html`
+      ${buttons(button(app.t("consistency.jump"), () => jump(verdict.at ?? verdict.culprits[0]?.place ?? 0)))}
+      ${verdict.anomaly && anomaly(app, verdict.anomaly, operation)}
+      ${quiet(app.t(model === "rule" ? "consistency.evidence" : "consistency.culprits"))}
+      <ul class="operations">
+        ${verdict.culprits.map((culprit) => html`<li>${operation(culprit)}</li>`)}
+        ${verdict.more ? html`<li>${app.t("consistency.more", { count: verdict.more })}</li>` : null}
+      </ul>`;
+  return [
+    html`
+      <p class="verdict ${state}" role=${role}>
+        ${icon(SIGNS[state], 15)}<b>${app.t(`consistency.state.${state}`)}</b>
+        ${verdict?.why && `: ${reasonWords(app, verdict.why)}`}
+      </p>`,
+    [violation, verdict && !record.file && keyed(model, orders(app, verdict, overlay, operation))],
+  ];
+}
+
+/**
+ * An anomaly's cycle: each transaction, with the reason why the next one comes after it.
+ * @param {App} app
+ * @param {import("../../../crates/consistency/src/types.js").AnomalyView} anomaly
+ * @param {OperationButton} operation
+ */
+function anomaly(app, { name, also, excludes, circle: cycle, more }, operation) {
+  const names = also ? app.t("consistency.alsoCalled", { name, also: app.say(also) }) : name;
+  const levels = html`
+    <p class="quiet" data-key="excludes">${app.t("consistency.excludes", { name: names, list: excludes.join(", ") })}</p>`;
+  const last = cycle.at(-1);
+  if (!last) return levels;
+  const why = (/** @type {Dependency} */ one) => html`${app.say(one.why)} <small>${app.say(one.kind)}</small>`;
+  return html`
+    ${quiet(app.t("consistency.circle"))}
+    <div class="circle">
+      <ol>
+        ${cycle.slice(0, -1).map((one) => html`<li><div>${operation(one)}</div><p>${why(one)}</p></li>`)}
+        ${more ? html`<li><div>${app.t("consistency.more", { count: more })}</div><p></p></li>` : null}
+        <li><div>${operation(last)}</div></li>
+      </ol>
+      <p class="back">${why(last)}</p>
+    </div>
+    ${levels}`;
+}
+
+/**
+ * The orders that the numbers on the diagram show, as lists.
+ * @param {App} app
+ * @param {Verdict} verdict
+ * @param {import("./overlay.js").Overlay} overlay
+ * @param {OperationButton} operation
+ */
+function orders(app, verdict, overlay, operation) {
+  if (verdict.orders.length === 0) return null;
+  const { playground, frame } = app.run;
+  const operations = playground.operations(frame.cursor.branch);
+  const item = (/** @type {number} */ place) => {
+    const { client = -1, text = "", outcome = null } = operations[place] ?? {};
+    const words = outcome === null ? text : `${text} → ${outcome}`;
+    return html`<li>${operation({ place, client: frame.clients[client]?.name ?? "", text: words })}</li>`;
+  };
+  return verdict.orders.map(({ places, client, session }, index) => {
+    const count = places.length;
+    const title =
+      verdict.state === "violated"
+        ? app.t("consistency.longest", { count })
+        : client === null
+          ? app.t("consistency.witness", { count })
+          : app.t("consistency.view", {
+              client,
+              session: session ? app.t("consistency.session", { session }) : "",
+              count,
+            });
+    const choose = () => {
+      overlay.chosen = index;
+      app.changed();
+    };
+    return html`
+      <details>
+        <summary @click=${choose}>${title}</summary>
+        ${quiet(app.t("consistency.pointHint"))}
+        <ol class="operations">${places.slice(0, LISTED_MAX).map(item)}</ol>
+        ${count > LISTED_MAX && quiet(app.t("consistency.more", { count: count - LISTED_MAX }))}
+      </details>`;
+  });
+}
