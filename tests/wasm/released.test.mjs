@@ -1,0 +1,78 @@
+// Programs written against the released npm package keep working: its exports, its types, and its answers' fields.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import * as core from "../../pkg/node.js";
+import { assertKept, exportsOf, fieldsOf } from "../released/facts.mjs";
+
+const input = (name) => readFileSync(`tests/released/inputs/${name}`, "utf8");
+
+test("the package that npm installs from the repository keeps its exports", async () => {
+  assertKept("npm-repository", await exportsOf("."));
+});
+
+test("the declarations still have the released types", () => {
+  const compiler = ["node_modules/typescript/bin/tsc", "--project", "tests/released"];
+  const { status, stdout, stderr } = spawnSync(process.execPath, compiler, { encoding: "utf8" });
+  assert.equal(status, 0, stdout + stderr);
+});
+
+test("answers keep their fields", () => {
+  const facts = [];
+  const note = (name, answer) => facts.push(...fieldsOf(name, answer));
+  const ask = (object, calls) => {
+    for (const [method, ...args] of calls) note(`${object.constructor.name}#${method}()`, object[method](...args));
+  };
+  const plain = `about atEnd bounds branches checks clients cursor cuts divergence expectations fingerprint formulas
+    hunts last messages meters metrics missed next nextMs nodes note notes program query quiz rules searchOptions
+    searchText sheet snapshotCut text`;
+  for (const text of [
+    input("actions.txt"),
+    "protocol quorum\nworkload register\nrun 600",
+    "protocol written\nrun 400",
+  ]) {
+    const run = core.Playground.fromText(text);
+    const { length } = run.cursor();
+    for (const index of [0, 1, Math.floor(length / 2), length]) {
+      run.seek(0, index);
+      const calls = plain.split(/\s+/).map((method) => [method]);
+      ask(run, [...calls, ["inspect", 0], ["label", run.messages()[0] ?? 0], ["operations", 0], ["link", true]]);
+      ask(run, [
+        ["diagram", 0, 0, index],
+        ["statuses", 0, index],
+        ["transcript", 0, index],
+        ["describe", 0, 0],
+      ]);
+      ask(run, [
+        ["can", { type: "restart", node: 0 }],
+        ["after", "crash", 0, 0],
+      ]);
+    }
+  }
+  const violated = core.Playground.fromText(input("violated.txt"));
+  ask(violated, [["preventions", "election-safety"]]);
+  ask(core.Playground.fromText("protocol abd\nopen-at 1\ninvoke A get x"), [["history"]]);
+  ask(core.Playground.fromText("protocol abd"), [["tradeoff", 1]]);
+
+  const search = core.Explorer.fromText(
+    "protocol paxos\nwithout durable-promise",
+    "budget operations=1,crashes=1,timers=1",
+  );
+  while (search.advance(1000) === "running");
+  ask(search, [["view"], ["story"], ["isRandomised"]]);
+
+  const history = core.Judging.fromText(input("stale.jsonl"), null, null, "linearizable sequential", 1e6, 1e8);
+  ask(history, [["facts"], ["advance", 1e6], ["advance", 1e6], ["picture", "linearizable"]]);
+
+  note("judgeHistory()", core.judgeHistory(input("stale.jsonl")));
+  note("consistencyModels()", core.consistencyModels());
+  note("protocolText()", core.protocolText("def ("));
+  note("protocolText()", core.protocolText(core.shippedText("election")));
+  note("surveyOf()", core.surveyOf("protocol abd\nworkload register\nrun 300", 2));
+  assert.throws(
+    () => core.Playground.fromText("protocol raft\ncrash n9"),
+    (error) => facts.push(...fieldsOf("an error", error, ["kind", "code"])) > 0,
+  );
+  assertKept("npm-answers", facts);
+});
