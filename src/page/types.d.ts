@@ -55,7 +55,8 @@ settings: Array<SettingValue>,
 /**
  * The rules that are off from the start.
  */
-rulesOff: Array<string>, };
+rulesOff: Array<string>,
+};
 
 /**
  * The state that an action leads to.
@@ -80,7 +81,8 @@ sent: number,
 /**
  * The invariants that it breaks.
  */
-violated: Array<string>, };
+violated: Array<string>,
+};
 
 /**
  * A task, with the teacher's solution or a student's answer in its gaps.
@@ -121,7 +123,8 @@ requirements: Array<Requirement>,
 /**
  * The protocol's text for students; `None` where this is a student's text.
  */
-handout: string | null, };
+handout: string | null,
+};
 
 /**
  * A branch.
@@ -146,7 +149,8 @@ length: number,
 /**
  * The clock at its end.
  */
-endMs: number, };
+endMs: number,
+};
 
 /**
  * A node's card.
@@ -167,7 +171,8 @@ cells: Array<LogCell>,
 /**
  * The number of cells that are left out.
  */
-skipped: number, };
+skipped: number,
+};
 
 /**
  * Something that a learner is to bring about.
@@ -188,7 +193,8 @@ hint: Words,
 /**
  * Steps that reach it from there.
  */
-solution: string, };
+solution: string,
+};
 
 /**
  * Lessons and challenges about one thing.
@@ -205,7 +211,8 @@ title: Words,
 /**
  * Its lessons and challenges, in order.
  */
-items: Array<Item>, };
+items: Array<Item>,
+};
 
 /**
  * An invariant's state.
@@ -218,7 +225,8 @@ id: string,
 /**
  * When and why it became false.
  */
-violated: ViolationView | null, };
+violated: ViolationView | null,
+};
 
 /**
  * A prediction.
@@ -231,7 +239,8 @@ say: Words,
 /**
  * When it is right: goals, one a line, all of which hold at the moment that answers the question.
  */
-when: string, };
+when: string,
+};
 
 /**
  * A client.
@@ -252,7 +261,8 @@ open: OpenFrame | null,
 /**
  * Its last operation that ended.
  */
-last: LastFrame | null, };
+last: LastFrame | null,
+};
 
 /**
  * Something an operator can tell one node to do about another.
@@ -265,7 +275,8 @@ name: string,
 /**
  * Its effect.
  */
-text: string, };
+text: string,
+};
 
 /**
  * The present moment.
@@ -290,7 +301,8 @@ nowMs: number,
 /**
  * The number of branches.
  */
-branches: number, };
+branches: number,
+};
 
 /**
  * A task of the course: see [`assignment`].
@@ -299,7 +311,8 @@ export type Exercise = {
 /**
  * The teacher's text, followed by the item's name, title and instruction as directives.
  */
-program: string, };
+program: string,
+};
 
 /**
  * An expectation of the scenario.
@@ -320,7 +333,8 @@ ok: boolean | null,
 /**
  * The fact in its place.
  */
-why: string | null, };
+why: string | null,
+};
 
 /**
  * The progress of an exploration, as plain data.
@@ -378,7 +392,8 @@ property: string | null,
 /**
  * Why it is false, or what goal was reached; nothing where nothing was found.
  */
-why: string | null, };
+why: string | null,
+};
 
 /**
  * A named value.
@@ -391,7 +406,8 @@ name: string,
 /**
  * The value in words.
  */
-value: string, };
+value: string,
+};
 
 /**
  * The arithmetic that a protocol's safety rests on, with the numbers of a cluster.
@@ -417,7 +433,8 @@ meaning: string,
  * The quorums it speaks of, by name and size. Drawn as sets of nodes that are as far apart as
  * they can be: those that still meet are the nodes that carry the knowledge over.
  */
-quorums: Array<Quorum>, };
+quorums: Array<Quorum>,
+};
 
 /**
  * A rule, and how a run that breaks without it is found.
@@ -450,7 +467,8 @@ property: string | null,
 /**
  * The number of actions of the run; where the search is a walk, the most of them.
  */
-length: number, };
+length: number,
+};
 
 /**
  * A node now and before the last action.
@@ -463,7 +481,8 @@ now: NodeView,
 /**
  * Before; `None` at the beginning.
  */
-before: NodeView | null, };
+before: NodeView | null,
+};
 
 /**
  * A safety property over the whole cluster.
@@ -480,7 +499,8 @@ source: string,
 /**
  * Its text.
  */
-text: string, };
+text: string,
+};
 
 /**
  * A lesson or a challenge.
@@ -501,7 +521,8 @@ about: Words,
 /**
  * Its content.
  */
-task: Task, };
+task: Task,
+};
 
 /**
  * A message in words.
@@ -522,7 +543,8 @@ kind: string,
 /**
  * The term, ballot, view or version that it is about; zero where it is about none.
  */
-period: number, };
+period: number,
+};
 
 /**
  * A text in several languages.
@@ -535,7 +557,8 @@ en: string | null,
 /**
  * Simplified Chinese.
  */
-zh: string | null, };
+zh: string | null,
+};
 
 /**
  * An operation that ended.
@@ -552,7 +575,8 @@ brief: string,
 /**
  * The result; `None` where the client gave up.
  */
-outcome: string | null, };
+outcome: string | null,
+};
 
 /**
  * The last action and its effects.
@@ -589,7 +613,8 @@ sent: Array<number>,
 /**
  * The invariants that became false.
  */
-violated: Array<string>, };
+violated: Array<string>,
+};
 
 /**
  * A run that is told sentence by sentence.
@@ -602,7 +627,8 @@ scenario: string,
 /**
  * The sentences, by moment.
  */
-steps: Array<Step>, };
+steps: Array<Step>,
+};
 
 /**
  * One entry of a log.
@@ -623,7 +649,8 @@ text: string,
 /**
  * True if it is agreed for ever, as far as this node knows.
  */
-committed: boolean, };
+committed: boolean,
+};
 
 /**
  * A log as a table.
@@ -644,7 +671,8 @@ cells: Array<LogCell>,
 /**
  * The number of entries before the first cell.
  */
-skipped: number, };
+skipped: number,
+};
 
 /**
  * A kind of message.
@@ -661,7 +689,8 @@ tone: Tone,
 /**
  * True if it answers another message; drawn in outline.
  */
-reply: boolean, };
+reply: boolean,
+};
 
 /**
  * Something measured over the whole cluster.
@@ -678,7 +707,8 @@ value: number,
 /**
  * The largest possible amount; the meter is full then.
  */
-of: number, };
+of: number,
+};
 
 /**
  * The costs and results of a run so far.
@@ -715,7 +745,8 @@ stale: number,
 /**
  * The most writes that one read was behind.
  */
-behindMost: number, };
+behindMost: number,
+};
 
 /**
  * A rule that is off, or was, and what it would have decided.
@@ -732,7 +763,8 @@ count: number,
 /**
  * The last actions at which it would have, counted from one.
  */
-at: Array<number>, };
+at: Array<number>,
+};
 
 /**
  * A name that a text may use, as an editor offers it.
@@ -750,7 +782,8 @@ kind: string,
 /**
  * Its usage: `Vote(term, granted)`.
  */
-form: string, };
+form: string,
+};
 
 /**
  * The next action.
@@ -771,7 +804,8 @@ message: number | null,
 /**
  * The node whose timer runs out.
  */
-node: number | null, };
+node: number | null,
+};
 
 /**
  * A node.
@@ -808,7 +842,8 @@ view: NodeView,
 /**
  * Its card.
  */
-card: Card, };
+card: Card,
+};
 
 /**
  * A node in words and tables.
@@ -845,7 +880,8 @@ logs: Array<LogView>,
 /**
  * Its copy of the data, as key and value.
  */
-data: Array<Field>, };
+data: Array<Field>,
+};
 
 /**
  * Narration.
@@ -862,7 +898,8 @@ en: string | null,
 /**
  * In Chinese.
  */
-zh: string | null, };
+zh: string | null,
+};
 
 /**
  * An operation that a client waits for.
@@ -879,7 +916,8 @@ text: string,
 /**
  * The action in a few characters.
  */
-brief: string, };
+brief: string,
+};
 
 /**
  * A kind of operation: its word, and what belongs to it, in order. Forms are made from it.
@@ -892,7 +930,8 @@ name: string,
 /**
  * The parts after the word: `key`, `value`, `amount` and so on.
  */
-parts: Array<string>, };
+parts: Array<string>,
+};
 
 /**
  * A client operation along a branch.
@@ -929,7 +968,8 @@ outcome: string | null,
 /**
  * After how many actions the client gave up.
  */
-gaveUpIndex: number | null, };
+gaveUpIndex: number | null,
+};
 
 /**
  * The pace of a scenario after its steps.
@@ -947,7 +987,8 @@ template: string,
 /**
  * The values in the holes, by their numbers.
  */
-values: Array<Phrase>, };
+values: Array<Phrase>,
+};
 
 /**
  * A rule that would have kept a promise.
@@ -964,7 +1005,8 @@ from: number,
 /**
  * The action at which it would have applied; `None` where it decides what a crash leaves.
  */
-at: number | null, };
+at: number | null,
+};
 
 /**
  * A protocol's text as it was read.
@@ -978,7 +1020,8 @@ problem: TextProblem | null,
  * The names in the text and in the language, for completion; empty while there is a problem, so that an
  * editor goes on with those of before.
  */
-names: Array<Name>, };
+names: Array<Name>,
+};
 
 /**
  * A prediction that is asked for.
@@ -991,7 +1034,8 @@ ask: Words,
 /**
  * The predictions to choose from.
  */
-choices: Array<Choice>, };
+choices: Array<Choice>,
+};
 
 /**
  * A question about the future of a run, valid while nobody interferes.
@@ -1020,7 +1064,8 @@ choices: Array<string>,
 /**
  * The place of the choice that comes true.
  */
-right: number, };
+right: number,
+};
 
 /**
  * The subject of a question.
@@ -1038,7 +1083,8 @@ name: string,
 /**
  * The number of its nodes.
  */
-size: number, };
+size: number,
+};
 
 /**
  * The reads that began a certain time after the write was acknowledged.
@@ -1055,7 +1101,8 @@ reads: number,
 /**
  * The number of stale ones among them.
  */
-stale: number, };
+stale: number,
+};
 
 /**
  * One search, and the end that it must come to.
@@ -1076,7 +1123,8 @@ subject: string,
 /**
  * The lines of the search's request, without the budget.
  */
-request: Array<string>, };
+request: Array<string>,
+};
 
 /**
  * A sentence of the paper that its proof needs, with a switch.
@@ -1101,7 +1149,8 @@ without: string,
 /**
  * The ids of the invariants it protects.
  */
-protects: Array<string>, };
+protects: Array<string>,
+};
 
 /**
  * The state of a rule.
@@ -1118,7 +1167,8 @@ on: boolean,
 /**
  * The nodes that do not keep it although it holds elsewhere.
  */
-offAt: Array<number>, };
+offAt: Array<number>,
+};
 
 /**
  * The options of a search.
@@ -1163,7 +1213,8 @@ reductions: Array<string>,
 /**
  * Those of them that are off when nothing is said.
  */
-unusual: Array<string>, };
+unusual: Array<string>,
+};
 
 /**
  * An error as the page shows it.
@@ -1188,7 +1239,8 @@ line: number | null,
 /**
  * The column of a text, from one.
  */
-column: number | null, };
+column: number | null,
+};
 
 /**
  * An adjustable quantity.
@@ -1209,7 +1261,8 @@ default: number,
 /**
  * The values that it may take.
  */
-range: SettingRange, };
+range: SettingRange,
+};
 
 /**
  * The values a setting may take.
@@ -1227,7 +1280,8 @@ id: string,
 /**
  * Its value as a word.
  */
-value: string, };
+value: string,
+};
 
 /**
  * The drawing of a role. Append only.
@@ -1294,7 +1348,8 @@ settings: Array<Setting>,
 /**
  * The operations a client may call.
  */
-operations: Array<OperationKind>, };
+operations: Array<OperationKind>,
+};
 
 /**
  * The status of a node.
@@ -1316,7 +1371,8 @@ say: Words,
 /**
  * The question that is asked at the moment before, and answered by this one.
  */
-question: Question | null, };
+question: Question | null,
+};
 
 /**
  * The reason for one step.
@@ -1349,7 +1405,8 @@ neededBy: number | null,
 /**
  * True if that step is impossible without it, false if it has another effect.
  */
-enables: boolean, };
+enables: boolean,
+};
 
 /**
  * A run in every form that people and programs read.
@@ -1366,7 +1423,8 @@ link: string,
 /**
  * Its actions, each as a line of the scenario.
  */
-lines: Array<string>, };
+lines: Array<string>,
+};
 
 /**
  * The results of all runs.
@@ -1383,7 +1441,8 @@ readsMs: Array<number>,
 /**
  * The reads, by the time since the write was acknowledged.
  */
-staleness: Array<ReadsAfter>, };
+staleness: Array<ReadsAfter>,
+};
 
 /**
  * Answers, counted.
@@ -1396,7 +1455,8 @@ count: number,
 /**
  * Those it needs.
  */
-needed: number, };
+needed: number,
+};
 
 /**
  * The content of an item.
@@ -1418,7 +1478,8 @@ column: number,
 /**
  * The problem and its remedy.
  */
-message: string, };
+message: string,
+};
 
 /**
  * A running timer.
@@ -1439,7 +1500,8 @@ spanMs: number,
 /**
  * When it is due; `None` where the clock stands still.
  */
-dueMs: number | null, };
+dueMs: number | null,
+};
 
 /**
  * A timer.
@@ -1452,7 +1514,8 @@ name: string,
 /**
  * Its effect when it fires.
  */
-text: string, };
+text: string,
+};
 
 /**
  * Colour families of messages; meaning is always carried by a label too. Append only.
@@ -1478,7 +1541,8 @@ reads: number,
 /**
  * Those that saw every write acknowledged before them.
  */
-fresh: number, };
+fresh: number,
+};
 
 /**
  * When and why an invariant became false.
@@ -1499,7 +1563,8 @@ why: string,
 /**
  * The reason with its template, for other languages.
  */
-said: Phrase, };
+said: Phrase,
+};
 
 /**
  * A text in every language that the page speaks; the reader refuses a chapter that lacks one.
@@ -1512,7 +1577,8 @@ en: string,
 /**
  * Simplified Chinese.
  */
-zh: string, };
+zh: string,
+};
 
 /**
  * A workload that the protocol can carry.
@@ -1525,4 +1591,5 @@ id: string,
 /**
  * A description.
  */
-text: string, };
+text: string,
+};

@@ -61,3 +61,8 @@ for (const name of modules) {
     assert.ok(bytes * SLACK >= ceiling, `pkg/${name} is down to ${bytes} bytes: lower its ceiling of ${ceiling}`);
   });
 }
+
+test("the declarations have at most 150 KB", () => {
+  const bytes = readFileSync(new URL("consensus_playground.d.ts", PKG)).length;
+  assert.ok(bytes <= 150_000, `pkg/consensus_playground.d.ts has ${bytes} bytes; is it indented ever deeper?`);
+});

@@ -27,7 +27,9 @@ impl TypeVisitor for Declared {
             return;
         }
         let docs = T::docs().unwrap_or_default();
-        self.types.insert(name, format!("{docs}export {}\n", T::decl(&self.config)));
+        // wasm-bindgen indents after a line that ends with `{`, and stops only at one that begins with `}`.
+        let declaration = T::decl(&self.config).replace(", }", ",\n}");
+        self.types.insert(name, format!("{docs}export {declaration}\n"));
         T::visit_dependencies(self);
     }
 }

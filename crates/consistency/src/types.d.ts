@@ -24,7 +24,8 @@ circle: Array<DependencyView>,
 /**
  * The number of further dependencies before the last.
  */
-more: number, };
+more: number,
+};
 
 /**
  * A transaction of a circle, and why the next one comes after it.
@@ -53,7 +54,8 @@ why: string,
 /**
  * The kind of that dependency.
  */
-kind: string, };
+kind: string,
+};
 
 /**
  * One operation in a picture.
@@ -102,7 +104,8 @@ open: boolean,
 /**
  * True if it is one of those that cannot be ordered.
  */
-culprit: boolean, };
+culprit: boolean,
+};
 
 /**
  * The facts of a history.
@@ -127,7 +130,8 @@ clients: number,
 /**
  * The models it is judged by, in this order.
  */
-models: Array<string>, };
+models: Array<string>,
+};
 
 /**
  * A file and the verdict on it.
@@ -160,7 +164,8 @@ why: string,
 /**
  * The lines on which the operations are called that cannot be ordered.
  */
-culprits: Array<number>, };
+culprits: Array<number>,
+};
 
 /**
  * The operations that a picture leaves out.
@@ -173,7 +178,8 @@ from: number,
 /**
  * The number of all operations.
  */
-of: number, };
+of: number,
+};
 
 /**
  * A model in words.
@@ -198,7 +204,8 @@ source: string,
 /**
  * The answers that it allows while the network is cut: `none`, `sticky` or `total`.
  */
-availability: string, };
+availability: string,
+};
 
 /**
  * All models and how they hang together.
@@ -211,7 +218,8 @@ models: Array<ModelView>,
 /**
  * Direct implications between models, by their ids.
  */
-implications: Array<[string, string]>, };
+implications: Array<[string, string]>,
+};
 
 /**
  * An order of operations.
@@ -228,7 +236,8 @@ session: number,
 /**
  * The operations by their places.
  */
-places: Array<number>, };
+places: Array<number>,
+};
 
 /**
  * A picture as plain data; lengths are in pixels.
@@ -249,7 +258,8 @@ bars: Array<DrawnBar>,
 /**
  * The operations that are not drawn.
  */
-left: Left, };
+left: Left,
+};
 
 /**
  * The progress of judging.
@@ -282,7 +292,8 @@ tried: number,
 /**
  * The verdict, where this call came to one.
  */
-verdict: VerdictView | null, };
+verdict: VerdictView | null,
+};
 
 /**
  * An operation in words.
@@ -303,7 +314,8 @@ text: string,
 /**
  * The line on which it is called.
  */
-line: number, };
+line: number,
+};
 
 /**
  * A verdict as plain data.
@@ -345,4 +357,5 @@ tried: number,
 /**
  * The anomaly of transactions that it is, where their dependencies show one.
  */
-anomaly: AnomalyView | null, };
+anomaly: AnomalyView | null,
+};
