@@ -47,6 +47,8 @@ pub(crate) trait Machine: Send + Sync {
     fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String>;
     /// The consistency that clients are promised.
     fn promises(&self, nodes: u16, settings: &[u32]) -> Model;
+    /// True if handlers make random choices.
+    fn is_randomised(&self, nodes: u16, settings: &[u32]) -> bool;
     /// The arithmetic that safety rests on.
     fn formulas(&self, nodes: u16, settings: &[u32]) -> Vec<Formula>;
     /// Reads a text that defines a protocol, where the machine runs such texts.
@@ -179,6 +181,10 @@ impl<P: Protocol> Machine for Typed<P> {
 
     fn promises(&self, nodes: u16, settings: &[u32]) -> Model {
         P::default().promises(nodes, settings)
+    }
+
+    fn is_randomised(&self, nodes: u16, settings: &[u32]) -> bool {
+        P::default().is_randomised(nodes, settings)
     }
 
     fn formulas(&self, nodes: u16, settings: &[u32]) -> Vec<Formula> {

@@ -286,6 +286,12 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         None
     }
 
+    /// True if handlers make random choices in such a cluster. A search follows one outcome of each, and its
+    /// result says so.
+    fn is_randomised(&self, _nodes: u16, _settings: &[u32]) -> bool {
+        false
+    }
+
     /// Measurements over the whole cluster at this moment, such as how many nodes agree.
     fn meters(&self, _cluster: &Cluster<'_, Self>) -> Vec<Meter> {
         Vec::new()

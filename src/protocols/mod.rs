@@ -45,9 +45,10 @@ impl Entry {
         (self.sheet)()
     }
 
-    /// True if its handlers make random choices, as gossip does if there is more than one partner.
-    pub(crate) fn is_randomised(&self, nodes: u16) -> bool {
-        nodes > 2 && self.id == const { gossip::Gossip::SHEET.id }
+    /// True if its handlers make random choices in this configuration.
+    pub(crate) fn is_randomised(&self, config: &Config) -> bool {
+        config.definition.as_ref().is_some_and(|definition| definition.is_randomised)
+            || self.machine.is_randomised(config.nodes, &config.settings)
     }
 
     /// Makes sure that the protocol's code is there.

@@ -244,10 +244,7 @@ impl Scenario {
     /// True if the protocol makes random choices. A search follows one outcome of each, so its verdict says
     /// nothing about the others.
     pub fn is_randomised(&self) -> bool {
-        match &self.config.definition {
-            Some(definition) => definition.is_randomised,
-            None => REGISTRY[usize::from(self.protocol)].is_randomised(self.config.nodes),
-        }
+        REGISTRY[usize::from(self.protocol)].is_randomised(&self.config)
     }
 
     /// The title, in English where there is one.

@@ -123,6 +123,11 @@ impl Protocol for Gossip {
         Model::Eventual
     }
 
+    fn is_randomised(&self, nodes: u16, _: &[u32]) -> bool {
+        // A node draws its partners, if it has more than one.
+        nodes > 2
+    }
+
     fn boot(&self, context: &mut Context<'_, Self>, disk: Disk) -> Node {
         let mut node = Node::starting(disk);
         node.keeps_certificates = context.setting(rules::CERTIFICATES_MS) == 0;
