@@ -4,8 +4,9 @@
 mod any;
 mod picture;
 mod robustness;
+mod samples;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use any::any_history;
 use consensus_playground::model::operation::Text;
@@ -15,6 +16,7 @@ use consistency::{
     judge,
 };
 use proptest::prelude::*;
+use samples::samples;
 
 fn reads(text: &str) -> Recorded {
     read(text, None, None).unwrap_or_else(|error| panic!("{error}: {text}"))
@@ -312,43 +314,6 @@ fn the_page_has_a_word_for_each_format_and_object() {
             assert!(words.contains(&format!("\"{kind}.{name}\":")), "{language}: {kind}.{name}");
         }
     }
-}
-
-/// The recorded histories that lie beside the repository: each with its format, its object, and
-/// whether it is linearizable.
-const SAMPLES: &[(&str, Format, Object, bool)] = &[
-    ("etcd/etcd_000.log", Format::Etcd, Object::Register, false),
-    ("etcd/etcd_002.log", Format::Etcd, Object::Register, true),
-    ("etcd/etcd_005.log", Format::Etcd, Object::Register, true),
-    ("etcd/etcd_007.log", Format::Etcd, Object::Register, true),
-    ("etcd/etcd_010.log", Format::Etcd, Object::Register, false),
-    ("etcd/etcd_025.log", Format::Etcd, Object::Register, true),
-    ("etcd/etcd_050.log", Format::Etcd, Object::Register, false),
-    ("etcd/etcd_076.log", Format::Etcd, Object::Register, true),
-    ("kv/c01-ok.txt", Format::Kv, Object::Kv, true),
-    ("kv/c01-bad.txt", Format::Kv, Object::Kv, false),
-    ("kv/c10-ok.txt", Format::Kv, Object::Kv, true),
-    ("kv/c10-bad.txt", Format::Kv, Object::Kv, false),
-    ("cas-register/cas-register-bug.edn", Format::Edn, Object::Register, true),
-    ("cas-register/memstress3-0.edn", Format::Edn, Object::Register, true),
-    ("cas-register/cas-failure.edn", Format::Edn, Object::Register, false),
-    ("cas-register/rethink-fail-minimal.edn", Format::Edn, Object::Register, false),
-];
-
-/// The samples with their texts; none, said in a word, where the folder is absent. HISTORIES says
-/// where it is if not beside the repository.
-fn samples() -> Vec<(&'static str, String, Format, Object, bool)> {
-    let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/histories");
-    let folder = std::env::var_os("HISTORIES").map_or(beside, PathBuf::from);
-    if !folder.is_dir() {
-        eprintln!("skipped: there is no folder ../shared/histories beside the repository");
-        return Vec::new();
-    }
-    let text = |name| std::fs::read_to_string(folder.join(name)).unwrap();
-    SAMPLES
-        .iter()
-        .map(|(name, format, object, holds)| (*name, text(name), *format, *object, *holds))
-        .collect()
 }
 
 #[test]

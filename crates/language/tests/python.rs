@@ -5,15 +5,15 @@ use std::process::{Command, Stdio};
 
 use language::{Event, Program, Surroundings};
 
-/// Runs programs in Python; `None` where there is none.
-fn in_python(sources: &[String]) -> Option<Vec<String>> {
+/// Runs programs in Python.
+fn in_python(sources: &[String]) -> Vec<String> {
     let harness = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/harness.py");
     let mut child = Command::new("python3")
         .arg(harness)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()
-        .ok()?;
+        .expect("these tests compare with CPython, and need `python3`");
     let lines: String = sources.iter().map(|source| format!("{}\n", quoted(source))).collect();
     let mut input = child.stdin.take().unwrap();
     // Written beside the reading, or both sides would wait for each other.
@@ -23,7 +23,7 @@ fn in_python(sources: &[String]) -> Option<Vec<String>> {
     let text = String::from_utf8(output.stdout).unwrap();
     let found: Vec<String> = text.lines().map(unquoted).collect();
     assert_eq!(found.len(), sources.len(), "Python stopped at\n{}", sources[found.len()]);
-    Some(found)
+    found
 }
 
 fn quoted(text: &str) -> String {
@@ -146,10 +146,7 @@ const BODIES: &[&str] = &[
 ];
 
 fn compare(sources: &[String]) -> (usize, usize) {
-    let Some(expected) = in_python(sources) else {
-        println!("skipped: there is no python3 here");
-        return (0, 0);
-    };
+    let expected = in_python(sources);
     let (mut values, mut errors) = (0, 0);
     for (source, expected) in sources.iter().zip(expected) {
         match (here(source), expected.starts_with("error: ")) {
@@ -174,7 +171,7 @@ fn compare(sources: &[String]) -> (usize, usize) {
 fn what_it_does_python_does() {
     let sources: Vec<String> = BODIES.iter().map(|body| program(body)).collect();
     let (values, errors) = compare(&sources);
-    assert!(values + errors == 0 || values > 30 && errors > 15, "{values} values, {errors} errors");
+    assert!(values > 30 && errors > 15, "{values} values, {errors} errors");
 }
 
 /// A generator of programs, by a seed.
@@ -314,5 +311,5 @@ fn generated_programs_do_the_same() {
         .collect();
     let (values, errors) = compare(&sources);
     println!("{values} values, {errors} errors of {count}");
-    assert!(values + errors == 0 || values as u64 > count / 4, "{values} values, {errors} errors");
+    assert!(values as u64 > count / 4, "{values} values, {errors} errors");
 }
