@@ -7,6 +7,7 @@ import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { idle } from "../browser/idle.mjs";
 import { launch } from "../browser/lib.mjs";
+import { assertKept, exportsOf } from "../released/facts.mjs";
 
 const BUILT = process.env.PLAYGROUND_EXAMPLES ?? "target/docs/examples";
 const SITE = process.env.PLAYGROUND_DIST ?? "target/xtask/dist";
@@ -235,6 +236,10 @@ test("an application made by Vite from the npm package: from its own origin alon
   assert.equal(count("consensus_playground_bg"), 1, "the one script fetches nothing");
   calm();
   await page.close();
+});
+
+test("the package keeps its released exports", async () => {
+  assertKept("npm-tarball", await exportsOf(join(BUILT, "vite/node_modules/consensus-playground")));
 });
 
 test("every door of the package opens where there is no document", async () => {

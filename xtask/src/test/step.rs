@@ -143,6 +143,7 @@ impl<'a> Runner<'a> {
                 cmd!(shell, "node {tsc} --project www/jsconfig.json").run()?;
             }
             Step::Wasm => {
+                setup::npm_packages(project)?;
                 let files = test_files(project, "tests/wasm")?;
                 let variables = if self.scope == Scope::Quick { &native::QUICK[..] } else { &[] };
                 cmd!(shell, "node --test {files...}").envs(variables.iter().copied()).run()?;
