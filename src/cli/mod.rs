@@ -49,7 +49,7 @@ struct ServeArguments {
     /// Open the page in the browser.
     #[arg(long)]
     open: bool,
-    /// Serve the page's sources one by one, instead of the bundle in pkg/page/.
+    /// Serve the page's sources instead of its bundle; in a checkout, read them from disk.
     #[arg(long)]
     sources: bool,
 }

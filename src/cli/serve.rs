@@ -21,7 +21,7 @@ const IDLE: Duration = Duration::from_secs(60);
 /// Serves the playground until the process is stopped.
 ///
 /// Port 0 picks a free one. `open` also opens the page in the user's browser. With `sources`, the page
-/// loads its scripts and styles as they were written, one by one.
+/// loads its scripts and styles as they were written, one by one; in a checkout they are read from disk.
 ///
 /// # Errors
 /// The port is in use or may not be used; the message names it and says what to do.
@@ -55,6 +55,9 @@ async fn listen(port: u16, open: bool, sources: bool) -> Result<()> {
     // One site for the life of the process: its files are sent without being copied.
     let site: &'static Site =
         Box::leak(Box::new(if sources { Site::of_sources() } else { Site::new() }));
+    if let Some(checkout) = site.checkout() {
+        println!("Its files are read from {}", checkout.display());
+    }
     let app = Router::new().fallback(answer).with_state(site);
     axum::serve(Patient { listener, idle: IDLE }, app).await.context("the server stopped")
 }

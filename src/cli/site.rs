@@ -1,9 +1,10 @@
-//! The page's files, in memory: the binary holds everything it needs, so it runs from any folder and
-//! without a network.
+//! The page's files. They are built in, so the binary runs from any folder and without a network. For work
+//! on the page they are read from a checkout instead, so that an edit needs no build.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::Write;
+use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
 use flate2::Compression;
@@ -20,8 +21,11 @@ static PKG: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/pkg");
 /// The folders of scripts and styles as the pages name them; the sources have the same names.
 const BUNDLES: [&str; 3] = ["../pkg/page/", "../pkg/embed/", "../pkg/programs/"];
 
-/// The script that holds what the page takes of npm's packages.
-const PACKAGES: &str = "codemirror.js";
+/// The folders that are served under their own names. Every other path is below www/.
+const FOLDERS: [&str; 4] = ["pkg", "scenarios", "course", "words"];
+
+/// Names a checkout whose files are served instead of the built-in ones. Browser tests set it.
+const CHECKOUT_VARIABLE: &str = "CONSENSUS_PLAYGROUND_CHECKOUT";
 
 /// Sent with every answer.
 pub(super) const HEADERS: [(&str, &str); 5] = [
@@ -39,15 +43,23 @@ pub(super) const HEADERS: [(&str, &str); 5] = [
     ("Vary", "Accept-Encoding"),
 ];
 
-/// Every file there is, by its path. What is not in the map cannot be asked for, whatever a path
-/// contains.
+/// The files that a server answers with.
 pub(super) struct Site {
-    files: BTreeMap<String, File>,
+    built_in: BTreeMap<String, File>,
+    /// Read at each request, instead of the built-in files.
+    checkout: Option<PathBuf>,
+    scripts: Scripts,
+}
+
+/// The form in which pages load their scripts and styles.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scripts {
+    Bundled,
+    Sources,
 }
 
 struct File {
-    content: Cow<'static, [u8]>,
-    media_type: &'static str,
+    content: &'static [u8],
     /// Made when first asked for, so that starting costs nothing.
     gzip: OnceLock<Vec<u8>>,
 }
@@ -62,13 +74,24 @@ pub(super) struct Answer<'a> {
     /// True if the body is packed.
     pub(super) is_gzip: bool,
     /// The bytes to send.
-    pub(super) body: &'a [u8],
+    pub(super) body: Cow<'a, [u8]>,
 }
 
 impl Site {
-    /// The files that were built in.
+    /// The site as it ships.
     pub(super) fn new() -> Site {
-        let mut site = Site { files: BTreeMap::new() };
+        Site::of(named_checkout(), Scripts::Bundled)
+    }
+
+    /// The site whose pages load their scripts and styles as they were written: from disk if the current
+    /// folder is in a checkout.
+    pub(super) fn of_sources() -> Site {
+        let around = || checkout_around(&std::env::current_dir().ok()?);
+        Site::of(named_checkout().or_else(around), Scripts::Sources)
+    }
+
+    fn of(checkout: Option<PathBuf>, scripts: Scripts) -> Site {
+        let mut site = Site { built_in: BTreeMap::new(), checkout, scripts };
         site.add("/", &WWW);
         site.add("/pkg/", &PKG);
         site.add("/scenarios/", presets::folder());
@@ -77,34 +100,20 @@ impl Site {
         site
     }
 
-    /// The site whose pages load their scripts and styles as they were written.
-    pub(super) fn of_sources() -> Site {
-        let mut site = Site::new();
-        for file in site.files.values_mut().filter(|file| file.media_type.starts_with("text/html"))
-        {
-            let page = String::from_utf8_lossy(&file.content).into_owned();
-            let page = BUNDLES.iter().fold(page, |page, bundle| page.replace(bundle, ""));
-            file.content = Cow::Owned(page.into_bytes());
-        }
-        // Its source names packages, which no browser finds.
-        if let Some(bundled) = site.files.remove(&format!("/pkg/page/{PACKAGES}")) {
-            site.files.insert(format!("/vendor/{PACKAGES}"), bundled);
-        }
-        site
-    }
-
     fn add(&mut self, prefix: &str, folder: &'static Dir<'_>) {
         for file in folder.files() {
             // include_dir keeps the separators of the machine that built the binary.
             let path = format!("{prefix}{}", file.path().display()).replace('\\', "/");
-            let media_type = media_type(&path);
-            let file =
-                File { content: Cow::Borrowed(file.contents()), media_type, gzip: OnceLock::new() };
-            self.files.insert(path, file);
+            self.built_in.insert(path, File { content: file.contents(), gzip: OnceLock::new() });
         }
         for folder in folder.dirs() {
             self.add(prefix, folder);
         }
+    }
+
+    /// The checkout that files are read from, if any.
+    pub(super) fn checkout(&self) -> Option<&Path> {
+        self.checkout.as_deref()
     }
 
     /// Answers a request for a path; `may_read` is whether the method is GET or HEAD.
@@ -113,18 +122,83 @@ impl Site {
             return plain(405, b"Only GET and HEAD are answered.\n");
         }
         let index = if path.ends_with('/') { "index.html" } else { "" };
-        let Some(file) = self.files.get(&format!("{path}{index}")) else {
+        let path = format!("{path}{index}");
+        let content = match self.scripts {
+            Scripts::Bundled => self.read(&path),
+            Scripts::Sources => self.read_source(&path),
+        };
+        let Some(body) = content else {
             return plain(404, b"There is no such file.\n");
         };
-        let is_gzip = accepts_gzip && shrinks(file.media_type);
-        let body: &[u8] =
-            if is_gzip { file.gzip.get_or_init(|| gzip(&file.content)) } else { &file.content };
-        Answer { status: 200, media_type: file.media_type, is_gzip, body }
+        let media_type = media_type(&path);
+        // Only what never changes is worth compressing once.
+        let is_fixed = self.checkout.is_none() && self.scripts == Scripts::Bundled;
+        let is_gzip = is_fixed && accepts_gzip && shrinks(media_type);
+        let body = match self.built_in.get(&path) {
+            Some(file) if is_gzip => file.gzip.get_or_init(|| gzip(file.content)).into(),
+            _ => body,
+        };
+        Answer { status: 200, media_type, is_gzip, body }
+    }
+
+    fn read(&self, path: &str) -> Option<Cow<'static, [u8]>> {
+        match &self.checkout {
+            Some(checkout) => std::fs::read(checkout.join(file_of(path)?)).ok().map(Cow::Owned),
+            None => self.built_in.get(path).map(|file| Cow::Borrowed(file.content)),
+        }
+    }
+
+    /// A file as a browser needs it to run the page from its sources.
+    fn read_source(&self, path: &str) -> Option<Cow<'static, [u8]>> {
+        let content = self.read(path)?;
+        if path.ends_with(".html") {
+            let page = String::from_utf8_lossy(&content).into_owned();
+            let page = BUNDLES.iter().fold(page, |page, bundle| page.replace(bundle, ""));
+            return Some(page.into_bytes().into());
+        }
+        // A browser finds no npm package by its name. So a script that imports one only re-exports from it,
+        // and the bundle has a file of the same name with the package inside.
+        let is_source = path.ends_with(".js") && !path.starts_with("/pkg/");
+        if is_source && imports_package(&String::from_utf8_lossy(&content)) {
+            return self.read(&format!("/pkg/page/{}", path.rsplit('/').next()?));
+        }
+        Some(content)
     }
 }
 
+fn named_checkout() -> Option<PathBuf> {
+    std::env::var_os(CHECKOUT_VARIABLE).map(PathBuf::from)
+}
+
+/// The checkout of this project that contains a folder.
+fn checkout_around(folder: &Path) -> Option<PathBuf> {
+    let marks = ["www/index.html", "pkg/consensus_playground_bg.wasm"];
+    let is_checkout = |folder: &&Path| marks.iter().all(|mark| folder.join(mark).is_file());
+    folder.ancestors().find(is_checkout).map(Path::to_owned)
+}
+
+/// The file of a request's path, relative to a checkout. Only plain names are accepted, so that no path
+/// leaves the served folders or reaches a hidden file.
+fn file_of(path: &str) -> Option<PathBuf> {
+    let names: Vec<&str> = path.strip_prefix('/')?.split('/').collect();
+    let is_plain = |name: &&str| {
+        name.starts_with(|first: char| first != '.')
+            && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
+    };
+    let folder = if FOLDERS.contains(&names[0]) { "" } else { "www" };
+    names.iter().all(is_plain).then(|| [folder].iter().chain(&names).collect())
+}
+
+/// True if a formatted script imports from an npm package.
+fn imports_package(script: &str) -> bool {
+    let is_import =
+        |line: &&str| ["import ", "export ", "} "].iter().any(|it| line.starts_with(it));
+    let mut sources = script.lines().filter(is_import).filter_map(|it| it.split_once(" from \""));
+    sources.any(|(_, source)| source.ends_with("\";") && !source.starts_with(['.', '/']))
+}
+
 fn plain(status: u16, body: &'static [u8]) -> Answer<'static> {
-    Answer { status, media_type: "text/plain; charset=utf-8", is_gzip: false, body }
+    Answer { status, media_type: "text/plain; charset=utf-8", is_gzip: false, body: body.into() }
 }
 
 /// True if an `Accept-Encoding` header allows gzip; `gzip;q=0` does not.
@@ -172,6 +246,10 @@ fn gzip(content: &[u8]) -> Vec<u8> {
 mod tests {
     use super::*;
 
+    fn on_disk(scripts: Scripts) -> Site {
+        Site::of(Some(env!("CARGO_MANIFEST_DIR").into()), scripts)
+    }
+
     #[test]
     fn the_page_and_the_module_are_there() {
         let site = Site::new();
@@ -191,7 +269,12 @@ mod tests {
 
     #[test]
     fn pages_load_the_bundle_or_the_sources_and_both_are_there() {
-        for (site, is_bundle) in [(Site::new(), true), (Site::of_sources(), false)] {
+        for (site, is_bundle) in [
+            (Site::new(), true),
+            (on_disk(Scripts::Bundled), true),
+            (Site::of(None, Scripts::Sources), false),
+            (on_disk(Scripts::Sources), false),
+        ] {
             for (folder, name, loads) in [
                 ("/", "index", 3),
                 ("/", "compare", 3),
@@ -217,18 +300,53 @@ mod tests {
 
     #[test]
     fn no_page_is_served_a_script_that_names_packages() {
-        let site = Site::of_sources();
-        let script = site.answer(true, &format!("/vendor/{PACKAGES}"), false);
-        assert_eq!(script.status, 200);
-        assert!(!String::from_utf8_lossy(script.body).contains("from \"@"));
+        for site in [Site::of(None, Scripts::Sources), on_disk(Scripts::Sources)] {
+            let mut replaced = 0;
+            for (path, file) in site.built_in.iter().filter(|(path, _)| path.ends_with(".js")) {
+                let script = site.answer(true, path, false);
+                assert_eq!(script.status, 200, "{path} imports a package, and pkg/page/ lacks it");
+                assert!(!String::from_utf8_lossy(&script.body).contains("from \"@"), "{path}");
+                replaced += usize::from(script.body != file.content);
+            }
+            assert!(replaced > 0, "CodeMirror is served bundled");
+        }
+    }
+
+    #[test]
+    fn an_import_of_a_package_is_told_from_one_of_a_file() {
+        assert!(imports_package("export { html } from \"lit-html\";"));
+        assert!(imports_package("export {\n  keymap,\n} from \"@codemirror/view\";"));
+        assert!(!imports_package("import { html } from \"../lib/lit.js\";"));
+        assert!(!imports_package("// import { html } from \"lit-html\";"));
+    }
+
+    #[test]
+    fn a_checkout_is_read_at_each_request() {
+        let checkout = std::env::temp_dir().join(format!("checkout-{}", std::process::id()));
+        std::fs::create_dir_all(checkout.join("www")).unwrap();
+        let site = Site::of(Some(checkout.clone()), Scripts::Sources);
+        for style in ["a {}", "b {}"] {
+            std::fs::write(checkout.join("www/new.css"), style).unwrap();
+            assert_eq!(site.answer(true, "/new.css", true).body, style.as_bytes());
+        }
+        std::fs::remove_dir_all(checkout).unwrap();
+    }
+
+    #[test]
+    fn a_checkout_is_found_from_a_folder_in_it() {
+        let checkout = Path::new(env!("CARGO_MANIFEST_DIR"));
+        assert_eq!(checkout_around(&checkout.join("src/cli")).as_deref(), Some(checkout));
+        assert_eq!(checkout_around(checkout.parent().unwrap()), None);
     }
 
     #[test]
     fn nothing_else_is() {
-        let site = Site::new();
-        for path in ["/nothing", "/../Cargo.toml", "/pkg/../Cargo.toml", "//etc/passwd", "/pkg", ""]
-        {
-            assert_eq!(site.answer(true, path, true).status, 404, "{path}");
+        let paths =
+            ["/nothing", "/../Cargo.toml", "/pkg/../Cargo.toml", "//etc/passwd", "/pkg", ""];
+        for site in [Site::new(), on_disk(Scripts::Sources)] {
+            for path in paths.into_iter().chain(["/Cargo.toml", "/..\\Cargo.toml"]) {
+                assert_eq!(site.answer(true, path, true).status, 404, "{path}");
+            }
         }
     }
 
