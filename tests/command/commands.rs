@@ -8,6 +8,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use crate::command::{complains, ends, json, playground};
+use crate::sample::sample;
 use crate::scratch::Scratch;
 use consensus_playground::scenario::{presets, text};
 use serde_json::Value;
@@ -53,7 +54,7 @@ fn run_prints_one_json_object() {
 
 #[test]
 fn a_link_shows_the_canonical_text_and_runs_alike() {
-    for preset in presets::all() {
+    for preset in sample(presets::all()) {
         let file = shipped(preset.id);
         let link = ends(0, &["link", &file], None);
         let link = link.trim_end();

@@ -9,6 +9,8 @@ mod input;
 mod nodes;
 #[cfg(feature = "parallel")]
 mod parallel;
+#[path = "../common/sample.rs"]
+mod sample;
 #[path = "../common/scratch.rs"]
 mod scratch;
 mod tasks;

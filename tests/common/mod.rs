@@ -2,6 +2,7 @@
 #![allow(dead_code)] // Each test file uses its part.
 
 mod allocator;
+pub mod sample;
 pub mod subject;
 
 use consensus_playground::model::action::{Action, ActionKind};

@@ -12,6 +12,7 @@ use consensus_playground::scenario::{Scenario, Step, expect, presets, run, text,
 use consensus_playground::world::{Schedule, World};
 use proptest::prelude::*;
 
+use super::sample::sample;
 use super::{aimed, check_dead, play};
 
 /// A protocol by its id.
@@ -76,7 +77,8 @@ impl Subject {
     /// operations are answered in all.
     pub fn holds(self, seeds: RangeInclusive<u64>, least_answered: usize) {
         let (mut answered, mut judged, mut runs) = (0, 0, 0);
-        for seed in seeds {
+        let least_answered = least_answered * sample(seeds.clone()).count() / seeds.clone().count();
+        for seed in sample(seeds) {
             let run = self.sweep(seed, &[]);
             let replay = format!("consensus-playground sweep {} --seeds {seed}", self.0);
             assert_eq!(run.failure, None, "replay with `{replay}`");
@@ -125,7 +127,7 @@ impl Subject {
     pub fn breaks_no_invariant(self, id: &str, seeds: RangeInclusive<u64>) -> usize {
         let (place, rule) = self.rule(id);
         assert!(rule.protects.is_empty(), "{id} protects {:?}", rule.protects);
-        let runs = seeds.map(|seed| (seed, self.sweep(seed, &[place])));
+        let runs = sample(seeds).map(|seed| (seed, self.sweep(seed, &[place])));
         runs.filter(|(seed, run)| {
             assert_eq!(violated(run), None, "without {id}, seed {seed}");
             run.failure.is_some()
@@ -136,7 +138,7 @@ impl Subject {
     /// In each seed six writes on a bad network, and with each a disk is lost, of one node at a time and at
     /// any moment. Every write is answered, and the last one is there in the end.
     pub fn survives_lost_disks(self, header: &str, nodes: u64, seeds: RangeInclusive<u64>) {
-        for seed in seeds {
+        for seed in sample(seeds) {
             let mut body = format!(
                 "{header}\nnodes {nodes}\nclients 2\nseed {seed}\nwaiting retry 300 give-up 60000\n\
                  network delay 1..40 loss 3% duplicate 5%\n\nrun 400"

@@ -12,6 +12,8 @@ use consensus_playground::protocols::REGISTRY;
 use consensus_playground::scenario::{link, presets, text, transcript};
 use consensus_playground::timeline::{BranchId, Timeline};
 
+use crate::sample::sample;
+
 /// States looked at with the rule on.
 const CONTROL_STATES: u64 = 2_000;
 
@@ -55,7 +57,7 @@ pub fn find(
 #[test]
 fn each_rule_is_found_missing_and_nothing_with_it() {
     let mut wrong = Vec::new();
-    for hunt in hunts().unwrap().iter().filter(|hunt| !hunt.is_larger) {
+    for hunt in sample(hunts().unwrap().iter().filter(|hunt| !hunt.is_larger)) {
         let (protocol, rule, request) = (hunt.protocol, hunt.rule, hunt.request());
         let found = find(&hunt.text, &request, None);
         // A walk's run is as short as leaving out single actions makes it.

@@ -12,5 +12,7 @@ mod modes;
 mod pbft;
 mod reductions;
 mod ring;
+#[path = "../common/sample.rs"]
+mod sample;
 mod slices;
 mod symmetry;

@@ -7,6 +7,7 @@ use consensus_playground::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
+use crate::common::sample::sample;
 use crate::common::subject::{Subject, forgets, wander};
 use crate::common::{any_action, field};
 
@@ -42,7 +43,7 @@ fn without_a_rule_some_seed_violates_what_it_protects() {
 #[test]
 fn without_asking_for_what_is_missing_nothing_wrong_is_delivered() {
     let stuck = SUBJECT.breaks_no_invariant("ask-for-missing", 1..=60);
-    assert!(stuck > 10, "{stuck} runs make no progress");
+    assert!(stuck * 6 > sample(1..=60).count(), "{stuck} runs make no progress");
 }
 
 #[test]

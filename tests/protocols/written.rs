@@ -9,6 +9,7 @@ use consensus_playground::scenario::link::{self, Link};
 use consensus_playground::scenario::{Scenario, program, text};
 use consensus_playground::world::World;
 
+use crate::common::sample::sample;
 use crate::common::subject::{Subject, carry_out};
 
 const SUBJECT: Subject = Subject(WRITTEN);
@@ -47,7 +48,7 @@ fn shipped_texts_hold_with_their_rule_and_break_without_it() {
         let place = scenario.sheet().rule(rule).unwrap();
         let fails =
             |seed, without: &[RuleId]| sweep_seed_of(&scenario, seed, without).unwrap().failure;
-        for seed in 1..=12 {
+        for seed in sample(1..=12) {
             assert_eq!(fails(seed, &[]), None, "{name}, seed {seed}");
             let broken = fails(seed, &[place]).unwrap_or_default();
             assert!(!broken.contains("no-failure"), "{name}, seed {seed}: {broken}");

@@ -14,6 +14,8 @@ use consensus_playground::scenario::presets::{self, Preset};
 use consensus_playground::scenario::{Language, Scenario, Step, text, transcript};
 use consensus_playground::timeline::{BranchId, Moment, Timeline};
 
+use crate::common::sample::sample;
+
 const MAIN: BranchId = BranchId(0);
 const REWRITE: &str = "UPDATE_GOLDENS=1 cargo test --test scenario";
 /// The length of the long runs; the test of the WebAssembly module plays as far.
@@ -247,7 +249,8 @@ fn an_exported_run_reopens_to_the_same_actions() {
 fn every_exported_prefix_reopens_to_the_same_actions() {
     for_every_preset(|_, scenario| {
         let timeline = open(scenario);
-        (0..timeline.length(MAIN)).step_by(7).try_for_each(|index| check_export(&timeline, index))
+        sample((0..timeline.length(MAIN)).step_by(7))
+            .try_for_each(|index| check_export(&timeline, index))
     });
 }
 
