@@ -1,10 +1,11 @@
 // The one signal that browser tests wait on: the page has nothing left to do. Loads, workers' answers, frames, saves
 // and short timers are counted from outside, so the page carries no code for it and cannot forget to report one.
+import assert from "node:assert/strict";
 
 /** Timers up to this length only pace the page's work. Longer ones are delays that a user sees: wait for their effect. */
 const SHORT_TIMER_MS = 250;
 /** Ends a wait that would never end. */
-const TIMEOUT_MS = 120_000;
+const TIMEOUT_MS = 60_000;
 
 /** The requests under way of each page, and the addresses of its loaded scripts. */
 const loads = new WeakMap();
@@ -18,7 +19,6 @@ export async function trackWork(context) {
 /** Waits until a page and its frames are idle. While a run plays, that is when all earlier work has been drawn. */
 export function idle(page, { timersUpToMs = SHORT_TIMER_MS, exceptWorkers = false } = {}) {
   const { requests, scripts } = loads.get(page);
-  let names = [];
   const settle = async () => {
     for (let isBusy = true; isBusy;) {
       await Promise.all([...requests.values()].map(({ ended }) => ended));
@@ -28,27 +28,30 @@ export function idle(page, { timersUpToMs = SHORT_TIMER_MS, exceptWorkers = fals
           ([addresses, options]) => globalThis.pendingWork.settle(addresses, options),
           [loaded.filter((script) => script.frame === frame).map(({ url }) => url), { timersUpToMs, exceptWorkers }],
         );
-      names = (await Promise.all(page.frames().map(inFrame))).flat();
+      const names = (await Promise.all(page.frames().map(inFrame))).flat();
       isBusy = names.length > 0 || requests.size > 0 || scripts.length > 0;
     }
   };
-  const pending = () => [...names, ...[...requests.keys()].map((request) => request.url())].join(", ");
-  return withTimeout(settle(), () => `the page does not become idle: ${pending()}`);
+  return withTimeout(settle(), async () => {
+    const names = await page.evaluate(() => pendingWork.names());
+    return `the page does not become idle: ${[...names, ...[...requests.keys()].map((it) => it.url())].join(", ")}`;
+  });
 }
 
 /** Waits for an asynchronous condition, which `waitForFunction` would take for true at once. */
 export function until(page, condition, options) {
+  let isOver = false;
   const look = async () => {
     // A page that navigates is asked again.
-    while (!(await condition())) await idle(page, options).catch((error) => page.isClosed() && Promise.reject(error));
+    while (!isOver && !(await condition())) await idle(page, options).catch((error) => page.isClosed() && Promise.reject(error));
   };
-  return withTimeout(look(), () => `waited in vain for ${condition}`);
+  return withTimeout(look(), () => `waited in vain for ${condition}`).finally(() => (isOver = true));
 }
 
 function withTimeout(promise, message) {
   let timer;
-  const timeout = new Promise((_, reject) => (timer = setTimeout(() => reject(new Error(message())), TIMEOUT_MS)));
-  return Promise.race([promise, timeout]).finally(() => clearTimeout(timer));
+  const timeout = new Promise((resolve) => (timer = setTimeout(resolve, TIMEOUT_MS)));
+  return Promise.race([promise, timeout.then(async () => assert.fail(await message()))]).finally(() => clearTimeout(timer));
 }
 
 /** Follows requests from here, since a page cannot observe its own imports and style sheets. */
@@ -130,6 +133,7 @@ function installTracker(shortTimerMs) {
     globalThis.Worker = class extends Worker {
       /** The requests without an answer, each with the function that ends it. */
       #requests = new Map();
+      #sent = [];
 
       constructor(...values) {
         super(...values);
@@ -143,7 +147,8 @@ function installTracker(shortTimerMs) {
       postMessage(message, ...rest) {
         // A paused search answers when it goes on.
         if (message.kind === "pause") this.#end(() => true);
-        if (probe.workers.isRequest(message)) this.#requests.set(message, begin(`a worker's ${message.kind}`));
+        if (probe.workers.isRequest(message, this.#sent)) this.#requests.set(message, begin(`a worker's ${message.kind}`));
+        this.#sent.push(message);
         super.postMessage(message, ...rest);
       }
 
@@ -177,6 +182,8 @@ function installTracker(shortTimerMs) {
       .map(({ finished }) => ({ name: "a transition", isRecurring: true, ended: finished.catch(() => {}) }));
 
   globalThis.pendingWork = {
+    names: () => [...pending].map(({ name }) => name),
+
     /** `idle` for a loop inside the page that loads no scripts. */
     async idle() {
       while ((await this.settle([], { timersUpToMs: shortTimerMs })).length > 0);

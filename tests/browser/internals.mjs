@@ -82,8 +82,11 @@ export function installProbe() {
 
       /** The messages between the page and its workers, for idle.mjs. */
       workers: {
-        /** True if a message to a worker gets an answer of its own. */
-        isRequest: ({ kind }) => kind !== undefined && !["stop", "pause", "caption"].includes(kind),
+        /** True if a message to a worker gets an answer of its own; `earlier` are those that it got before. */
+        isRequest: ({ kind, id }, earlier) =>
+          kind === "picture"
+            ? earlier.findLast((message) => message.kind === "judge")?.id === id
+            : kind !== undefined && !["stop", "pause", "caption"].includes(kind),
         /** True if a worker's message is its last about a request. */
         isAnswer: (request, { kind, id }) =>
           kind !== undefined &&

@@ -36,6 +36,9 @@ export async function launch() {
       "--disable-software-rasterizer",
       "--disable-background-networking",
       "--disable-features=WebAssemblyTrapHandler",
+      // Fewer processes cost less. A list of features replaces Playwright's, so its one is named again.
+      "--in-process-gpu",
+      "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
     ],
   });
   const newContext = chromiumBrowser.newContext.bind(chromiumBrowser);
