@@ -43,7 +43,8 @@ export function until(page, condition, options) {
   let isOver = false;
   const look = async () => {
     // A page that navigates is asked again.
-    while (!isOver && !(await condition())) await idle(page, options).catch((error) => page.isClosed() && Promise.reject(error));
+    while (!isOver && !(await condition()))
+      await idle(page, options).catch((error) => page.isClosed() && Promise.reject(error));
   };
   return withTimeout(look(), () => `waited in vain for ${condition}`).finally(() => (isOver = true));
 }
@@ -51,7 +52,9 @@ export function until(page, condition, options) {
 function withTimeout(promise, message) {
   let timer;
   const timeout = new Promise((resolve) => (timer = setTimeout(resolve, TIMEOUT_MS)));
-  return Promise.race([promise, timeout.then(async () => assert.fail(await message()))]).finally(() => clearTimeout(timer));
+  return Promise.race([promise, timeout.then(async () => assert.fail(await message()))]).finally(() =>
+    clearTimeout(timer),
+  );
 }
 
 /** Follows requests from here, since a page cannot observe its own imports and style sheets. */
@@ -147,7 +150,8 @@ function installTracker(shortTimerMs) {
       postMessage(message, ...rest) {
         // A paused search answers when it goes on.
         if (message.kind === "pause") this.#end(() => true);
-        if (probe.workers.isRequest(message, this.#sent)) this.#requests.set(message, begin(`a worker's ${message.kind}`));
+        if (probe.workers.isRequest(message, this.#sent))
+          this.#requests.set(message, begin(`a worker's ${message.kind}`));
         this.#sent.push(message);
         super.postMessage(message, ...rest);
       }

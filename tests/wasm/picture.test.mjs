@@ -14,6 +14,7 @@ import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { escapeText, writeSvg } from "../../www/features/share/svg.js";
 import { ACTIONS, runJson } from "../../www/features/share/run-json.js";
 import { coloursOf, goToMoment, measure, openPlayground, picture } from "../../xtask/picture.mjs";
+import { sample } from "./sample.mjs";
 
 const root = new URL("../../", import.meta.url);
 const ids = readdirSync(new URL("scenarios/", root))
@@ -45,7 +46,7 @@ function elements(svg) {
 }
 
 test("every scenario has a picture, in both themes and languages", async () => {
-  for (const [place, id] of ids.entries()) {
+  for (const [place, id] of sample(ids).entries()) {
     const playground = openPlayground(id);
     const nowMs = goToMoment(playground);
     const options = {
@@ -101,13 +102,13 @@ test("JSON calls every action what its sentence calls it", () => {
 test("a film has a step for each moment, in order, and stays within its bounds", async () => {
   const t = (key, values) => translate("en", key, values);
   const words = (said) => pick("en", said);
-  for (const id of [
+  for (const id of sample([
     "raft/figure-8",
     "raft/leader-election",
     "raft/partitioned-leader",
     "gossip/hundred-nodes",
     "paxos_commit/commit",
-  ]) {
+  ])) {
     const playground = openPlayground(id);
     const { length } = playground.cursor();
     playground.seek(0, length);

@@ -12,6 +12,7 @@ import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
 import { CLIENT_BASE } from "../../www/core/types.js";
 import { coloursOf, measure, openPlayground } from "../../xtask/picture.mjs";
+import { sample, scaled } from "./sample.mjs";
 
 const SIZES = [
   [1280, 508],
@@ -80,7 +81,7 @@ test("nothing on the stage covers anything else, in any scenario", () => {
   const found = [];
   let labelled = 0,
     bare = 0;
-  for (const [place, id] of ids.entries()) {
+  for (const [place, id] of sample([...ids.entries()])) {
     const playground = openPlayground(id);
     while (playground.cursor().length < LIVE_ACTIONS && playground.forward());
     const { length } = playground.cursor();
@@ -105,5 +106,8 @@ test("nothing on the stage covers anything else, in any scenario", () => {
     playground.free();
   }
   assert.deepEqual(found.slice(0, 40), [], `${found.length} faults`);
-  assert.ok(labelled > 1000 && bare <= labelled * 0.04, `${bare} messages without a label beside ${labelled} with one`);
+  assert.ok(
+    labelled > scaled(1000) && bare <= labelled * 0.04,
+    `${bare} messages without a label beside ${labelled} with one`,
+  );
 });

@@ -14,6 +14,7 @@ import {
   protocolLoaded,
   wordingOf,
 } from "../../pkg/consensus_playground.js";
+import { IS_QUICK, sample, scaled } from "./sample.mjs";
 
 const root = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, root));
@@ -197,7 +198,7 @@ test("every sentence of every sheet stands in a table as a whole, and every id h
 test("every sentence of every scenario is said in Chinese, with nothing left of the English one", () => {
   /** @type {Map<string, string>} each wrong sentence with the first scenario that has it */
   const wrong = new Map();
-  for (const { protocol, name, text } of scenarios) {
+  for (const { protocol, name, text } of sample(scenarios)) {
     const playground = Playground.fromText(text);
     const translator = translatorOf(protocol);
     const allowed = notation(playground, text);
@@ -227,14 +228,14 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
     for (const words of seen) heard.add(words);
     playground.free();
   }
-  assert.ok(heard.size > 5_000, `${heard.size} sentences`);
+  assert.ok(heard.size > scaled(5_000), `${heard.size} sentences`);
   none(new Set(wrong.values()));
 });
 
 test("every verdict on every scenario's history is said in Chinese", () => {
   const wrong = new Set();
   let judged = 0;
-  for (const { protocol, name, text } of scenarios) {
+  for (const { protocol, name, text } of sample(scenarios)) {
     const playground = Playground.fromText(text);
     playground.seek(0, 1e9);
     const translator = translatorOf(protocol);
@@ -249,7 +250,7 @@ test("every verdict on every scenario's history is said in Chinese", () => {
     }
     playground.free();
   }
-  assert.ok(judged > 100, `${judged} sentences`);
+  assert.ok(judged > scaled(100), `${judged} sentences`);
   none(wrong);
 });
 
@@ -288,7 +289,9 @@ test("templates have the same holes on both sides, and nothing stands in a table
               source.includes(piece) || (piece.match(/[A-Za-z]+/g) ?? []).every((word) => source.includes(word)),
           ),
       );
-      if (unwritten.length > 0 && !isHeard(english)) wrong.add(`${name}: nothing says “${unwritten.join("”, “")}”`);
+      // A quick run has heard only some scenarios.
+      if (!IS_QUICK && unwritten.length > 0 && !isHeard(english))
+        wrong.add(`${name}: nothing says “${unwritten.join("”, “")}”`);
       if (name !== COMMON && tables.get(COMMON).words[english] === chinese)
         wrong.add(`${name}: “${english}” is said so for all`);
     }
