@@ -113,18 +113,18 @@ export class MessageLabels {
   async #renew(isOver) {
     if (this.#copiedAt > 0 && performance.now() < this.#copiedAt + this.#cost * COST_FACTOR) return;
     const { app } = this;
-    const isShipped = app.run.scenarioId !== null && !app.run.isModified && app.run.frame.cursor.branch === 0;
+    const isBuiltIn = app.run.scenarioId !== null && !app.run.isModified && app.run.frame.cursor.branch === 0;
     // The printer of runs is a part of the core that many never need.
-    if (!isShipped) await fetchMore();
+    if (!isBuiltIn) await fetchMore();
     if (isOver()) return;
     const began = performance.now();
     this.#drop();
-    this.#copy = app.engine.Playground.fromText(isShipped ? app.run.scenarioText : app.run.playground.text());
+    this.#copy = app.engine.Playground.fromText(isBuiltIn ? app.run.scenarioText : app.run.playground.text());
     this.#copy.translator = app.run.playground.translator;
     this.#length = this.#copy.cursor().length;
-    // A shipped run may have been played on beyond its end: so it goes on by itself.
+    // A built-in run may have been played on beyond its end: so it goes on by itself.
     this.#copy.seek(0, this.#length);
-    while (isShipped && this.#length < app.run.frame.cursor.length && this.#copy.forward()) this.#length++;
+    while (isBuiltIn && this.#length < app.run.frame.cursor.length && this.#copy.forward()) this.#length++;
     this.#copiedAt = performance.now();
     this.#cost = this.#copiedAt - began;
   }

@@ -34,11 +34,11 @@ export function playheadIn(window, { index, length, nowMs, zoom }) {
   return here + stepWidth(passed, zoom, 0);
 }
 
-/** @param {number} x the playhead @param {number} width @param {boolean} stillness */
-export function shiftWhilePlaying(x, width, stillness) {
+/** @param {number} x the playhead @param {number} width @param {boolean} reducesMotion */
+export function shiftWhilePlaying(x, width, reducesMotion) {
   const over = x - width * FOLLOW_AT;
   if (x < 0 || x > width) return over;
-  return over <= 0 ? 0 : stillness ? over : over * GLIDE;
+  return over <= 0 ? 0 : reducesMotion ? over : over * GLIDE;
 }
 
 /** After a jump. @param {number} x the playhead @param {number} width */

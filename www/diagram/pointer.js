@@ -5,7 +5,7 @@
  * @typedef {{ x: number, y: number }} Point
  * @typedef {{ playheadX: () => number, scrubTo: (x: number) => void, scrubEnd: () => void,
  *   scroll: (pixels: number) => boolean, zoom: (x: number, factor: number) => void,
- *   hover: (point: Point | null) => void, gutter: () => number, canScrollDown: () => boolean }} Hands
+ *   hover: (point: Point | null) => void, gutter: () => number, canScrollDown: () => boolean }} PointerTarget
  */
 
 const HANDLE = 20;
@@ -13,8 +13,8 @@ const TAP_PIXELS = 7;
 /** Within this of an edge a scrub moves the diagram along. */
 const EDGE = 28;
 
-/** @param {HTMLElement} plot @param {Hands} hands */
-export function listen(plot, hands) {
+/** @param {HTMLElement} plot @param {PointerTarget} target */
+export function listen(plot, target) {
   /** @type {Map<number, Point>} */
   const down = new Map();
   /** @type {null | "scrub" | "pan" | "pinch"} */
@@ -28,16 +28,16 @@ export function listen(plot, hands) {
 
   const pointOf = (/** @type {PointerEvent | WheelEvent} */ event) => {
     const box = plot.getBoundingClientRect();
-    return { x: event.clientX - box.left - hands.gutter(), y: event.clientY - box.top };
+    return { x: event.clientX - box.left - target.gutter(), y: event.clientY - box.top };
   };
-  const width = () => plot.clientWidth - hands.gutter();
+  const width = () => plot.clientWidth - target.gutter();
 
   const pushEdge = () => {
     edgeFrame = 0;
     if (doing !== "scrub") return;
     const over = last.x < EDGE ? last.x - EDGE : last.x > width() - EDGE ? last.x - (width() - EDGE) : 0;
     if (over === 0) return;
-    if (hands.scroll(Math.max(-24, Math.min(24, over * 0.4)))) hands.scrubTo(last.x);
+    if (target.scroll(Math.max(-24, Math.min(24, over * 0.4)))) target.scrubTo(last.x);
     edgeFrame = requestAnimationFrame(pushEdge);
   };
 
@@ -51,9 +51,9 @@ export function listen(plot, hands) {
     if (down.size === 2) {
       doing = "pinch";
     } else if (down.size === 1) {
-      const onHandle = Math.abs(point.x - hands.playheadX()) < HANDLE;
+      const onHandle = Math.abs(point.x - target.playheadX()) < HANDLE;
       doing = event.pointerType !== "touch" || onHandle ? "scrub" : "pan";
-      if (doing === "scrub" && event.pointerType !== "touch") hands.scrubTo(point.x);
+      if (doing === "scrub" && event.pointerType !== "touch") target.scrubTo(point.x);
     }
   });
 
@@ -61,7 +61,7 @@ export function listen(plot, hands) {
     const point = pointOf(event);
     const former = down.get(event.pointerId);
     if (!former) {
-      if (event.pointerType !== "touch") hands.hover(point);
+      if (event.pointerType !== "touch") target.hover(point);
       return;
     }
     moved = Math.max(moved, Math.hypot(point.x - began.x, point.y - began.y));
@@ -71,16 +71,16 @@ export function listen(plot, hands) {
       down.set(event.pointerId, point);
       const [first, second] = [...down.values()];
       const after = Math.abs(first.x - second.x);
-      if (before > 12 && after > 12) hands.zoom((first.x + second.x) / 2, after / before);
-      hands.scroll((former.x - point.x) / 2);
+      if (before > 12 && after > 12) target.zoom((first.x + second.x) / 2, after / before);
+      target.scroll((former.x - point.x) / 2);
       return;
     }
     down.set(event.pointerId, point);
     last = point;
-    if (doing === "pan") hands.scroll(former.x - point.x);
+    if (doing === "pan") target.scroll(former.x - point.x);
     if (doing === "scrub") {
-      hands.hover(null);
-      hands.scrubTo(point.x);
+      target.hover(null);
+      target.scrubTo(point.x);
       if (!edgeFrame) edgeFrame = requestAnimationFrame(pushEdge);
     }
   });
@@ -88,17 +88,17 @@ export function listen(plot, hands) {
   const up = (/** @type {PointerEvent} */ event) => {
     if (!down.delete(event.pointerId)) return;
     const point = pointOf(event);
-    if (event.type === "pointerup" && doing === "pan" && moved < TAP_PIXELS) hands.scrubTo(point.x);
+    if (event.type === "pointerup" && doing === "pan" && moved < TAP_PIXELS) target.scrubTo(point.x);
     if (down.size === 0) {
       doing = null;
-      hands.scrubEnd();
+      target.scrubEnd();
     } else if (doing === "pinch") {
       doing = "pan";
     }
   };
   plot.addEventListener("pointerup", up);
   plot.addEventListener("pointercancel", up);
-  plot.addEventListener("pointerleave", () => hands.hover(null));
+  plot.addEventListener("pointerleave", () => target.hover(null));
 
   plot.addEventListener(
     "wheel",
@@ -111,13 +111,13 @@ export function listen(plot, hands) {
             : 1;
       if (event.ctrlKey || event.metaKey) {
         event.preventDefault();
-        hands.zoom(pointOf(event).x, Math.exp(-Math.max(-60, Math.min(60, event.deltaY * unit)) * 0.008));
+        target.zoom(pointOf(event).x, Math.exp(-Math.max(-60, Math.min(60, event.deltaY * unit)) * 0.008));
         return;
       }
       const sideways = Math.abs(event.deltaX) >= Math.abs(event.deltaY);
       // Many lanes scroll down as usual; then only a sideways wheel moves through time.
-      if (!sideways && !event.shiftKey && hands.canScrollDown()) return;
-      if (hands.scroll((sideways ? event.deltaX : event.deltaY) * unit)) event.preventDefault();
+      if (!sideways && !event.shiftKey && target.canScrollDown()) return;
+      if (target.scroll((sideways ? event.deltaX : event.deltaY) * unit)) event.preventDefault();
     },
     { passive: false },
   );

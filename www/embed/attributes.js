@@ -3,14 +3,14 @@
 // said in words and otherwise left out.
 
 /**
- * @typedef {{kind: "preset", id: string} | {kind: "link", link: string} | {kind: "text", text: string}} Source
+ * @typedef {{kind: "built-in", id: string} | {kind: "link", link: string} | {kind: "text", text: string}} Source
  * @typedef {{ms: number} | {index: number} | null} Moment
  * @typedef {"all"|"watch"|"play"|"none"} Controls
  * @typedef {"lazy"|"eager"|"click"} Loading
- * @typedef {{name: string, found: string, expected: `embed.expected.${string}`}} Complaint `expected` is the key of a sentence
+ * @typedef {{name: string, found: string, expected: `embed.expected.${string}`}} Diagnostic `expected` is the key of a sentence
  * @typedef {{source: Source | null, at: Moment, autoplay: boolean, loop: boolean, speed: number,
- *   controls: Controls, theme: "auto"|"light"|"dark", lang: "en"|"zh"|null, spoken: "en"|"zh", height: number | null,
- *   loading: Loading, poster: string | null, program: boolean, complaints: Complaint[]}} Asked
+ *   controls: Controls, theme: "auto"|"light"|"dark", lang: "en"|"zh"|null, language: "en"|"zh", height: number | null,
+ *   loading: Loading, poster: string | null, program: boolean, diagnostics: Diagnostic[]}} EmbedOptions
  */
 
 export const ATTRIBUTES = /** @type {const} */ ([
@@ -42,13 +42,13 @@ const SHOWN_CHARS_MAX = 60;
 /**
  * @param {(name: string) => string | null} get the value of an attribute; null where it is absent
  * @param {string} [around] the language of the page around
- * @returns {Asked}
+ * @returns {EmbedOptions}
  */
 export function readAttributes(get, around) {
-  /** @type {Complaint[]} */
-  const complaints = [];
+  /** @type {Diagnostic[]} */
+  const diagnostics = [];
   const complain = (/** @type {string} */ name, /** @type {string} */ found, expected = name) => {
-    complaints.push({ name, found: shorten(found), expected: `embed.expected.${expected}` });
+    diagnostics.push({ name, found: shorten(found), expected: `embed.expected.${expected}` });
     return null;
   };
   /**
@@ -96,7 +96,7 @@ export function readAttributes(get, around) {
     controls: word("controls", /** @type {Controls} */ ("all"), "watch", "play", "none"),
     theme: word("theme", /** @type {"auto"|"light"|"dark"} */ ("auto"), "light", "dark"),
     lang,
-    spoken: lang ?? (around ? [around] : navigator.languages).map(language).find((known) => known !== null) ?? "en",
+    language: lang ?? (around ? [around] : navigator.languages).map(language).find((known) => known !== null) ?? "en",
     height: value("height", /** @type {number | null} */ (null), (found) =>
       whole(found.replace(/px$/, ""), HEIGHT.least, HEIGHT.most),
     ),
@@ -104,7 +104,7 @@ export function readAttributes(get, around) {
     poster: value("poster", /** @type {string | null} */ (null), (found) =>
       /^(?!https?:|data:image\/)\w[\w+.-]*:/i.test(found) ? null : found,
     ),
-    complaints,
+    diagnostics,
   };
 }
 
@@ -136,7 +136,7 @@ function readSource(get, complain) {
     const fragment = scenario.slice(scenario.indexOf("#") + 1);
     if (/^v\d+\.\S*$/.test(fragment)) return { kind: "link", link: fragment };
     if (/\n/.test(scenario) || /^protocol\s/.test(scenario)) return { kind: "text", text: `${scenario}\n` };
-    if (/^\w+\/[\w-]+$/.test(scenario)) return { kind: "preset", id: scenario };
+    if (/^\w+\/[\w-]+$/.test(scenario)) return { kind: "built-in", id: scenario };
     return complain("scenario", scenario);
   }
   if (protocol === "") return complain("scenario", "", "something");

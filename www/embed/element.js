@@ -6,7 +6,7 @@
 
 import { ATTRIBUTES, HEIGHT, readAttributes } from "./attributes.js";
 
-/** @typedef {import("./attributes.js").Asked} Asked */
+/** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 /** @typedef {import("./run.js").Player} Player */
 
 export const NAME = "consensus-playground";
@@ -45,14 +45,14 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   connectedCallback() {
     // Moved within the page: all goes on.
     if (this.#started || this.#sight) return;
-    const asked = this.#asked();
-    const frame = this.#makeFrame(asked);
+    const options = this.#options();
+    const frame = this.#makeFrame(options);
     this.#sight = new IntersectionObserver((entries) => this.#seen(entries.some((entry) => entry.isIntersecting)), {
       rootMargin: AHEAD,
     });
     this.#sight.observe(this);
-    if (asked.loading === "eager") this.#start();
-    if (asked.loading === "click" || asked.poster) this.#offer(frame, asked);
+    if (options.loading === "eager") this.#start();
+    if (options.loading === "click" || options.poster) this.#offer(frame, options);
   }
 
   disconnectedCallback() {
@@ -69,10 +69,10 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     queueMicrotask(() => {
       this.#changing = false;
       if (!this.#frame) return;
-      const asked = this.#asked();
-      this.#size(asked);
-      if (this.#player) void this.#player.apply(asked);
-      else if (this.#started && asked.source) this.#restart();
+      const options = this.#options();
+      this.#size(options);
+      if (this.#player) void this.#player.apply(options);
+      else if (this.#started && options.source) this.#restart();
     });
   }
 
@@ -86,7 +86,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     if (this.#player) return this.#player.play();
     this.#plays = true;
     // To be asked is what it waits for.
-    if (this.#frame && this.#asked().loading === "click") this.#start();
+    if (this.#frame && this.#options().loading === "click") this.#start();
   }
 
   pause() {
@@ -116,21 +116,21 @@ export class ConsensusPlayground extends HTMLElementOrNone {
 
   /** The height at which nothing is cramped, in CSS pixels. */
   get wantedHeight() {
-    return this.#player?.wantedHeight() ?? this.#asked().height ?? HEIGHT.usual;
+    return this.#player?.wantedHeight() ?? this.#options().height ?? HEIGHT.usual;
   }
 
-  #asked() {
+  #options() {
     const around = this.parentElement?.closest("[lang]")?.getAttribute("lang");
     return readAttributes((name) => this.getAttribute(name), around ?? undefined);
   }
 
-  /** @param {Asked} asked */
-  #size(asked) {
-    if (this.#frame) this.#frame.style.height = asked.height === null ? "" : `${asked.height}px`;
+  /** @param {EmbedOptions} options */
+  #size(options) {
+    if (this.#frame) this.#frame.style.height = options.height === null ? "" : `${options.height}px`;
   }
 
-  /** @param {Asked} asked */
-  #makeFrame(asked) {
+  /** @param {EmbedOptions} options */
+  #makeFrame(options) {
     const root = this.shadowRoot ?? this.attachShadow({ mode: "open" });
     const frame = document.createElement("div");
     frame.part.add("frame");
@@ -138,26 +138,26 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     root.adoptedStyleSheets = [firstSheet()];
     root.replaceChildren(frame);
     this.#frame = frame;
-    this.#size(asked);
+    this.#size(options);
     return frame;
   }
 
   /**
    * Shows a picture, a button, or both, until it is started.
    * @param {HTMLElement} frame
-   * @param {Asked} asked
+   * @param {EmbedOptions} options
    */
-  #offer(frame, asked) {
+  #offer(frame, options) {
     const button = document.createElement("button");
     button.type = "button";
     button.part.add("poster");
     button.textContent = "▶";
-    button.setAttribute("aria-label", asked.spoken === "zh" ? "播放" : "Play");
+    button.setAttribute("aria-label", options.language === "zh" ? "播放" : "Play");
     button.className = "offer";
-    if (asked.poster) {
+    if (options.poster) {
       const image = document.createElement("img");
       image.alt = "";
-      image.src = asked.poster;
+      image.src = options.poster;
       button.replaceChildren(image);
     }
     button.addEventListener("click", () => {
@@ -170,7 +170,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   /** @param {boolean} visible */
   #seen(visible) {
     this.#visible = visible;
-    if (visible && this.#asked().loading !== "click") this.#start();
+    if (visible && this.#options().loading !== "click") this.#start();
     this.#player?.seen(visible);
   }
 
@@ -191,17 +191,17 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     try {
       const { createPlayer } = await import("./player.js");
       if (isOver()) return;
-      const player = await createPlayer(this, frame, this.#asked(), isOver, (ready) => this.#take(ready));
+      const player = await createPlayer(this, frame, this.#options(), isOver, (ready) => this.#take(ready));
       if (player) this.#take(player);
     } catch (error) {
       if (isOver()) return;
-      // Asked again it may come.
+      // A second request may succeed.
       this.#started = false;
       const text = error instanceof Error ? error.message : String(error);
       // That is what a script or a module is that does not come.
       const message = !(error instanceof TypeError)
         ? text
-        : this.#asked().spoken === "zh"
+        : this.#options().language === "zh"
           ? `没有网络连接（${text}）。`
           : `no connection (${text}).`;
       frame.replaceChildren(
@@ -221,7 +221,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   #take(player) {
     if (this.#player === player) return;
     this.#player = player;
-    player.seen(this.#visible || this.#asked().loading === "eager");
+    player.seen(this.#visible || this.#options().loading === "eager");
     if (this.#plays) player.play();
     this.#plays = false;
   }
@@ -232,7 +232,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
    * @param {boolean} isForbidden whether it may be that the page's policy forbids the core
    */
   #failure(message, isForbidden) {
-    const isChinese = this.#asked().spoken === "zh";
+    const isChinese = this.#options().language === "zh";
     const told = document.createElement("p");
     told.className = "failed";
     told.setAttribute("role", "alert");

@@ -7,7 +7,7 @@ import { engine, fetchMore, loaded } from "../core/engine.js";
 import { isLost } from "../core/errors.js";
 import { RunPage } from "../run/run-page.js";
 
-/** @typedef {import("./attributes.js").Asked} Asked */
+/** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 
 /** The pause at the end before it begins again, in wall milliseconds. */
 const END_MS = 2500;
@@ -27,7 +27,7 @@ export class Embedded extends RunPage {
   /** The last toast. @type {{text: string, bad: boolean} | null} */
   said = null;
 
-  /** The shown run, and where the reader left it. @type {Pick<Asked, "source"|"at">} */
+  /** The shown run, and where the reader left it. @type {Pick<EmbedOptions, "source"|"at">} */
   #shown = { source: null, at: null };
   #endTimer = 0;
   /** @type {number[]} */
@@ -56,15 +56,15 @@ export class Embedded extends RunPage {
 
   /**
    * Opens what an embed was asked for, at its moment, standing still.
-   * @param {Pick<Asked, "source"|"at">} asked with a source
+   * @param {Pick<EmbedOptions, "source"|"at">} options with a source
    */
-  async openAsked({ source, at }) {
+  async openSource({ source, at }) {
     if (!source) return;
     this.#shown = { source, at };
     // A run plays by itself when it opens; an embedded one must not.
     const release = this.playback.hold();
     try {
-      if (source.kind === "preset") await this.run.openScenario(source.id);
+      if (source.kind === "built-in") await this.run.openScenario(source.id);
       else if (source.kind === "text") await this.run.openText(source.text);
       else await this.run.openLink(`#${source.link}`);
     } finally {
@@ -97,7 +97,7 @@ export class Embedded extends RunPage {
 
   /** Goes back to the run that is shown, to where the reader left it. */
   async goBack() {
-    if (this.taken) await this.openAsked(this.#shown);
+    if (this.taken) await this.openSource(this.#shown);
   }
 
   /** A link to the present moment. */
@@ -106,7 +106,7 @@ export class Embedded extends RunPage {
     return this.run.playground ? String(await loaded(() => this.run.playground.link(true))).replace(/^#/, "") : null;
   }
 
-  /** @param {import("./attributes.js").Asked} asked */
+  /** @param {import("./attributes.js").EmbedOptions} options */
   configure({ loop, speed, theme }) {
     this.loops = loop;
     this.theme = theme;

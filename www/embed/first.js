@@ -9,10 +9,10 @@ const query = new URLSearchParams(location.search);
 const beside = /** @type {HTMLScriptElement} */ (document.currentScript).src;
 const theme = query.get("theme") ?? "";
 if (theme === "light" || theme === "dark") html.style.colorScheme = theme;
-const spoken = [query.get("lang") ?? "", ...navigator.languages]
+const language = [query.get("lang") ?? "", ...navigator.languages]
   .map((tag) => tag.slice(0, 2).toLowerCase())
   .find((short) => short === "en" || short === "zh");
-html.lang = spoken === "zh" ? "zh-Hans" : "en";
+html.lang = language === "zh" ? "zh-Hans" : "en";
 // Something else is offered there first.
 if (query.has("poster") || query.get("loading") === "click") html.dataset.offers = "";
 else {

@@ -8,9 +8,9 @@ import { yieldToBrowser } from "../run/page.js";
 import { Player } from "./run.js";
 import { embedStyles } from "./styles.js";
 
-/** @typedef {import("./attributes.js").Asked} Asked */
+/** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 
-// Tests go through here to a defect.
+// Tests cause a panic through these.
 export { lastPanic, panicOnPurpose } from "../../pkg/consensus_playground.js";
 
 addWords(english, () => import("../locale/zh.embed.js"));
@@ -35,33 +35,33 @@ function fetchStyles() {
 
 /**
  * Begins to fetch what will be shown while the core is on its way.
- * @param {Asked} asked
+ * @param {EmbedOptions} options
  * @returns {Promise<string | null>} the scenario's text, where it has one that can be had now
  */
 async function fetchShown({ source }) {
   const text = source?.kind === "text" ? source.text : null;
-  const protocol = source?.kind === "preset" ? source.id.split("/")[0] : /^protocol (\w+)$/m.exec(text ?? "")?.[1];
+  const protocol = source?.kind === "built-in" ? source.id.split("/")[0] : /^protocol (\w+)$/m.exec(text ?? "")?.[1];
   // A failure is told at the next request.
   if (protocol) fetchProtocol(protocol).catch(() => {});
-  return source?.kind === "preset" ? scenarioText(source.id).catch(() => null) : text;
+  return source?.kind === "built-in" ? scenarioText(source.id).catch(() => null) : text;
 }
 
 /**
  * @param {HTMLElement} element
  * @param {HTMLElement} frame in its shadow root
- * @param {Asked} asked
+ * @param {EmbedOptions} options
  * @param {() => boolean} isOver whether nobody waits for it any more
  * @param {(player: Player) => void} take is given it before it says that it is ready
  * @returns {Promise<Player | null>}
  */
-export async function createPlayer(element, frame, asked, isOver, take) {
-  const [coreComes, textComes] = [fetchCore(), fetchShown(asked)];
+export async function createPlayer(element, frame, options, isOver, take) {
+  const [coreComes, textComes] = [fetchCore(), fetchShown(options)];
   // The page around may draw and answer between the steps.
-  const [sheet] = await Promise.all([fetchStyles(), fetchWords(asked.spoken).catch(() => {}), yieldToBrowser()]);
+  const [sheet] = await Promise.all([fetchStyles(), fetchWords(options.language).catch(() => {}), yieldToBrowser()]);
   if (isOver()) return null;
   const root = /** @type {ShadowRoot} */ (frame.getRootNode());
   if (!root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
-  const player = new Player(element, frame, asked);
+  const player = new Player(element, frame, options);
   player.whenOpen = () => (isOver() ? player.close() : take(player));
   try {
     void textComes.then((text) => player.announce(text));

@@ -14,7 +14,7 @@ import { Embedded } from "./embedded.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
 import { addInteraction } from "./interaction.js";
 
-/** @typedef {import("./attributes.js").Asked} Asked */
+/** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 /** @typedef {{index: number, length: number, ms: number, playing: boolean, protocol: string, title: string,
  *   words: string, violated: string[], taken: boolean}} State where a run stands; `taken` once the reader has made it
  *   their own */
@@ -31,7 +31,7 @@ const LETTER = 7.8,
 const BESIDE = 20;
 const LINES = { least: 1, most: 5 };
 /** The intervals at which listeners hear of a run that plays, and screen readers get the nodes. */
-const TOLD_EVERY_MS = 250;
+const NOTIFY_EVERY_MS = 250;
 const NAMED_EVERY_MS = 1500;
 
 export class Player {
@@ -40,25 +40,25 @@ export class Player {
   #visible = true;
   /** True if it plays again when it is seen again. */
   #waits = false;
-  #toldMs = 0;
+  #notifiedMs = 0;
   #namedMs = 0;
   #source = "";
   /** The sentences that the run has. @type {import("../core/types.js").Words[]} */
-  #sentences = [];
+  #notes = [];
   /** Called when there is a run, before anybody else hears of it. */
   whenOpen = () => {};
 
   /**
    * @param {HTMLElement} element
    * @param {HTMLElement} frame
-   * @param {Asked} asked
+   * @param {EmbedOptions} options
    */
-  constructor(element, frame, asked) {
+  constructor(element, frame, options) {
     this.element = element;
     this.frame = frame;
-    this.asked = asked;
+    this.options = options;
     const app = this.#app;
-    void app.useLanguage(asked.spoken);
+    void app.useLanguage(options.language);
     this.title = h("span", { class: "title", part: "title" });
     this.away = h("a", {
       class: "open",
@@ -69,7 +69,7 @@ export class Player {
       rel: "noopener",
     });
     this.head = h("div", { class: "head", part: "head" }, this.title, this.away);
-    this.complaints = h("ul", { class: "complaints", part: "complaints", role: "alert", hidden: true });
+    this.diagnostics = h("ul", { class: "complaints", part: "complaints", role: "alert", hidden: true });
     this.error = h("div", { class: "trouble", part: "trouble", role: "alert", hidden: true });
     this.picture = h("div", { class: "stage", part: "stage" });
     this.sentence = h("p", { class: "sentence", part: "sentence", "aria-live": "polite" });
@@ -85,7 +85,7 @@ export class Player {
     this.nodes = h("ul", { class: "unseen" });
     this.bar = h("div", { class: "bar", part: "bar", role: "toolbar" });
     this.program = h("pre", { class: "program", part: "program", role: "group", tabindex: "0", hidden: true });
-    this.parts = [this.head, this.complaints, this.error, this.picture, this.nodes, this.room, this.bar, this.program];
+    this.parts = [this.head, this.diagnostics, this.error, this.picture, this.nodes, this.room, this.bar, this.program];
     const offer = /** @type {HTMLElement | null} */ (frame.querySelector(".offer"));
     for (const other of [...frame.children]) if (other !== offer) other.remove();
     frame.append(...this.parts);
@@ -96,16 +96,16 @@ export class Player {
     createBar(this.bar, app);
     app.on("open", () => this.#relabel());
     app.on("language", () => this.#relabel());
-    app.on("play", () => this.#tell(true));
+    app.on("play", () => this.#notify(true));
     app.on("refresh", ({ kind }) => {
       if (kind === "act") void this.#address();
     });
     app.on("change", () => {
       this.#showMoment();
-      this.#tell(!app.playback.playing);
+      this.#notify(!app.playback.playing);
     });
     this.#watch();
-    this.#dress();
+    this.#applyOptions();
     this.#name();
     frame.ariaBusy = "true";
   }
@@ -119,7 +119,7 @@ export class Player {
     if (app.closed || app.run.playground || text === null) return;
     this.title.textContent = pick(app.language, headerWords(text, "title"));
     this.sentence.textContent = pick(app.language, headerWords(text, "about"));
-    this.#sentences = [...text.matchAll(/^(?:about|note)(\.zh)? (.+)$/gm)].map(([, isChinese, words]) =>
+    this.#notes = [...text.matchAll(/^(?:about|note)(\.zh)? (.+)$/gm)].map(([, isChinese, words]) =>
       isChinese ? { zh: words } : { en: words },
     );
     this.#makeRoom();
@@ -128,13 +128,13 @@ export class Player {
   // ---- what the element passes on
 
   async open() {
-    const { asked } = this;
+    const { options } = this;
     const app = this.#app;
-    this.#source = JSON.stringify([asked.source, asked.at]);
-    this.#broken(false);
+    this.#source = JSON.stringify([options.source, options.at]);
+    this.#setFailed(false);
     try {
-      if (!asked.source) throw { kind: "text", code: "no-source", message: app.t("embed.expected.something") };
-      await app.openAsked(asked);
+      if (!options.source) throw { kind: "text", code: "no-source", message: app.t("embed.expected.something") };
+      await app.openSource(options);
     } catch (error) {
       await attachTranslator(app, app);
       if (!app.closed) this.#showError(error);
@@ -145,32 +145,32 @@ export class Player {
     this.whenOpen();
     if (app.closed) return;
     this.#send("consensus-ready", this.state());
-    if (asked.autoplay && !prefersReducedMotion()) this.play();
+    if (options.autoplay && !prefersReducedMotion()) this.play();
   }
 
   /**
    * Follows a change of attributes; only another source or moment begins anew.
-   * @param {Asked} asked
+   * @param {EmbedOptions} options
    */
-  async apply(asked) {
-    this.asked = asked;
+  async apply(options) {
+    this.options = options;
     const app = this.#app;
-    const { spoken } = asked;
-    if (spoken !== app.language) {
-      await fetchWords(spoken).catch(() => {});
+    const { language } = options;
+    if (language !== app.language) {
+      await fetchWords(language).catch(() => {});
       if (app.closed) return;
-      await app.useLanguage(spoken);
+      await app.useLanguage(language);
       if (app.closed) return;
     }
-    this.#dress();
-    if (this.#source !== JSON.stringify([asked.source, asked.at])) await this.open();
+    this.#applyOptions();
+    if (this.#source !== JSON.stringify([options.source, options.at])) await this.open();
     else await this.#showProgram();
   }
 
   async #showProgram() {
     const app = this.#app;
     try {
-      const text = await loaded(() => (this.asked.program && !app.closed && app.run.playground?.program()) || "");
+      const text = await loaded(() => (this.options.program && !app.closed && app.run.playground?.program()) || "");
       this.program.textContent = text;
       this.program.hidden = text === "";
     } catch (error) {
@@ -239,7 +239,7 @@ export class Player {
   }
 
   wantedHeight() {
-    if (this.asked.height !== null) return this.asked.height;
+    if (this.options.height !== null) return this.options.height;
     const { width } = this.frame.getBoundingClientRect();
     const beside = this.parts
       .filter((part) => part !== this.picture && part !== this.nodes)
@@ -292,7 +292,7 @@ export class Player {
     const width = this.frame.clientWidth - BESIDE;
     if (width <= 0) return;
     const { language } = this.#app;
-    const lines = this.#sentences
+    const lines = this.#notes
       .filter((words) => words[language])
       .map((words) => {
         const text = words[language] ?? "";
@@ -303,38 +303,39 @@ export class Player {
   }
 
   /** Puts on what attributes say about the looks. */
-  #dress() {
-    const { asked, frame } = this;
+  #applyOptions() {
+    const { options, frame } = this;
     const app = this.#app;
-    app.configure(asked);
-    this.bar.hidden = asked.controls === "none";
-    this.head.hidden = asked.controls !== "all" && asked.controls !== "watch";
-    this.stage.watch(asked.controls !== "all");
+    app.configure(options);
+    this.bar.hidden = options.controls === "none";
+    this.head.hidden = options.controls !== "all" && options.controls !== "watch";
+    this.stage.watch(options.controls !== "all");
     // Those who cannot reach the nodes can read them.
     this.stage.overlay.hidden = this.stage.watched;
     this.nodes.hidden = !this.stage.watched;
     this.#namedMs = 0;
     app.changed();
-    this.bar.classList.toggle("play-only", asked.controls === "play");
+    this.bar.classList.toggle("play-only", options.controls === "play");
     frame.lang = app.language === "zh" ? "zh-Hans" : "en";
     this.#recolour();
-    const words = (/** @type {import("./attributes.js").Complaint} */ { name, found, expected }) =>
+    const words = (/** @type {import("./attributes.js").Diagnostic} */ { name, found, expected }) =>
       app.t(found === "" ? "embed.missing" : "embed.complaint", {
         name,
         found,
         expected: translate(app.language, expected),
       });
     fill(
-      this.complaints,
-      asked.complaints.map((complaint) => h("li", null, words(complaint))),
+      this.diagnostics,
+      options.diagnostics.map((diagnostic) => h("li", null, words(diagnostic))),
     );
     // If nothing can be shown, the notice says so once.
-    this.complaints.hidden = asked.complaints.length === 0;
-    if (asked.complaints.length > 0) this.#send("consensus-error", { message: asked.complaints.map(words).join(" ") });
+    this.diagnostics.hidden = options.diagnostics.length === 0;
+    if (options.diagnostics.length > 0)
+      this.#send("consensus-error", { message: options.diagnostics.map(words).join(" ") });
   }
 
   #recolour() {
-    this.frame.style.colorScheme = this.asked.theme === "auto" ? undeclaredScheme(this.element) : "";
+    this.frame.style.colorScheme = this.options.theme === "auto" ? undeclaredScheme(this.element) : "";
     if (this.#app.run.playground) this.#app.emit("theme");
     else this.stage.recolour();
   }
@@ -357,10 +358,10 @@ export class Player {
 
   #relabel() {
     const app = this.#app;
-    this.#dress();
+    this.#applyOptions();
     this.#name();
     this.title.textContent = app.words(app.run.about.title) || app.run.sheet.title;
-    this.#sentences = [app.run.about.about, ...app.run.playground.notes()];
+    this.#notes = [app.run.about.about, ...app.run.playground.notes()];
     this.#makeRoom();
     if (SITE)
       this.away.href = new URL(app.run.scenarioId === null ? "." : `.?scenario=${app.run.scenarioId}`, SITE).href;
@@ -432,7 +433,7 @@ export class Player {
             app.t(isAway ? "trouble.again" : "embed.again"),
           ),
     );
-    this.#broken(true);
+    this.#setFailed(true);
     this.#send("consensus-error", { message });
   }
 
@@ -461,19 +462,19 @@ export class Player {
     this.#whenDrawn = () => {};
   }
 
-  /** @param {boolean} isBroken whether only the error is shown */
-  #broken(isBroken) {
-    if (isBroken) this.#drawn();
-    this.error.hidden = !isBroken;
-    this.picture.hidden = this.room.hidden = isBroken;
-    this.frame.classList.toggle("broken", isBroken);
+  /** @param {boolean} hasFailed whether only the error is shown */
+  #setFailed(hasFailed) {
+    if (hasFailed) this.#drawn();
+    this.error.hidden = !hasFailed;
+    this.picture.hidden = this.room.hidden = hasFailed;
+    this.frame.classList.toggle("broken", hasFailed);
   }
 
   /** @param {boolean} atOnce */
-  #tell(atOnce) {
+  #notify(atOnce) {
     const now = performance.now();
-    if (!this.#app.run.playground || (!atOnce && now - this.#toldMs < TOLD_EVERY_MS)) return;
-    this.#toldMs = now;
+    if (!this.#app.run.playground || (!atOnce && now - this.#notifiedMs < NOTIFY_EVERY_MS)) return;
+    this.#notifiedMs = now;
     this.#send("consensus-change", this.state());
   }
 

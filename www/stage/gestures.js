@@ -8,8 +8,8 @@ import { healActions, isInside } from "./cuts.js";
 
 const LONG_PRESS_MS = 500;
 const DRAG_FROM_PX = 10;
-const REACH_MOUSE = 13;
-const REACH_TOUCH = 22;
+const TOLERANCE_MOUSE = 13;
+const TOLERANCE_TOUCH = 22;
 
 export class Gestures {
   /** True if the next drag over the stage is a line or lasso that cuts. */
@@ -95,7 +95,7 @@ export class Gestures {
     if (endpoint >= CLIENT_BASE) this.controls.openClient(endpoint - CLIENT_BASE);
     else if (endpoint >= 0) this.controls.openNode(endpoint);
     else {
-      const message = this.stage.messageAt(point, REACH_TOUCH);
+      const message = this.stage.messageAt(point, TOLERANCE_TOUCH);
       if (message) this.controls.openMessage(message);
     }
   }
@@ -220,9 +220,9 @@ export class Gestures {
     }
     const touch = event instanceof PointerEvent && event.pointerType === "touch";
     const point = this.#point(event);
-    const message = stage.messageAt(point, touch ? REACH_TOUCH : REACH_MOUSE);
+    const message = stage.messageAt(point, touch ? TOLERANCE_TOUCH : TOLERANCE_MOUSE);
     if (message) return this.controls.openMessage(message);
-    const cut = stage.cutAt(point, touch ? REACH_TOUCH : REACH_MOUSE);
+    const cut = stage.cutAt(point, touch ? TOLERANCE_TOUCH : TOLERANCE_MOUSE);
     if (cut) {
       for (const action of healActions(cut, stage.cuts)) app.run.act(action);
       return;
@@ -236,7 +236,7 @@ export class Gestures {
     if (this.#inInbox(event)) return;
     const { stage } = this;
     const endpoint = this.#endpoint(event);
-    const message = endpoint < 0 ? stage.messageAt(this.#point(event), REACH_MOUSE) : null;
+    const message = endpoint < 0 ? stage.messageAt(this.#point(event), TOLERANCE_MOUSE) : null;
     if (endpoint < 0 && !message) return;
     event.preventDefault();
     this.#end();
@@ -254,8 +254,8 @@ export class Gestures {
    */
   #hover(point, endpoint = -1) {
     const { stage } = this;
-    const message = point && endpoint < 0 ? stage.messageAt(point, REACH_MOUSE) : null;
-    const cut = point && endpoint < 0 && !message ? stage.cutAt(point, REACH_MOUSE) : null;
+    const message = point && endpoint < 0 ? stage.messageAt(point, TOLERANCE_MOUSE) : null;
+    const cut = point && endpoint < 0 && !message ? stage.cutAt(point, TOLERANCE_MOUSE) : null;
     const node = endpoint >= 0 && endpoint < CLIENT_BASE ? endpoint : -1;
     stage.area.classList.toggle("over-thing", message !== null || cut !== null);
     const id = message?.id ?? -1;

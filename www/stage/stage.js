@@ -281,11 +281,11 @@ export class Stage {
   /**
    * The message nearest to a point, if one is near enough.
    * @param {{x: number, y: number}} point
-   * @param {number} reach
+   * @param {number} tolerance
    */
-  messageAt(point, reach) {
+  messageAt(point, tolerance) {
     let best = null;
-    let bestDistance = reach;
+    let bestDistance = tolerance;
     for (const message of this.placed) {
       const dx = Math.max(0, Math.abs(point.x - message.x) - message.w / 2);
       const dy = Math.max(0, Math.abs(point.y - message.y) - (message.text === "" ? 0 : message.h / 2));
@@ -300,9 +300,9 @@ export class Stage {
 
   /**
    * @param {{x: number, y: number}} point
-   * @param {number} reach
+   * @param {number} tolerance
    */
-  cutAt(point, reach) {
-    return cutAt(this.cuts, this.layout, point, reach);
+  cutAt(point, tolerance) {
+    return cutAt(this.cuts, this.layout, point, tolerance);
   }
 }
