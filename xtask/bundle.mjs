@@ -37,6 +37,7 @@ const replace = replacing({
 const LATER = [
   ...["overlays", "panels", "forms"].map((name) => `pages/main/${name}`),
   ...["explore", "share", "course", "editor"].map((name) => `features/${name}/${name}`),
+  "features/scenarios/scenario",
 ].map((name) => join(root, `www/${name}.js`));
 const later = {
   name: "later",

@@ -79,11 +79,11 @@ test("a wrong scenario text keeps the text and says line and column", async () =
   await pause(page);
   const mine = await state(page);
   await showPanel(page, "scenario");
-  const editor = page.locator("[role=tabpanel]:not([hidden]) textarea").first();
+  const editor = page.locator("[role=tabpanel]:not([hidden])").getByRole("textbox");
   await editor.fill("protocol raft\nnodes five\n");
   await page.getByRole("button", { name: /apply/i }).click();
   await page.locator("[role=tabpanel]:not([hidden])").getByText(/2\D+7/).first().waitFor();
-  assert.equal(await editor.inputValue(), "protocol raft\nnodes five\n");
+  assert.equal((await editor.locator(".cm-line").allTextContents()).join("\n"), "protocol raft\nnodes five\n");
   assert.deepEqual(await state(page), mine);
   calm();
   await page.close();

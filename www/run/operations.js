@@ -55,16 +55,6 @@ export function partWords(app, part) {
 }
 
 /**
- * Keyboards and checks for a part's input.
- * @param {string} part
- * @returns {Record<string, string>}
- */
-export function partInput(part) {
-  const text = { type: "text", maxlength: "32", autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
-  return part === "amount" ? { ...text, inputmode: "numeric", maxlength: "7" } : text;
-}
-
-/**
  * The operation as it is written.
  * @param {RunPage} app
  * @param {string} name

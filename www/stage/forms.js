@@ -1,170 +1,82 @@
-// The two small forms of the stage: what a client asks for, and which nodes a partition cuts off.
+// The stage's two forms: a client's request, and the nodes that a partition cuts off.
 
-import { clientSentence } from "./names.js";
 import { changeLine } from "../run/change-setup.js";
-import { fill, h } from "../lib/dom.js";
-import {
-  lastValue,
-  offeredOperation,
-  partInput,
-  partsOf,
-  partWords,
-  phrase,
-  rememberAsked,
-} from "../run/operations.js";
 import { readWorkload, workloadLine } from "../run/setting-lines.js";
 import { workloadChoices } from "../run/workloads.js";
-import { closePopover, openPanel } from "../ui/popover.js";
+import { button, buttons, onSubmit, options, withValue } from "../ui/components.js";
+import { html, render } from "../ui/html.js";
+import { OperationForm } from "../ui/operation-form.js";
+import { closePopover, closing, note, openPanel, popTitle } from "../ui/popover.js";
+import { clientSentence } from "./names.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../ui/popover.js").Anchor} Anchor */
 
-/**
- * @param {RunPage} app
- * @param {number} client
- * @param {Anchor} anchor
- * @returns {HTMLElement}
- */
+/** @param {string} id @param {string} label @param {unknown} input */
+const field = (id, label, input) => html`<div class="field"><label for=${id}>${label}</label>${input}</div>`;
+
+/** @param {string | null} words */
+const problemLine = (words) => html`<p class="problem" role="alert">${words}</p>`;
+
+/** @param {RunPage} app @param {number} client @param {Anchor} anchor */
 export function openClientForm(app, client, anchor) {
-  const state = app.run.frame.clients[client];
-  const title = app.t("client.title", { name: state.name });
-  const { operations } = app.run.sheet;
-  const offered = offeredOperation(app);
-  const head = [h("div", { class: "pop-title" }, title), h("p", { class: "pop-note" }, clientSentence(app, client))];
-  if (operations.length === 0) {
-    return openPanel(
-      anchor,
-      { title, className: "pop-form" },
-      ...head,
-      h("p", { class: "pop-note" }, app.t("client.noOperations")),
-    );
+  const { name, contact, open } = app.run.frame.clients[client];
+  const title = app.t("client.title", { name });
+  const head = [popTitle(title), note(clientSentence(app, client))];
+  const form = new OperationForm(app, client, "client");
+  let workloadProblem = "";
+
+  function submit() {
+    const action = form.action();
+    if (app.run.refusal(action) !== null) return update();
+    form.markSent();
+    closePopover();
+    app.run.act(action);
   }
-  const problem = h("p", { class: "problem", role: "alert" });
-  const operation = h(
-    "select",
-    { id: "client-operation", data: { first: "" } },
-    operations.map(({ name }) => h("option", { value: name, selected: name === offered }, name)),
-  );
-  // One input for each part that any operation has, so that what is written stays when another is chosen.
-  const parts = [...new Set(operations.flatMap((candidate) => candidate.parts))].map((part) => {
-    const input = h("input", { id: `client-${part}`, value: lastValue(part), ...partInput(part) });
-    return { part, input, row: field(partWords(app, part), input) };
-  });
-  const valueOf = (/** @type {string} */ wanted) => parts.find(({ part }) => part === wanted)?.input.value ?? "";
-  const rows = h("div", { class: "parts" });
-  const node = h(
-    "select",
-    { id: "client-node" },
-    h("option", { value: "" }, app.t("client.itsChoice", { name: app.run.frame.nodes[state.contact]?.name ?? "?" })),
-    app.run.frame.nodes.map(({ name }, index) => h("option", { value: String(index) }, name)),
-  );
-  const ask = h("button", { type: "submit", class: "primary" }, app.t("client.ask"));
 
-  const action = () => ({
-    type: "invoke",
-    client,
-    node: node.value === "" ? null : Number(node.value),
-    operation: phrase(app, operation.value, valueOf),
-  });
-  const review = () => {
-    const reason = app.run.refusal(action());
-    problem.textContent = reason ?? "";
-    ask.setAttribute("aria-disabled", String(reason !== null));
-  };
-  const choose = () => {
-    // In the order in which the operation is written.
-    fill(
-      rows,
-      partsOf(app, operation.value).map((wanted) => parts.find(({ part }) => part === wanted)?.row),
-    );
-    review();
-  };
-  operation.addEventListener("change", choose);
-  const form = h(
-    "form",
-    {
-      class: "form",
-      oninput: review,
-      onsubmit: (/** @type {Event} */ event) => {
-        event.preventDefault();
-        if (app.run.refusal(action()) !== null) return review();
-        rememberAsked(app, operation.value, valueOf);
-        const asked = action();
-        closePopover();
-        app.run.act(asked);
-      },
-    },
-    field(app.t("client.operation"), operation),
-    rows,
-    field(app.t("client.node"), node),
-    problem,
-    h("div", { class: "buttons" }, ask, state.open ? openButtons(app, client) : null),
-  );
-  choose();
-  return openPanel(anchor, { title, className: "pop-form" }, ...head, form, workloadSwitch(app));
-}
+  /** A workload is part of the setup, so choosing one restarts the run. */
+  function workloadSwitch() {
+    const workload = readWorkload(app.run.about.workload);
+    const choose = async (/** @type {string} */ id) => {
+      const reason = await changeLine(app, workloadLine({ ...workload, id }), true);
+      if (reason === null) return closePopover();
+      workloadProblem = reason;
+      update();
+    };
+    return html`
+      <div class="form workload-switch">
+        <label for="client-workload">${app.t("client.byThemselves")}</label>
+        <select id="client-workload" @change=${withValue(choose)}>${options(workloadChoices(app), workload.id)}</select>
+        ${note(app.t("client.startsAnew"))}${problemLine(workloadProblem)}
+      </div>`;
+  }
 
-/**
- * Lets clients ask by themselves: that is part of what the run starts from, so it starts anew.
- * @param {RunPage} app
- */
-function workloadSwitch(app) {
-  if (app.run.about.workloads.length === 0 || !app.panels) return null;
-  const now = readWorkload(app.run.about.workload);
-  const problem = h("p", { class: "problem", role: "alert" });
-  const choice = h(
-    "select",
-    {
-      id: "client-workload",
-      onchange: async () => {
-        const reason = await changeLine(app, workloadLine({ ...now, id: choice.value }), true);
-        if (reason === null) {
-          closePopover();
-          return;
-        }
-        problem.textContent = reason;
-        choice.value = now.id;
-      },
-    },
-    workloadChoices(app).map(({ value, words }) => h("option", { value, selected: value === now.id }, words)),
-  );
-  return h(
-    "div",
-    { class: "form workload-switch" },
-    h("label", { for: choice.id }, app.t("client.byThemselves")),
-    choice,
-    h("p", { class: "pop-note" }, app.t("client.startsAnew")),
-    problem,
-  );
-}
+  function view() {
+    if (app.run.sheet.operations.length === 0) return [head, note(app.t("client.noOperations"))];
+    const reason = app.run.refusal(form.action());
+    const act = (/** @type {string} */ type) => closing(() => app.run.act({ type, client }));
+    const ownChoice = app.t("client.itsChoice", { name: app.run.frame.nodes[contact]?.name ?? "?" });
+    return html`
+      ${head}
+      <form class="form" @input=${update} @submit=${onSubmit(submit)}>
+        ${field("client-operation", app.t("client.operation"), form.operationSelect())}
+        <div class="parts">${form.partInputs(field)}</div>
+        ${field("client-node", app.t("client.node"), form.nodeSelect(ownChoice))}
+        ${problemLine(reason)}
+        ${buttons(
+          html`<button type="submit" class="primary" aria-disabled=${String(reason !== null)}>${app.t("client.ask")}</button>`,
+          open && [button(app.t("client.retry"), act("retry")), button(app.t("client.giveUp"), act("give-up"))],
+        )}
+      </form>
+      ${app.run.about.workloads.length > 0 && app.panels && workloadSwitch()}`;
+  }
 
-/**
- * @param {RunPage} app
- * @param {number} client
- */
-function openButtons(app, client) {
-  const button = (/** @type {string} */ type, /** @type {string} */ label) =>
-    h(
-      "button",
-      {
-        type: "button",
-        class: "edge",
-        onclick: () => {
-          closePopover();
-          app.run.act({ type, client });
-        },
-      },
-      label,
-    );
-  return [button("retry", app.t("client.retry")), button("give-up", app.t("client.giveUp"))];
-}
+  function update() {
+    render(view(), panel);
+  }
 
-/**
- * @param {string} label
- * @param {HTMLInputElement | HTMLSelectElement} input
- */
-function field(label, input) {
-  return h("div", { class: "field" }, h("label", { for: input.id }, label), input);
+  const panel = openPanel(anchor, { title, className: "pop-form" }, view());
+  return panel;
 }
 
 /**
@@ -174,71 +86,37 @@ function field(label, input) {
  */
 export function openPartitionForm(app, anchor, drawLine) {
   const title = app.t("partition.title");
-  const boxes = app.run.frame.nodes.map(({ name }, node) => {
-    const input = h("input", { type: "checkbox", value: String(node) });
-    return { input, label: h("label", { class: "check" }, input, name) };
-  });
-  const problem = h("p", { class: "problem", role: "alert" });
-  const chosen = () => boxes.filter(({ input }) => input.checked).map(({ input }) => Number(input.value));
-  const healAll = app.run.refusal({ type: "heal-all" });
-  const form = h(
-    "form",
-    {
-      class: "form",
-      oninput: () => {
-        problem.textContent = "";
-      },
-      onsubmit: (/** @type {Event} */ event) => {
-        event.preventDefault();
-        const side = chosen();
-        if (side.length === 0 || side.length === boxes.length) {
-          problem.textContent = app.t("partition.chooseSome");
-          return;
-        }
-        closePopover();
-        app.run.act({ type: "partition", side });
-      },
-    },
-    h("p", { class: "pop-note" }, app.t("partition.how")),
-    h(
-      "fieldset",
-      { class: "checks" },
-      h("legend", null, app.t("partition.side")),
-      boxes.map(({ label }) => label),
-    ),
-    problem,
-    h(
-      "div",
-      { class: "buttons" },
-      h("button", { type: "submit", class: "primary" }, app.t("partition.cut")),
-      h(
-        "button",
-        {
-          type: "button",
-          class: "edge",
-          onclick: () => {
-            closePopover();
-            drawLine();
-          },
-        },
-        app.t("partition.draw"),
-      ),
-      h(
-        "button",
-        {
-          type: "button",
-          class: "edge",
-          "aria-disabled": healAll !== null ? "true" : undefined,
-          title: healAll ?? undefined,
-          onclick: () => {
-            if (healAll !== null) return;
-            closePopover();
-            app.run.act({ type: "heal-all" });
-          },
-        },
-        app.t("partition.healAll"),
-      ),
-    ),
-  );
-  return openPanel(anchor, { title, className: "pop-form" }, h("div", { class: "pop-title" }, title), form);
+  const { nodes } = app.run.frame;
+  const healAll = { type: "heal-all" };
+
+  /** @param {HTMLFormElement} form */
+  function submit(form) {
+    const side = new FormData(form).getAll("side").map(Number);
+    if (side.length === 0 || side.length === nodes.length) return render(view(app.t("partition.chooseSome")), panel);
+    closePopover();
+    app.run.act({ type: "partition", side });
+  }
+
+  /** @param {string} problem @returns {import("../ui/html.js").Template} */
+  const view = (problem) => html`
+    ${popTitle(title)}
+    <form class="form" @input=${() => render(view(""), panel)} @submit=${onSubmit(submit)}>
+      ${note(app.t("partition.how"))}
+      <fieldset class="checks">
+        <legend>${app.t("partition.side")}</legend>
+        ${nodes.map(({ name }, node) => html`<label class="check"><input type="checkbox" name="side" value=${node}>${name}</label>`)}
+      </fieldset>
+      ${problemLine(problem)}
+      ${buttons(
+        html`<button type="submit" class="primary">${app.t("partition.cut")}</button>`,
+        button(app.t("partition.draw"), closing(drawLine)),
+        button(
+          app.t("partition.healAll"),
+          closing(() => app.run.act(healAll)),
+          { reason: app.run.refusal(healAll) },
+        ),
+      )}
+    </form>`;
+  const panel = openPanel(anchor, { title, className: "pop-form" }, view(""));
+  return panel;
 }

@@ -212,13 +212,8 @@ export class Inboxes {
     );
     const anchor = opener.getBoundingClientRect();
     this.overlays.open(({ openPanel }) => {
-      openPanel(
-        anchor,
-        { title },
-        h("div", { class: "pop-title" }, title),
-        h("p", { class: "pop-note" }, this.app.t("inbox.how")),
-        list,
-      );
+      const head = [h("div", { class: "pop-title" }, title), h("p", { class: "pop-note" }, this.app.t("inbox.how"))];
+      openPanel(anchor, { title }, [head, list]);
     });
   }
 

@@ -2,9 +2,10 @@
 
 import { endpointName } from "./names.js";
 import { isCoreError } from "../core/errors.js";
-import { h, icon } from "../lib/dom.js";
 import { fetchMore, isMoreThere } from "../core/engine.js";
-import { closePopover, openMenu } from "../ui/popover.js";
+import { icon } from "../ui/components.js";
+import { html } from "../ui/html.js";
+import { closing, note, openMenu } from "../ui/popover.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
@@ -39,16 +40,9 @@ export function openMessageMenu(app, id, anchor, onclose) {
   const { messages } = app.run.frame;
   const from = endpointName(app.run, messages[row + MESSAGE.from]);
   const to = endpointName(app.run, messages[row + MESSAGE.to]);
-  const fields = h(
-    "table",
-    { class: "fields" },
-    h(
-      "tbody",
-      null,
-      label.fields.map((/** @type {import("../core/types.js").Field} */ field) =>
-        h("tr", null, h("th", { scope: "row" }, field.name), h("td", null, field.value)),
-      ),
-    ),
+  const fields = label.fields.map(
+    (/** @type {import("../core/types.js").Field} */ { name, value }) =>
+      html`<tr><th scope="row">${name}</th><td>${value}</td></tr>`,
   );
   const state = messages[row + MESSAGE.lost]
     ? app.t("message.lost")
@@ -60,7 +54,7 @@ export function openMessageMenu(app, id, anchor, onclose) {
     {
       title: `${from} → ${to} · ${label.kind}`,
       onclose,
-      detail: h("div", null, state ? h("p", { class: "pop-note" }, state) : null, fields),
+      detail: html`<div>${state && note(state)}<table class="fields"><tbody>${fields}</tbody></table></div>`,
     },
     [
       actionRow(app, app.t("message.deliver"), "inbox", { type: "deliver", message: id }),
@@ -94,7 +88,7 @@ export function openTimerMenu(app, node, timer, anchor) {
     anchor,
     {
       title: `${app.run.frame.nodes[node].name} · ${words?.name ?? ""}`,
-      detail: words?.text ? h("p", { class: "pop-note" }, words.text) : null,
+      detail: words?.text && note(words.text),
     },
     [actionRow(app, app.t("timer.fire"), "timer", { type: "fire", node, timer })],
   );
@@ -109,8 +103,8 @@ export function openNodeMenu(app, node, anchor) {
   const { name, status, clockRate, timers, diskHeld } = app.run.frame.nodes[node];
   const corrupt = { type: "corrupt", node };
   const against = app.run.playground.can(corrupt);
-  const isLiar = against?.code === "nothing-to-do";
-  if (isLiar && !isMoreThere()) {
+  const isByzantine = against?.code === "nothing-to-do";
+  if (isByzantine && !isMoreThere()) {
     fetchMore().then(
       () => openNodeMenu(app, node, anchor),
       (error) => app.fail(error),
@@ -120,7 +114,7 @@ export function openNodeMenu(app, node, anchor) {
   const rate = (/** @type {number} */ permille) => ({ type: "clock-rate", node, permille });
   /** @type {MenuItem[]} */
   const items = [
-    ...(isLiar ? lieRows(app, node) : []),
+    ...(isByzantine ? forgeryRows(app, node) : []),
     ...(against ? [] : [actionRow(app, app.t("node.corrupt"), "warning", corrupt)]),
     status === "down"
       ? actionRow(app, app.t("node.restart"), "restart", { type: "restart", node })
@@ -143,7 +137,7 @@ export function openNodeMenu(app, node, anchor) {
     actionRow(app, app.t("node.slower"), "clock", rate(Math.max(1, Math.round(clockRate / 2)))),
   ];
   if (clockRate !== 1000) items.push(actionRow(app, app.t("node.trueClock"), "clock", rate(1000)));
-  if (app.run.sheet.commands.length > 0 && !isLiar) {
+  if (app.run.sheet.commands.length > 0 && !isByzantine) {
     items.push({ heading: app.t("node.commands") });
     app.run.sheet.commands.forEach((command, at) => items.push({ content: commandRow(app, node, at, command) }));
   }
@@ -166,64 +160,50 @@ function timerHint(app, dueMs) {
  * @param {{name: string, text: string}} words
  */
 function commandRow(app, node, command, words) {
-  const called = app.run.sheet.names?.[words.name] ?? words.name;
-  return targetRow(app, called, words.text, { type: "command", node, command });
+  const label = app.run.sheet.names?.[words.name] ?? words.name;
+  return targetRow(app, label, words.text, { type: "command", node, command });
 }
 
 /**
- * The messages that a liar can make, each with its possible receivers.
+ * The messages that a Byzantine node can forge, each with its possible receivers.
  * @param {RunPage} app
  * @param {number} node
  * @returns {MenuItem[]}
  */
-function lieRows(app, node) {
-  /** @type {HTMLElement[]} */
+function forgeryRows(app, node) {
+  /** @type {import("../ui/html.js").Template[]} */
   let rows;
   try {
     /** @type {string[]} */
     const claims = (app.run.playground.lies(node) ?? "").split("\n").filter(Boolean);
     rows = claims.map((claim) => targetRow(app, claim, "", { type: "lie", node, claim }));
-    if (rows.length === 0) rows = [h("p", { class: "pop-note" }, app.t("node.noLies"))];
+    if (rows.length === 0) rows = [note(app.t("node.noLies"))];
   } catch (error) {
     if (!isCoreError(error)) throw error;
-    rows = [h("p", { class: "pop-note" }, app.say(error.message))];
+    rows = [note(app.say(error.message))];
   }
   return [{ heading: app.t("node.lies") }, ...rows.map((content) => ({ content }))];
 }
 
 /**
  * @param {RunPage} app
- * @param {string} called
+ * @param {string} label
  * @param {string} about
- * @param {Action} aimless the action without the node that it is aimed at
+ * @param {Action} base the action without the node that it is aimed at
  */
-function targetRow(app, called, about, aimless) {
+function targetRow(app, label, about, base) {
   const targets = app.run.frame.nodes.map((target, argument) => {
-    const action = { ...aimless, argument };
+    const action = { ...base, argument };
     const reason = app.run.refusal(action);
-    return h(
-      "button",
-      {
-        type: "button",
-        role: "menuitem",
-        class: "target",
-        tabindex: "-1",
-        "aria-disabled": reason !== null ? "true" : undefined,
-        title: reason ?? undefined,
-        "aria-label": `${called} ${target.name}`,
-        onclick: () => {
-          if (reason !== null) return;
-          closePopover();
-          app.run.act(action);
-        },
-      },
-      target.name,
-    );
+    return html`
+      <button type="button" role="menuitem" class="target" tabindex="-1" aria-disabled=${reason !== null} title=${reason}
+        aria-label="${label} ${target.name}" @click=${reason === null && closing(() => app.run.act(action))}>
+        ${target.name}
+      </button>`;
   });
-  return h(
-    "div",
-    { class: "command", role: "presentation" },
-    h("div", { class: "command-words" }, icon("command"), h("span", null, called, h("small", null, about))),
-    h("div", { class: "targets", role: "presentation" }, targets),
-  );
+  return html`
+    <div class="command" role="presentation">
+      <div class="command-words">${icon("command")}<span>${label}<small>${about}</small></span></div>
+      <div class="targets" role="presentation">${targets}</div>
+    </div>`;
 }

@@ -1,14 +1,17 @@
 // Small native popovers: menus of actions with the impossible ones greyed in place, and panels with
 // a little content. They stand beside what they are about and never cover the whole picture.
 
-import { activeBeside, h, icon } from "../lib/dom.js";
+import { activeBeside, h } from "../lib/dom.js";
 import { afterClick } from "../lib/press.js";
+import { icon, stopShortcuts } from "./components.js";
+import { html, render } from "./html.js";
 
 /**
  * @typedef {{left: number, top: number, right: number, bottom: number}} Anchor in viewport px
  * @typedef {{label: string, icon?: string, hint?: string, reason?: string | null, run: () => void,
  *   checked?: boolean}} MenuRow
- * @typedef {MenuRow | {heading: string} | {content: HTMLElement}} MenuItem
+ * @typedef {MenuRow | {heading: string} | {content: Content}} MenuItem
+ * @typedef {import("./html.js").Content} Content
  */
 
 /** @type {{panel: HTMLElement, opener: Element | null, close: () => void} | null} */
@@ -95,34 +98,30 @@ export function anchorOf(element) {
 }
 
 /**
- * A panel with free content; focus goes to its first field.
+ * Opens a panel and focuses its first field. To update it, render into the element that is returned.
  * @param {Anchor} anchor
  * @param {{title: string, className?: string, onclose?: () => void}} options
- * @param {...(HTMLElement | null)} content
+ * @param {Content} content
  * @returns {HTMLElement}
  */
-export function openPanel(anchor, { title, className = "", onclose }, ...content) {
+export function openPanel(anchor, { title, className = "", onclose }, content) {
   closePopover();
   const opener = activeBeside(ground);
-  const panel = h(
-    "div",
-    { popover: "manual", role: "dialog", "aria-label": title, class: `pop ${className}` },
-    ...content.filter((child) => child !== null),
-  );
-  const goOn = playback?.hold();
+  const panel = h("div", { popover: "manual", role: "dialog", "aria-label": title, class: `pop ${className}` });
+  render(content, panel);
+  const resume = playback?.hold();
   const close = () => {
     if (open?.panel !== panel) return;
     open = null;
     // A click on what plays or pauses the run means the run as it is seen.
-    if (isPressed) afterClick(() => goOn?.());
-    else goOn?.();
+    if (isPressed) afterClick(() => resume?.());
+    else resume?.();
     const hadFocus = panel.contains(activeBeside(panel)) || document.activeElement === document.body;
     panel.remove();
     if (hadFocus && opener instanceof HTMLElement && opener.isConnected) opener.focus({ preventScroll: true });
     onclose?.();
   };
-  // The page's single keys must not act while somebody types or walks a menu.
-  panel.addEventListener("keydown", (event) => event.stopPropagation());
+  panel.addEventListener("keydown", stopShortcuts);
   panel.addEventListener("click", submits);
   ground.append(panel);
   panel.showPopover();
@@ -134,70 +133,66 @@ export function openPanel(anchor, { title, className = "", onclose }, ...content
   return panel;
 }
 
+/** @param {string} text */
+export const popTitle = (text) => html`<div class="pop-title">${text}</div>`;
+
+/** @param {Content} text */
+export const note = (text) => html`<p class="pop-note">${text}</p>`;
+
+/** A listener that closes the popover and then acts. @param {() => unknown} run */
+export const closing = (run) => () => {
+  closePopover();
+  run();
+};
+
 /**
  * @param {Anchor} anchor
- * @param {{title: string, detail?: HTMLElement | null, onclose?: () => void}} options
+ * @param {{title: string, detail?: Content, onclose?: () => void}} options
  * @param {MenuItem[]} items
  */
-export function openMenu(anchor, { title, detail = null, onclose }, items) {
-  const list = h(
-    "div",
-    { role: "menu", "aria-label": title, class: "menu" },
-    items.map((item) => {
-      if ("heading" in item) return h("div", { class: "menu-heading", role: "presentation" }, item.heading);
-      if ("content" in item) return item.content;
-      return menuRow(item);
-    }),
-  );
-  list.addEventListener("keydown", (event) => walkMenu(event, list));
-  const panel = openPanel(anchor, { title, onclose }, h("div", { class: "pop-title" }, title), detail, list);
-  return panel;
+export function openMenu(anchor, { title, detail, onclose }, items) {
+  const rows = items.map((item) => {
+    if ("heading" in item) return html`<div class="menu-heading" role="presentation">${item.heading}</div>`;
+    return "content" in item ? item.content : menuRow(item);
+  });
+  const menu = html`<div role="menu" aria-label=${title} class="menu" @keydown=${onMenuKey}>${rows}</div>`;
+  return openPanel(anchor, { title, onclose }, html`${popTitle(title)}${detail}${menu}`);
 }
 
 /** @param {MenuRow} row */
-function menuRow(row) {
-  const impossible = row.reason !== null && row.reason !== undefined;
-  return h(
-    "button",
-    {
-      type: "button",
-      role: "menuitem",
-      class: "menu-row",
-      tabindex: "-1",
-      "aria-disabled": impossible ? "true" : undefined,
-      onclick: () => {
-        if (impossible) return;
-        closePopover();
-        row.run();
-      },
-    },
-    row.icon ? icon(row.icon) : h("span", { class: "icon-room" }),
-    h(
-      "span",
-      { class: "menu-words" },
-      row.label,
-      impossible ? h("small", null, row.reason) : row.hint ? h("small", null, row.hint) : null,
-    ),
-    row.checked ? icon("check") : null,
-  );
+function menuRow({ label, icon: iconName, hint, reason, run, checked }) {
+  const isDisabled = typeof reason === "string";
+  const remark = reason ?? hint;
+  return html`
+    <button type="button" role="menuitem" class="menu-row" tabindex="-1" aria-disabled=${isDisabled}
+      @click=${!isDisabled && closing(run)}>
+      ${iconName ? icon(iconName) : html`<span class="icon-room"></span>`}
+      <span class="menu-words">${label}${remark && html`<small>${remark}</small>`}</span>
+      ${checked && icon("check")}
+    </button>`;
 }
 
-/**
- * @param {KeyboardEvent} event
- * @param {HTMLElement} list
- */
-function walkMenu(event, list) {
-  const rows = /** @type {HTMLElement[]} */ ([...list.querySelectorAll("[role=menuitem]")]);
-  const active = activeBeside(list);
-  const at = rows.indexOf(/** @type {HTMLElement} */ (active));
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  let next = -1;
-  if (step) next = (at + step + rows.length) % rows.length;
-  else if (event.key === "Home") next = 0;
-  else if (event.key === "End") next = rows.length - 1;
-  if (next < 0 || active instanceof HTMLInputElement) return;
+/** Arrows move through a menu and wrap around; Home and End go to its ends. @param {KeyboardEvent} event */
+function onMenuKey(event) {
+  const menu = /** @type {HTMLElement} */ (event.currentTarget);
+  const rows = /** @type {HTMLElement[]} */ ([...menu.querySelectorAll("[role=menuitem]")]);
+  const index = rows.indexOf(/** @type {HTMLElement} */ (event.target));
+  const next = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: -1 }[event.key];
+  if (next === undefined || event.target instanceof HTMLInputElement) return;
   event.preventDefault();
-  rows[next]?.focus();
+  rows.at(next % rows.length)?.focus();
+}
+
+/** Arrows move through the visible items of a list. @param {KeyboardEvent} event @param {HTMLElement} list @param {string} selector */
+export function moveFocus(event, list, selector) {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (!step) return;
+  event.preventDefault();
+  const items = /** @type {HTMLElement[]} */ ([...list.querySelectorAll(selector)]).filter((item) =>
+    item.checkVisibility(),
+  );
+  const index = items.indexOf(/** @type {HTMLElement} */ (event.target));
+  items[Math.max(0, Math.min(items.length - 1, index + step))]?.focus();
 }
 
 /**

@@ -2,10 +2,11 @@
 
 import { assignmentOf } from "../../../pkg/consensus_playground.js";
 import { done } from "../../run/course-progress.js";
-import { closePopover, openPanel, standBelow } from "../../ui/popover.js";
+import { closePopover, moveFocus, note, openPanel, popTitle, standBelow } from "../../ui/popover.js";
 import { chapters } from "./chapters.js";
 import { Guide } from "./guide.js";
-import { fill, h, icon } from "../../lib/dom.js";
+import { icon } from "../../ui/components.js";
+import { html } from "../../ui/html.js";
 import { loaded } from "../../core/engine.js";
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.course.js";
@@ -111,26 +112,20 @@ export async function openList(app, button, onError) {
   const finished = done();
   items = all.flatMap((chapter) => chapter.items);
   const known = items.filter(({ id }) => finished.has(id)).length;
-  const list = h("div", { class: "course-list" });
-  fill(
-    list,
-    all.map((chapter) =>
-      h(
-        "section",
-        { class: "course-chapter", "aria-label": app.words(chapter.title) },
-        h("h2", null, app.words(chapter.title)),
-        chapter.items.map((item) => entry(app, item, finished.has(item.id), onError)),
-      ),
-    ),
+  const sections = all.map(
+    (chapter) => html`
+      <section class="course-chapter" aria-label=${app.words(chapter.title)}>
+        <h2>${app.words(chapter.title)}</h2>
+        ${chapter.items.map((item) => entry(app, item, finished.has(item.id), onError))}
+      </section>`,
   );
-  const panel = openPanel(
-    button.getBoundingClientRect(),
-    { title: app.t("course.title"), className: "pop-chooser pop-course" },
-    h("div", { class: "pop-title" }, app.t("course.title")),
-    h("p", { class: "pop-note" }, app.t("course.about"), " ", app.t("course.done", { done: known, all: items.length })),
-    list,
-  );
-  panel.addEventListener("keydown", (event) => walk(event, panel));
+  const title = app.t("course.title");
+  const panel = openPanel(button.getBoundingClientRect(), { title, className: "pop-chooser pop-course" }, [
+    popTitle(title),
+    note(`${app.t("course.about")} ${app.t("course.done", { done: known, all: items.length })}`),
+    html`<div class="course-list">${sections}</div>`,
+  ]);
+  panel.addEventListener("keydown", (event) => moveFocus(event, panel, "[data-item]"));
   standBelow(panel, button);
   const present = panel.querySelector("[aria-current]");
   if (present instanceof HTMLElement) {
@@ -146,39 +141,15 @@ export async function openList(app, button, onError) {
  * @param {OnError} onError
  */
 function entry(app, item, isDone, onError) {
-  const name = item.task.challenge ? "challenge" : "task";
-  const kind = item.task.lesson ? null : h("i", { class: "course-kind", "data-kind": name }, app.t(`course.${name}`));
-  return h(
-    "button",
-    {
-      type: "button",
-      class: "scenario-entry",
-      "data-item": item.id,
-      "aria-current": guide?.item === item ? "true" : undefined,
-      onclick: () => void begin(app, item, onError),
-    },
-    h(
-      "b",
-      null,
-      isDone ? icon("check", 14) : null,
-      app.words(item.title),
-      kind,
-      isDone ? h("span", { class: "unseen" }, app.t("course.isDone")) : null,
-    ),
-    h("span", null, app.words(item.about)),
-  );
-}
-
-/**
- * Arrows walk the list.
- * @param {KeyboardEvent} event
- * @param {HTMLElement} panel
- */
-function walk(event, panel) {
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (!step) return;
-  const stops = /** @type {HTMLElement[]} */ ([...panel.querySelectorAll("[data-item]")]);
-  const at = stops.indexOf(/** @type {HTMLElement} */ (document.activeElement));
-  event.preventDefault();
-  stops[Math.max(0, Math.min(stops.length - 1, at + step))]?.focus();
+  const kind = item.task.challenge ? "challenge" : "task";
+  return html`
+    <button type="button" class="scenario-entry" data-item=${item.id} aria-current=${guide?.item === item}
+      @click=${() => begin(app, item, onError)}>
+      <b>
+        ${isDone && icon("check", 14)}${app.words(item.title)}
+        ${!item.task.lesson && html`<i class="course-kind" data-kind=${kind}>${app.t(`course.${kind}`)}</i>`}
+        ${isDone && html`<span class="unseen">${app.t("course.isDone")}</span>`}
+      </b>
+      <span>${app.words(item.about)}</span>
+    </button>`;
 }

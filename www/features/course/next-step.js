@@ -1,30 +1,31 @@
-// The hint that names the next step of a challenge. The explorer searches from the moment that is shown, and again
+// The hint that names the next step of a challenge. The explorer searches from the present step, and again
 // after each action while the hint is open.
 
-import { h } from "../../lib/dom.js";
 import { loaded } from "../../core/engine.js";
 import { runJob } from "../../core/search/job.js";
+import { html } from "../../ui/html.js";
 import { eventWords } from "../../ui/search-steps.js";
 
 /**
  * @param {import("../../run/app.js").App} app
  * @param {import("./guide.js").Guide} guide
+ * @param {() => void} show renders the strip
  */
-export function createNextStep(app, guide) {
-  const button = h("button", { type: "button", class: "edge", "data-lesson": "next-step", onclick: ask });
-  const answer = h("span", { role: "status", tabindex: "-1" });
-  const root = h("p", { class: "lesson-step", hidden: true }, button, answer);
+export function createNextStep(app, guide, show) {
   let stopping = new AbortController();
-  let isAsked = false;
-  /** The run and the moment of the last search. */
-  let searched = { playground: app.run.playground, moment: "" };
+  let isRequested = false;
+  /** The run and the step of the last search. */
+  let searched = { playground: app.run.playground, step: "" };
   /** @type {import("../../core/search/job.js").Result | null} */
   let result = null;
 
-  function ask() {
-    isAsked = true;
-    show(true);
-    answer.focus({ preventScroll: true });
+  /** @param {Event} event */
+  function request({ currentTarget }) {
+    isRequested = true;
+    show();
+    /** @type {HTMLElement} */ (/** @type {Element} */ (currentTarget).nextElementSibling).focus({
+      preventScroll: true,
+    });
   }
 
   /** @param {import("./chapters.js").Challenge} challenge @param {AbortSignal} signal */
@@ -33,7 +34,7 @@ export function createNextStep(app, guide) {
     const found = await runJob({ kind: "hint", text, challenge }, signal);
     if (!found) return;
     result = found;
-    show(true);
+    show();
   }
 
   function words() {
@@ -46,22 +47,24 @@ export function createNextStep(app, guide) {
   }
 
   /** @param {boolean} isOpen true while the author's hint is shown */
-  function show(isOpen) {
+  return (isOpen) => {
     const challenge = guide.item?.task.challenge;
-    root.hidden = !isOpen || !challenge || guide.isAway || guide.isShown || guide.reachedAt !== null;
-    if (root.hidden) isAsked = false;
+    const isHidden = !isOpen || !challenge || guide.isAway || guide.isShown || guide.reachedAt !== null;
+    if (isHidden) isRequested = false;
     const { playground } = app.run;
-    const moment =
-      isAsked && !app.playback.playing ? `${app.run.frame.cursor.branch} ${app.run.frame.cursor.index}` : "";
-    if (moment !== searched.moment || playground !== searched.playground) {
+    const step =
+      isRequested && !app.playback.playing ? `${app.run.frame.cursor.branch} ${app.run.frame.cursor.index}` : "";
+    if (step !== searched.step || playground !== searched.playground) {
       stopping.abort();
-      [stopping, searched, result] = [new AbortController(), { playground, moment }, null];
-      if (moment && challenge) search(challenge, stopping.signal).catch((error) => app.reportError(error));
+      [stopping, searched, result] = [new AbortController(), { playground, step }, null];
+      if (step && challenge) search(challenge, stopping.signal).catch((error) => app.reportError(error));
     }
-    button.hidden = isAsked;
-    button.textContent = app.t("hint.ask");
-    const said = isAsked ? words() : "";
-    if (answer.textContent !== said) answer.textContent = said;
-  }
-  return { root, show };
+    return html`
+      <p class="lesson-step" ?hidden=${isHidden}>
+        <button type="button" class="edge" data-lesson="next-step" ?hidden=${isRequested} @click=${request}>
+          ${app.t("hint.ask")}
+        </button>
+        <span role="status" tabindex="-1">${isRequested && words()}</span>
+      </p>`;
+  };
 }

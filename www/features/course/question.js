@@ -1,58 +1,46 @@
-// The question before a movement: what will happen? One choice, and the run gives the answer.
+// A lesson's question: the user predicts what will happen, and the run gives the answer.
 
-import { fill, h } from "../../lib/dom.js";
+import { onSubmit } from "../../ui/components.js";
+import { html, live } from "../../ui/html.js";
 
 /**
  * @param {import("../../run/app.js").App} app
  * @param {import("./guide.js").Guide} guide
+ * @param {() => void} show renders the strip
  * @param {() => void} onAnswer
  */
-export function createQuestion(app, guide, onAnswer) {
-  const root = h("form", { class: "lesson-question", hidden: true });
-  let shown = "";
-  root.addEventListener("submit", (event) => {
-    event.preventDefault();
-    const chosen = /** @type {HTMLInputElement | null} */ (root.querySelector("input:checked"));
-    if (!chosen) return;
-    guide.predict(Number(chosen.value));
-    onAnswer();
-  });
+export function createQuestion(app, guide, show, onAnswer) {
+  /** @type {unknown} */
+  let shown;
+  /** @type {number | null} */
+  let chosen = null;
 
-  function show() {
-    const step = guide.asked;
-    root.hidden = step === null;
-    if (step === null) {
-      shown = "";
-      return;
-    }
-    const key = `${guide.item?.id} ${step} ${app.language}`;
-    if (shown === key) return;
-    shown = key;
-    const question = guide.steps[step].question;
-    if (!question) return;
-    const answer = h("button", { type: "submit", class: "edge", disabled: true }, app.t("course.predict"));
-    fill(
-      root,
-      h(
-        "fieldset",
-        null,
-        h("legend", null, app.words(question.ask)),
-        question.choices.map((choice, place) =>
-          h(
-            "label",
-            { class: "lesson-choice" },
-            h("input", {
-              type: "radio",
-              name: "prediction",
-              value: String(place),
-              onchange: () => (answer.disabled = false),
-            }),
-            h("span", null, app.words(choice.say)),
-          ),
-        ),
-      ),
-      answer,
-    );
+  /** @param {number} index */
+  function choose(index) {
+    chosen = index;
+    show();
   }
-  return { root, show };
+
+  function submit() {
+    if (chosen === null) return;
+    guide.predict(chosen);
+    onAnswer();
+  }
+
+  return () => {
+    const question = guide.asked === null ? null : guide.steps[guide.asked].question;
+    if (question !== shown) [shown, chosen] = [question, null];
+    const choices = question?.choices.map(
+      ({ say }, index) => html`
+        <label class="lesson-choice">
+          <input type="radio" name="prediction" value=${index} .checked=${live(index === chosen)} @change=${() => choose(index)}>
+          <span>${app.words(say)}</span>
+        </label>`,
+    );
+    return html`
+      <form class="lesson-question" ?hidden=${!question} @submit=${onSubmit(submit)}>
+        <fieldset><legend>${app.words(question?.ask)}</legend>${choices}</fieldset>
+        <button type="submit" class="edge" ?disabled=${chosen === null}>${app.t("course.predict")}</button>
+      </form>`;
+  };
 }

@@ -2,7 +2,9 @@
 // answer. The core finds both by playing a copy ahead, so any action by hand brings a new question.
 
 import { prefersReducedMotion } from "../../lib/theme.js";
-import { fill, h, icon } from "../../lib/dom.js";
+import { h } from "../../lib/dom.js";
+import { button, icon } from "../../ui/components.js";
+import { html, keyed, render } from "../../ui/html.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
@@ -21,10 +23,7 @@ export class Quiz {
   #looked = 0;
   /** True while this class moves the run itself. */
   #isSeeking = false;
-  #status = h("p", { role: "status", tabindex: "-1" });
-  #buttons = h("div", { class: "lesson-ways" });
-  #close = h("button", { type: "button", class: "plain square", onclick: () => this.close() }, icon("cross"));
-  #root = h("section", { class: "quiz" }, h("div", null, this.#status, this.#buttons), this.#close);
+  #root = h("section", { class: "quiz" });
   #offs;
 
   /** @param {HTMLElement} host @param {App} app */
@@ -35,7 +34,11 @@ export class Quiz {
     // A run begins to play right after it is opened.
     this.#offs.push(app.on("open", () => queueMicrotask(() => this.#phase === "asked" && app.playback.pause())));
     this.#next();
-    this.#status.focus({ preventScroll: true });
+    this.#focusStatus();
+  }
+
+  #focusStatus() {
+    this.#root.querySelector("p")?.focus({ preventScroll: true });
   }
 
   close() {
@@ -99,50 +102,54 @@ export class Quiz {
     this.#follow("step");
   }
 
-  /** @returns {{words: string, mood?: string, ways: [string, () => void][]}} */
+  /** @returns {{words: string, mood?: string, actions: [string, () => void][]}} */
   #content() {
     const { app } = this;
     const question = this.#question;
-    if (!question) return { words: app.t("quiz.none"), ways: [] };
+    if (!question) return { words: app.t("quiz.none"), actions: [] };
     const { kind, read, from, at, right } = question;
     if (this.#phase === "waiting")
-      return { words: app.t("quiz.waiting", { step: from }), ways: [[app.t("quiz.skip"), () => this.#skipTo(from)]] };
+      return {
+        words: app.t("quiz.waiting", { step: from }),
+        actions: [[app.t("quiz.skip"), () => this.#skipTo(from)]],
+      };
     const choices = question.choices.map((choice) => (choice === "absent" ? app.t("quiz.absent") : choice));
     const ask = app.t(`quiz.${kind}`, { client: read?.[0] ?? "", key: read?.[1] ?? "" });
     if (this.#phase === "answered") {
       const mood = this.#chosen === null ? "unanswered" : this.#chosen === right ? "ok" : "bad";
       const words = app.t(`quiz.${mood}`, { ask, answer: choices[right], ...this.#score });
-      return { words, mood, ways: [[app.t("quiz.next"), () => this.#next()]] };
+      return { words, mood, actions: [[app.t("quiz.next"), () => this.#next()]] };
     }
     if (this.#chosen !== null) {
       const words = app.t("quiz.chosen", { ask, choice: choices[this.#chosen] });
-      return { words, ways: [[app.t("quiz.skip"), () => this.#skipTo(at)]] };
+      return { words, actions: [[app.t("quiz.skip"), () => this.#skipTo(at)]] };
     }
-    const choose = (/** @type {number} */ place) => () => {
-      this.#chosen = place;
+    const choose = (/** @type {number} */ index) => () => {
+      this.#chosen = index;
       this.#show();
       this.#playTo(at);
     };
-    return { words: ask, ways: choices.map((choice, place) => [choice, choose(place)]) };
+    return { words: ask, actions: choices.map((choice, index) => [choice, choose(index)]) };
   }
 
   #show() {
     const { app } = this;
-    // The diagram of a recorded run would give the answer away. A broken promise is told as usual.
+    // The diagram of a recorded run would give the answer away. A violation is shown as usual.
     const isHidden = this.#question && app.run.frame.last.violated.length === 0;
     app.lesson.reveal(isHidden ? app.run.frame.cursor.index : Infinity);
     app.changed();
-    const { words, mood = "", ways } = this.#content();
-    const key = JSON.stringify([words, this.#question?.at, this.#question?.choices]);
-    if (this.#root.dataset.shown === key) return;
-    this.#root.dataset.shown = key;
+    const { words, mood = "", actions } = this.#content();
+    const hadFocus = this.#root.contains(document.activeElement);
+    const buttons = actions.map(([label, onclick]) => button(label, onclick));
+    // Other words get new buttons, so that a second press does not answer the next question.
+    const view = html`
+      <div>
+        <p role="status" tabindex="-1" class=${mood}>${words}</p>
+        <div class="lesson-actions">${keyed(`${words} ${this.#question?.at}`, buttons)}</div>
+      </div>
+      ${button(icon("cross"), () => this.close(), { look: "plain square", label: app.t("quiz.close") })}`;
+    render(view, this.#root);
     this.#root.setAttribute("aria-label", app.t("more.quiz"));
-    this.#close.setAttribute("aria-label", app.t("quiz.close"));
-    Object.assign(this.#status, { textContent: words, className: mood });
-    if (this.#buttons.contains(document.activeElement)) this.#status.focus({ preventScroll: true });
-    fill(
-      this.#buttons,
-      ways.map(([label, onclick]) => h("button", { type: "button", class: "edge", onclick }, label)),
-    );
+    if (hadFocus && !this.#root.contains(document.activeElement)) this.#focusStatus();
   }
 }

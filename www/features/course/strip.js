@@ -1,213 +1,157 @@
-// The strip of a lesson or challenge under the picture: its sentence, the ways on and back, the question and
-// what came of the prediction, the goal and whether it was reached.
+// The strip of a lesson or challenge above the stage: its text, the buttons that move through it, the question and the
+// verdict on the prediction, the goal and whether it was reached.
 
+import { h } from "../../lib/dom.js";
 import { actionWords } from "../../run/undo.js";
-import { fill, h, icon } from "../../lib/dom.js";
+import { icon } from "../../ui/components.js";
+import { html, render } from "../../ui/html.js";
 import { popoverIsOpen } from "../../ui/popover.js";
 import { createNextStep } from "./next-step.js";
 import { createQuestion } from "./question.js";
 
-/** @import { Key } from "../../locale/keys.js" */
-
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./guide.js").Guide} Guide */
+/** @typedef {import("./chapters.js").Item} Item */
 
 /**
- * @param {HTMLElement} host the place of the run's own narration
+ * @param {HTMLElement} host the run's caption
  * @param {App} app
  * @param {Guide} guide
  * @param {(button: HTMLElement) => void} showList
- * @param {(item: import("./chapters.js").Item) => {title: import("./chapters.js").Words, open(): Promise<void>} | null} following
- *   what comes after a lesson or challenge
+ * @param {(item: Item) => {title: import("./chapters.js").Words, open(): Promise<void>} | null} following
+ *   the item after a lesson or challenge
  */
 export function createStrip(host, app, guide, showList, following) {
-  const button = (/** @type {string} */ name, /** @type {string} */ className, /** @type {() => void} */ onclick) =>
-    h("button", { type: "button", class: className, "data-lesson": name, onclick });
-  const guarded = (/** @type {() => Promise<void> | undefined} */ run) => () => void run()?.catch(app.fail);
-  const title = h("a", { class: "lesson-title" });
-  const where = h("span", { class: "num" });
-  const back = button("back", "edge with-icon", () => guide.previous());
-  const pause = button("pause", "edge square", () => (app.playback.playing ? app.playback.pause() : guide.next()));
-  const next = button("next", "edge with-icon lesson-next", () => guide.next());
-  const onward = button(
-    "onward",
-    "edge with-icon lesson-next",
-    guarded(() => (guide.item ? following(guide.item)?.open() : undefined)),
-  );
-  const home = button(
-    "home",
-    "edge with-icon lesson-next",
-    guarded(() => guide.back()),
-  );
-  const hintButton = button("hint", "edge", () => {
-    hint.hidden = !hint.hidden;
-    show();
-  });
-  const again = button(
-    "again",
-    "edge",
-    guarded(() => (guide.item ? guide.open(guide.item) : undefined)),
-  );
-  const solution = button(
-    "solution",
-    "edge",
-    guarded(() => guide.showSolution()),
-  );
-  const list = button("list", "plain square", () => showList(list));
-  const close = button("close", "plain square", () => guide.close());
-  // A listener hears the sentence when it changes, and what became of the prediction or the goal.
-  const say = h("p", { class: "sentence-words lesson-say" });
-  const verdict = h("p", { class: "lesson-verdict" });
-  const asked = h("p", { class: "unseen" });
-  const status = h("div", { role: "status", "aria-live": "polite" }, say, verdict, asked);
-  const hint = h("p", { class: "lesson-hint", hidden: true });
-  const nextStep = createNextStep(app, guide);
-  const question = createQuestion(app, guide, () => next.focus({ preventScroll: true }));
-  const ways = h("div", { class: "lesson-ways" }, back, pause, next, hintButton, again, solution, home, onward);
-  const strip = h(
-    "section",
-    { class: "lesson", hidden: true },
-    h("div", { class: "lesson-bar" }, title, where, ways, h("div", { class: "lesson-end" }, list, close)),
-    status,
-    hint,
-    nextStep.root,
-    question.root,
-  );
-  host.prepend(strip);
-  let shownItem = guide.item;
+  const root = h("section", { class: "lesson", hidden: true });
+  host.prepend(root);
+  /** The item whose hint is open. @type {Item | null} */
+  let hinted = null;
+  const find = (/** @type {string} */ name) => /** @type {HTMLElement} */ (root.querySelector(`[data-lesson=${name}]`));
+  const nextStep = createNextStep(app, guide, show);
+  const question = createQuestion(app, guide, show, () => find("next").focus({ preventScroll: true }));
+
+  /**
+   * @param {string} name
+   * @param {string} look
+   * @param {unknown} content
+   * @param {() => unknown} run
+   * @param {{isShown?: unknown, disabled?: boolean, title?: string, label?: string, expanded?: boolean}} [state]
+   */
+  const control = (name, look, content, run, { isShown = true, disabled, title, label, expanded } = {}) => html`
+    <button type="button" class=${look} data-lesson=${name} ?hidden=${!isShown} aria-disabled=${disabled?.toString()}
+      aria-expanded=${expanded?.toString()} aria-label=${label} title=${title ?? label}
+      @click=${() => Promise.resolve(run()).catch(app.fail)}>${content}</button>`;
+
+  /** @param {Item} item */
+  function controls(item) {
+    const isChallenge = item.task.challenge !== undefined;
+    const isGuided = !guide.isAway && !guide.isTaken;
+    const later = guide.isDone ? following(item) : null;
+    const { back: hasBack, on: hasNext } = guide.ways;
+    const { playing } = app.playback;
+    const inLesson = !isChallenge && isGuided;
+    const inChallenge = { isShown: isChallenge && !guide.isAway };
+    const forward = "edge with-icon lesson-next";
+    const onward = later ? app.t("course.onward", { title: app.words(later.title) }) : "";
+    const toggleHint = () => {
+      hinted = hinted ? null : item;
+      show();
+    };
+    return [
+      control("back", "edge with-icon", [icon("step-back"), app.t("course.back")], () => guide.previous(), {
+        isShown: inLesson,
+        disabled: !hasBack,
+        title: app.t("course.backHint"),
+      }),
+      control(
+        "pause",
+        "edge square",
+        icon(playing ? "pause" : "play"),
+        () => (app.playback.playing ? app.playback.pause() : guide.next()),
+        {
+          isShown: inLesson && !later,
+          disabled: !hasNext && !playing,
+          label: app.t(playing ? "course.pause" : "course.goOn"),
+        },
+      ),
+      control("next", forward, [app.t("course.next"), icon("step-forward")], () => guide.next(), {
+        isShown: inLesson && !later,
+        disabled: !hasNext,
+        title: app.t("course.nextHint"),
+      }),
+      control("hint", "edge", app.t("course.hint"), toggleHint, { ...inChallenge, expanded: hinted !== null }),
+      control("again", "edge", app.t("course.again"), () => guide.open(item), inChallenge),
+      control("solution", "edge", app.t("course.solution"), () => guide.showSolution(), inChallenge),
+      control("home", forward, [icon("restart"), app.t("course.home")], () => guide.back(), {
+        isShown: isChallenge ? guide.isAway : !isGuided,
+      }),
+      control(
+        "onward",
+        forward,
+        html`<span class="wide-only">${onward}</span><span class="lesson-short">${app.t("course.next")}</span>${icon("step-forward")}`,
+        () => later?.open(),
+        { isShown: later, label: onward },
+      ),
+    ];
+  }
 
   function show() {
-    const { item } = guide;
-    const isThere = item !== null;
-    strip.hidden = !isThere;
-    host.classList.toggle("is-told", isThere && !guide.isAway);
-    if (shownItem !== item) hint.hidden = true;
-    shownItem = item;
-    nextStep.show(!hint.hidden);
+    const { item, isAway, asked } = guide;
+    root.hidden = item === null;
+    root.setAttribute("aria-label", app.t("course.title"));
+    host.classList.toggle("is-told", item !== null && !isAway);
+    if (hinted !== item) hinted = null;
+    const nextStepView = nextStep(hinted !== null);
     if (!item) return;
     const { challenge } = item.task;
-    const isLed = !guide.isAway && !guide.isTaken;
-    write(title, app.words(item.title));
-    const address = `?lesson=${item.id}`;
-    if (title.getAttribute("href") !== address) title.setAttribute("href", address);
-    title.title = app.t("course.link");
-    write(
-      where,
-      challenge ? app.t("course.challenge") : app.t("course.step", { step: guide.told + 1, steps: guide.steps.length }),
-    );
-    const { back: canBack, on } = guide.ways;
-    for (const each of [back, pause, next]) each.hidden = challenge !== undefined || !isLed;
-    for (const each of [hintButton, again, solution]) each.hidden = challenge === undefined || guide.isAway;
-    home.hidden = challenge ? !guide.isAway : isLed;
-    const later = guide.isDone ? following(item) : null;
-    onward.hidden = later === null;
-    next.hidden ||= later !== null;
-    const words = later ? app.t("course.onward", { title: app.words(later.title) }) : "";
-    pause.hidden ||= later !== null;
-    if (onward.getAttribute("aria-label") !== words) {
-      onward.setAttribute("aria-label", words);
-      onward.title = words;
-      const short = h("span", { class: "lesson-short" }, app.t("course.next"));
-      fill(onward, h("span", { class: "wide-only" }, words), short, icon("step-forward"));
-    }
-    disable(back, !canBack);
-    disable(next, !on);
-    disable(pause, !on && !app.playback.playing);
-    const pauseWords = app.t(app.playback.playing ? "course.pause" : "course.goOn");
-    if (pause.title !== pauseWords) {
-      fill(pause, icon(app.playback.playing ? "pause" : "play"));
-      pause.setAttribute("aria-label", pauseWords);
-      pause.title = pauseWords;
-    }
-    hintButton.setAttribute("aria-expanded", String(!hint.hidden));
-    write(hint, challenge ? app.words(challenge.hint) : "");
-    // Its narration no longer holds of a run that somebody has changed.
-    const deed = guide.isTaken && !challenge ? app.undo.last : null;
-    const told = deed ? actionWords(app, deed.action) : app.words(challenge ? item.about : guide.steps[guide.told].say);
-    write(say, guide.isAway ? app.t("course.away") : told);
-    showVerdict();
-    write(asked, guide.asked === null ? "" : app.words(guide.steps[guide.asked].question?.ask));
-    question.show();
+    const position = challenge
+      ? app.t("course.challenge")
+      : app.t("course.step", { step: guide.told + 1, steps: guide.steps.length });
+    // A lesson's text no longer holds for a run that the user has changed.
+    const own = guide.isTaken && !challenge ? app.undo.last : null;
+    const text = own ? actionWords(app, own.action) : app.words(challenge ? item.about : guide.steps[guide.told].say);
+    const [verdict, mood = ""] = verdictOf(app, guide);
+    const view = html`
+      <div class="lesson-bar">
+        <a class="lesson-title" href="?lesson=${item.id}" title=${app.t("course.link")}>${app.words(item.title)}</a>
+        <span class="num">${position}</span>
+        <div class="lesson-ways">${controls(item)}</div>
+        <div class="lesson-end">
+          ${control("list", "plain square", icon("steps"), () => showList(find("list")), { label: app.t("course.list") })}
+          ${control("close", "plain square", icon("cross"), () => guide.close(), { label: app.t("course.close") })}
+        </div>
+      </div>
+      <div role="status" aria-live="polite">
+        <p class="sentence-words lesson-say">${isAway ? app.t("course.away") : text}</p>
+        <p class="lesson-verdict ${mood}">${mood && icon(mood === "ok" ? "check" : "cross", 15)}${verdict}</p>
+        <p class="unseen">${asked !== null && app.words(guide.steps[asked].question?.ask)}</p>
+      </div>
+      <p class="lesson-hint" ?hidden=${!hinted}>${app.words(challenge?.hint)}</p>
+      ${nextStepView}${question()}`;
+    render(view, root);
   }
 
-  function showVerdict() {
-    const { item, prediction, isTaken, isAway } = guide;
-    const challenge = item?.task.challenge;
-    let words = "",
-      mood = "";
-    if (isAway) words = "";
-    else if (challenge) {
-      if (guide.reachedAt !== null)
-        [words, mood] = [
-          app.t(guide.isShown ? "course.shownReached" : "course.reached", { index: guide.reachedAt }),
-          "ok",
-        ];
-      else
-        words = app.t(guide.isShown ? "course.shown" : "course.goal", { goal: challenge.goal.replaceAll("\n", " · ") });
-    } else if (isTaken) words = app.t("course.taken");
-    else if (prediction && prediction.right !== null && prediction.step === guide.told) {
-      const choice = guide.steps[prediction.step].question?.choices[prediction.right];
-      const right = app.words(choice?.say);
-      if (prediction.chosen === prediction.right) [words, mood] = [app.t("course.right"), "ok"];
-      else
-        [words, mood] = [
-          app.t(prediction.chosen === null ? "course.answer" : "course.wrong", { right }),
-          prediction.chosen === null ? "" : "bad",
-        ];
-    }
-    const key = `${mood} ${words}`;
-    if (verdict.dataset.shown === key) return;
-    verdict.dataset.shown = key;
-    verdict.className = `lesson-verdict ${mood}`;
-    fill(verdict, mood ? icon(mood === "ok" ? "check" : "cross", 15) : null, words);
-  }
-
-  function relabel() {
-    const named = (/** @type {HTMLElement} */ element, /** @type {Key} */ key) => {
-      element.setAttribute("aria-label", app.t(key));
-      element.title = app.t(key);
-    };
-    strip.setAttribute("aria-label", app.t("course.title"));
-    fill(back, icon("step-back"), app.t("course.back"));
-    fill(next, app.t("course.next"), icon("step-forward"));
-    fill(list, icon("steps"));
-    fill(close, icon("cross"));
-    fill(home, icon("restart"), app.t("course.home"));
-    fill(hintButton, app.t("course.hint"));
-    fill(again, app.t("course.again"));
-    fill(solution, app.t("course.solution"));
-    back.title = app.t("course.backHint");
-    next.title = app.t("course.nextHint");
-    named(list, "course.list");
-    named(close, "course.close");
-    show();
-  }
   guide.on("change", show);
-  app.on("undo", show);
-  app.on("language", relabel);
+  app.on(["undo", "language"], show);
   document.addEventListener("keydown", (event) => onKey(event, guide));
-  relabel();
 }
 
-/** @param {Element} element @param {string} words */
-function write(element, words) {
-  if (element.textContent !== words) element.textContent = words;
+/** What became of the goal or the prediction. @param {App} app @param {Guide} guide @returns {[words?: string, mood?: "ok" | "bad"]} */
+function verdictOf(app, { item, prediction, isTaken, isAway, isShown, reachedAt, told, steps }) {
+  const challenge = item?.task.challenge;
+  if (isAway) return [];
+  if (challenge && reachedAt !== null)
+    return [app.t(isShown ? "course.shownReached" : "course.reached", { index: reachedAt }), "ok"];
+  if (challenge)
+    return [app.t(isShown ? "course.shown" : "course.goal", { goal: challenge.goal.replaceAll("\n", " · ") })];
+  if (isTaken) return [app.t("course.taken")];
+  if (prediction?.step !== told || prediction.right === null) return [];
+  if (prediction.chosen === prediction.right) return [app.t("course.right"), "ok"];
+  const right = app.words(steps[told].question?.choices[prediction.right]?.say);
+  return prediction.chosen === null ? [app.t("course.answer", { right })] : [app.t("course.wrong", { right }), "bad"];
 }
 
-/**
- * A button that has the focus keeps it.
- * @param {HTMLElement} button
- * @param {boolean} isOff
- */
-function disable(button, isOff) {
-  button.setAttribute("aria-disabled", String(isOff));
-}
-
-/**
- * The keys of those who show slides, and one that is at hand.
- * @param {KeyboardEvent} event
- * @param {Guide} guide
- */
+/** The keys of a presenter's remote control, and `n`. @param {KeyboardEvent} event @param {Guide} guide */
 function onKey(event, guide) {
   const { target } = event;
   if (!guide.item?.task.lesson || guide.isAway || popoverIsOpen() || event.ctrlKey || event.metaKey || event.altKey)

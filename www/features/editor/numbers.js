@@ -2,14 +2,14 @@
 
 import { Decoration, EditorState, EditorView, ViewPlugin, syntaxTree } from "../../vendor/codemirror.js";
 
-/** @typedef {{from: number, value: number, line: number}} Place of a number */
+/** @typedef {{from: number, value: number, line: number}} Literal a number in the source */
 
 /** True if the page is too narrow for typing, and touched by fingers. */
 export const isForReading = () => matchMedia("(max-width: 860px) and (pointer: coarse)").matches;
 
 /**
  * A text that is read, with its numbers as buttons.
- * @param {(place: Place) => void} choose
+ * @param {(number: Literal) => void} choose
  */
 export function readOnly(choose) {
   const button = Decoration.mark({ class: "cm-figure", attributes: { role: "button", tabindex: "0" } });

@@ -1,61 +1,58 @@
-// A protocol's text beside the stage. While somebody types, the run that is shown happens anew with the new text, or
-// the last one that ran stays and the mistake is said below its line.
+// A protocol's source beside the stage. While the user types, the open run is replayed with the new source; if that has
+// an error, the last valid run stays and the error is shown below its line.
 
 import { protocolText } from "../../../pkg/consensus_playground.js";
-import { isCoreError, withRetry } from "../../core/errors.js";
-import { fill, h, icon } from "../../lib/dom.js";
 import { now } from "../../core/engine.js";
-import { Code } from "./code.js";
+import { isCoreError, withRetry } from "../../core/errors.js";
+import { termTable } from "../../core/search-terms.js";
+import { h } from "../../lib/dom.js";
+import { button, buttons, heading, icon, link } from "../../ui/components.js";
+import { html, render } from "../../ui/html.js";
+import { SourceEditor } from "./code.js";
 import { draftOf, keepDraft } from "./drafts.js";
-import { createFigure } from "./figure.js";
 import { isHandout, isTask } from "./gaps.js";
+import { numberField } from "./number-field.js";
 import { Rewriting } from "./rewriting.js";
-import { createStarts } from "./starts.js";
 import { createTask } from "./task.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("./code.js").Problem} Problem */
+/** @typedef {import("../../ui/code-editor.js").Problem} Problem */
 
 /** A change is replayed after this pause in typing. */
 const PAUSE_MS = 20;
-/** A word that is half written is not called a mistake at once. */
+/** A first error is shown after this pause, since it may be a half-written word. */
 const PATIENCE_MS = 500;
 /** A new task has at most so many nodes, so that its searches end. */
 const TASK_NODES = 3;
 
-/**
- * @param {HTMLElement} host
- * @param {App} app
- * @returns {{ update(): void, destroy(): void }}
- */
+/** @param {HTMLElement} host @param {App} app */
 export function create(host, app) {
   const rewriting = new Rewriting(app);
-  /** The step at which the run goes another way with this text, empty if none; null before anything was changed. */
-  let told = /** @type {string | null} */ (null);
+  /** Where the run diverges with this source, in words; empty if nowhere; null before the first change. @type {string | null} */
+  let divergence = null;
   /** @type {Problem | null} */
   let problem = null;
-  /** The text that runs; none where the protocol is built in. @type {string | undefined} */
+  /** The source that runs; none if the protocol is built in. @type {string | undefined} */
   let running;
-  /** True while the run that is opened is one that this panel makes. */
-  let isMine = false;
-  let language = "",
-    shown = "";
+  /** What a built-in protocol's panel offers instead: the sources to start from. @type {import("../../core/search-terms.js").Terms["texts"] | null} */
+  let examples = null;
+  /** The number that was tapped. @type {import("./numbers.js").Literal | null} */
+  let number = null;
+  /** True while this panel opens a run. */
+  let isRewriting = false;
   let pause = 0,
     patience = 0;
 
-  const paper = h("div", { class: "protocol-code", "data-own-keys": "" });
-  const said = h("p", { role: "status" });
-  const ways = h("div", { class: "buttons" });
-  const figure = createFigure(app, (place, value) => code.setNumber(place, value));
-  const foot = h("div", { class: "protocol-foot" }, figure.root, said, ways);
   const task = createTask(app);
-  const written = h("div", { class: "protocol-written" }, paper, task.root, foot);
-  const starts = createStarts(app);
-  const root = h("div", { class: "panel protocol" }, written, starts.root);
-  host.append(root);
-  // The page's own keys mean nothing while somebody writes.
-  paper.addEventListener("keydown", (event) => event.stopPropagation());
-  const code = new Code(paper, { onInput, onNumber: figure.show, onLocked: () => app.toast(app.t("task.locked")) });
+  const editorHost = h("div", { class: "protocol-code" });
+  const code = new SourceEditor(editorHost, {
+    onInput,
+    onNumber(tapped) {
+      number = tapped;
+      show();
+    },
+    onLocked: () => app.toast(app.t("task.locked")),
+  });
 
   function onInput() {
     app.playback.pause();
@@ -65,7 +62,7 @@ export function create(host, app) {
     pause = window.setTimeout(read, PAUSE_MS);
   }
 
-  /** Reads what was typed: it runs, or something is wrong with it. */
+  /** Runs what was typed, or shows its error. */
   function read() {
     clearTimeout(pause);
     pause = 0;
@@ -78,16 +75,16 @@ export function create(host, app) {
       const answer = now(() => protocolText(text));
       if (answer.problem) {
         const found = { ...answer.problem, message: app.say(answer.problem.message) };
-        claim();
+        markModified();
         task.follow(null);
-        // A mistake that is there already is told anew at once; a first one may be a word that is half written.
+        // An error that is shown already is updated at once; a first one may be a half-written word.
         if (problem) settle(found);
         else patience = window.setTimeout(() => settle(found), PATIENCE_MS);
         return;
       }
       code.names = answer.names;
-      isMine = true;
-      told = rewriting.rewrite(text);
+      isRewriting = true;
+      divergence = rewriting.rewrite(text);
       running = text;
       settle(null);
     } catch (error) {
@@ -97,7 +94,7 @@ export function create(host, app) {
       }
       settle({ line: error.line ?? 1, column: error.column ?? 1, message: app.say(error.message) });
     } finally {
-      isMine = false;
+      isRewriting = false;
     }
   }
 
@@ -109,106 +106,101 @@ export function create(host, app) {
     show();
   }
 
-  /** A text that cannot run is work, too: its run is kept with it. */
-  function claim() {
+  /** A source that cannot run is work, too: its run is saved with it. */
+  function markModified() {
     if (app.savedRuns.name) return;
     app.run.markModified();
     app.changed();
   }
 
-  /** Another run, or the same one by another way: its text comes in, or what was typed for it and could not run. */
   function onOpen() {
-    if (isMine) return;
+    if (isRewriting) return;
     clearTimeout(pause);
     clearTimeout(patience);
-    problem = null;
-    told = null;
+    problem = divergence = number = null;
     running = undefined;
-    figure.show(null);
-    take();
+    load();
   }
 
-  function take() {
+  /** Shows the open run's source, or the draft that was typed for it and could not run. */
+  function load() {
     const { playground } = app.run;
     if (!playground) return;
     rewriting.prepare().then(
       () => {
         if (playground !== app.run.playground) return;
-        running = playground.program();
-        written.hidden = running === undefined;
-        starts.show(running === undefined).catch((error) => app.reportError(error));
-        task.follow(running ?? "");
-        if (running === undefined) return;
-        written.classList.toggle("is-handout", isHandout(running));
-        code.names = now(() => protocolText(running ?? "")).names;
-        code.text = running;
-        const draft = draftOf(app.savedRuns.name);
-        if (draft !== null && draft !== running) {
-          code.text = draft;
-          read();
-        }
+        const source = (running = playground.program());
+        task.follow(source ?? "");
+        if (source === undefined) return void loadExamples().catch((error) => app.reportError(error));
+        examples = null;
+        show();
+        code.names = now(() => protocolText(source)).names;
+        const text = draftOf(app.savedRuns.name) ?? source;
+        code.setText(source);
+        code.setText(text);
+        if (text !== source) read();
         show();
       },
-      (error) => {
-        app.fail(withRetry(error, async () => take()));
-      },
+      (error) => app.fail(withRetry(error, async () => load())),
     );
   }
 
-  function show() {
-    fill(
-      said,
-      saidNow().flatMap((part) => [part, " "]),
-    );
-    said.classList.toggle("bad", problem !== null);
-  }
-
-  /** @returns {(Node | string)[]} */
-  function saidNow() {
-    const wrong = problem;
-    if (wrong) {
-      return [link(app.t("protocol.wrong", { line: wrong.line }), () => code.goTo(wrong)), app.t("protocol.lastRan")];
-    }
-    const words = told || app.t(told === null ? "protocol.begin" : "protocol.same");
-    // The card of a broken promise waits behind the panel.
-    return isBroken() ? [words, link(app.t("protocol.broken"), () => app.panels.show(""))] : [words];
-  }
-
-  function isBroken() {
-    return app.run.frame.last.violated.length > 0;
-  }
-
-  /** @param {string} words @param {() => void} onclick */
-  function link(words, onclick) {
-    return h("button", { type: "button", class: "link", onclick }, words);
-  }
-
-  function update() {
-    const key = `${app.language} ${isBroken()}`;
-    if (key === shown) return;
-    shown = key;
-    if (language !== app.language) relabel();
+  async function loadExamples() {
+    examples ??= {};
+    show();
+    const { texts } = await termTable();
+    examples &&= texts;
     show();
   }
 
-  function relabel() {
-    language = app.language;
-    code.label = app.t("protocol.editor");
-    // It is said anew, too.
-    if (problem) read();
-    task.show();
-    fill(
-      ways,
-      way("run", "play", "edge", () => {
-        app.playback.seek(app.run.frame.cursor.branch, 0);
-        app.playback.play();
-      }),
-      way("break", "search", "strong", () => {
-        app.panels.show("explore", { without: "", start: true });
-      }),
-      way("share", "share", "edge", () => app.panels.show("share")),
-      way("task", "steps", "edge", makeTask),
-    );
+  function show() {
+    code.setLabel(app.t("protocol.editor"));
+    /** @param {"run" | "break" | "share" | "task"} name @param {string} iconName @param {() => void} onclick */
+    const action = (name, iconName, onclick) =>
+      button([icon(iconName, 15), app.t(`protocol.${name}`)], onclick, {
+        name,
+        look: name === "break" ? "strong" : "edge",
+      });
+    const playFromStart = () => {
+      app.playback.seek(app.run.frame.cursor.branch, 0);
+      app.playback.play();
+    };
+    const view = html`
+      <div class="panel protocol">
+        <div class="protocol-written${isHandout(running ?? "") ? " is-handout" : ""}" ?hidden=${examples !== null}>
+          ${editorHost}${task.root}
+          <div class="protocol-foot">
+            ${number && numberField(app, number, setNumber)}
+            <p role="status" class=${problem && "bad"}>${status()}</p>
+            ${buttons(
+              action("run", "play", playFromStart),
+              action("break", "search", () => app.panels.show("explore", { without: "", start: true })),
+              action("share", "share", () => app.panels.show("share")),
+              action("task", "steps", makeTask),
+            )}
+          </div>
+        </div>
+        ${examples && exampleList(app, examples)}
+      </div>`;
+    render(view, host);
+  }
+
+  function status() {
+    const error = problem;
+    if (error)
+      return html`${link(app.t("protocol.wrong", { line: error.line }), () => code.goTo(error))} ${app.t("protocol.lastRan")}`;
+    const words = divergence || app.t(divergence === null ? "protocol.begin" : "protocol.same");
+    // The violation's card waits behind the panel.
+    const isViolated = app.run.frame.last.violated.length > 0;
+    return html`${words} ${isViolated && link(app.t("protocol.broken"), () => app.panels.show(""))}`;
+  }
+
+  /** @param {number} value */
+  function setNumber(value) {
+    if (!number) return;
+    if (value !== number.value) code.setNumber(number, value);
+    number = { ...number, value };
+    show();
   }
 
   function makeTask() {
@@ -224,37 +216,31 @@ export function create(host, app) {
     if (!code.hideSelection(header)) app.toast(app.t("task.select"));
   }
 
-  /** @param {string} name @param {string} sign @param {string} className @param {() => void} onclick */
-  function way(name, sign, className, onclick) {
-    return h(
-      "button",
-      { type: "button", class: className, "data-way": name, onclick },
-      icon(sign, 15),
-      app.t(`protocol.${name}`),
-    );
-  }
-
-  const keep = () => {
+  app.on(["open", "restored"], onOpen);
+  // By then the run has a name to keep its draft under.
+  app.on(["saved", "closing"], () => {
     if (running !== undefined) keepDraft(app.savedRuns.name, code.text === running ? null : code.text);
-  };
-  const offs = [
-    app.on("open", onOpen),
-    app.on("restored", onOpen),
-    // By now the run has a name under which it is kept.
-    app.on("saved", keep),
-    app.on("closing", keep),
-  ];
-  take();
-  return {
-    update,
-    destroy() {
-      clearTimeout(pause);
-      clearTimeout(patience);
-      for (const off of offs) off();
-      task.follow("");
-      code.destroy();
-      rewriting.close();
-      root.remove();
-    },
-  };
+  });
+  app.on("language", () => {
+    // Reading again translates the problem.
+    if (problem) read();
+    task.show();
+  });
+  load();
+  return { update: show };
+}
+
+/** The sources that a user-defined protocol may start from. @param {App} app @param {import("../../core/search-terms.js").Terms["texts"]} examples */
+function exampleList(app, examples) {
+  const open = (/** @type {string} */ text) => app.run.openText(text).catch((error) => app.reportError(error));
+  return html`
+    <div class="protocol-starts">
+      ${heading(app.t("protocol.own"))}
+      <p>${app.t("protocol.builtIn", { title: app.run.sheet.title })}</p>
+      ${Object.entries(examples).map(([protocol, sources]) =>
+        Object.entries(sources).map(([name, title]) =>
+          button(app.words(title), () => open(`protocol ${protocol} ${name}\n`)),
+        ),
+      )}
+    </div>`;
 }

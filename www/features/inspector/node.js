@@ -1,244 +1,138 @@
-// One node from the inside: what its disk holds and what a crash would take, what runs, and
-// everything that can be done to it.
+// The inspector's view of a node: its durable and volatile state, its timers and clock, and the actions on it.
 
-import { h } from "../../lib/dom.js";
-import { actionButton, buttonGroup, factTable, reasonAgainst } from "../../ui/facts.js";
-import { justApplied } from "./overview.js";
-import { logTable } from "./log.js";
-import { heading, plain } from "../../ui/parts.js";
+import { button, details, heading, options, quiet, withValue } from "../../ui/components.js";
+import { html, keyed } from "../../ui/html.js";
+import { plain } from "../../ui/parts.js";
+import { actionButton, buttonGroup, factTable } from "./facts.js";
+import { logTable } from "./logs.js";
+import { lastAction } from "./overview.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../ui/patch.js").Doer} Doer */
+/** @typedef {import("../../core/types.js").LogView} LogView */
 
-/** The actions on a node as a whole, in reading order. */
 const FAULTS = ["crash", "restart", "pause", "resume", "lose-disk", "hold-disk", "sync-disk"];
 /** Clock rates that are worth trying, in per mille of true time. */
 const RATES = [500, 800, 900, 1000, 1100, 1200, 2000];
 const CLOCK_JUMP_MS = 50;
 
-/**
- * @param {App} app @param {Doer} doer @param {number} node
- * @returns {Node[]}
- */
-export function nodePanel(app, doer, node) {
-  const state = app.run.frame.nodes[node];
-  const inspection = app.run.playground.inspect(node);
-  if (!inspection) return [];
+/** @param {App} app @param {number} node */
+export function nodeView(app, node) {
+  const { frame, sheet, playground } = app.run;
+  const { name, status, diskHeld } = frame.nodes[node];
+  const inspection = playground.inspect(node);
+  if (!inspection) return null;
   const { now, before } = inspection;
-  const { sheet } = app.run;
-  const logs = (/** @type {boolean} */ durable) =>
+  const logs = (/** @type {boolean} */ isDurable) =>
     now.logs
-      .filter((/** @type {any} */ log) => log.durable === durable)
-      .flatMap((/** @type {any} */ log) => [
-        now.logs.length > 1 && log.cells.length > 0
-          ? h("p", { class: "quiet", "data-key": `title ${log.title}` }, log.title)
-          : null,
+      .filter((/** @type {LogView} */ log) => log.durable === isDurable)
+      .map((/** @type {LogView} */ log) => [
+        now.logs.length > 1 && log.cells.length > 0 && quiet(log.title),
         logTable(
           app,
           log,
-          before?.logs.find((/** @type {any} */ former) => former.title === log.title) ?? null,
-          sheet.period,
+          before?.logs.find((/** @type {LogView} */ { title }) => title === log.title),
         ),
       ]);
-  const period = before && before.period !== now.period ? `${before.period} → ${now.period}` : `${now.period}`;
-  const isDown = state.status === "down";
-  return [
-    h(
-      "div",
-      { class: "who", "data-key": "who" },
-      // The panel's head says it already.
-      h("h2", { class: "unseen" }, state.name),
-      h("span", { class: `role shape-${now.shape}` }, now.role),
-      state.status === "paused" ? h("span", { class: "role status" }, app.t("inspector.paused")) : null,
-      state.diskHeld ? h("span", { class: "role status" }, app.t("inspector.diskHeld")) : null,
-      sheet.period ? h("span", { class: "quiet" }, `${sheet.period} ${period}`) : null,
-    ),
-
-    // Actions come first: on a phone the rest lies below it.
-    buttonGroup("faults", app.t("inspector.actions"), [
-      ...FAULTS.map((type) =>
-        actionButton(app, doer, {
-          key: type,
-          text: app.t(`action.${type}`),
-          action: { type, node },
-          title: app.t(`action.${type}.hint`),
-        }),
-      ),
-      actionButton(app, doer, {
-        key: "isolate",
-        text: app.t("node.isolate"),
-        action: { type: "partition", side: [node] },
-        title: app.t("partition.how"),
-      }),
-    ]),
-    commands(app, doer, node),
-
-    heading(app.t("inspector.durable"), app.t("inspector.durableHint")),
-    factTable(app, now.durable, before?.durable ?? null, app.t("inspector.durable")),
-    ...logs(true),
-
-    heading(app.t("inspector.volatile"), app.t("inspector.volatileHint")),
-    isDown && now.volatile.length === 0
-      ? h("p", { class: "quiet" }, app.t("inspector.forgotten"))
-      : factTable(app, now.volatile, before?.volatile ?? null, app.t("inspector.volatile")),
-    ...logs(false),
-    now.data.length > 0 || (before?.data.length ?? 0) > 0 ? heading(app.t("inspector.data")) : null,
-    now.data.length > 0 || (before?.data.length ?? 0) > 0
-      ? factTable(app, now.data, before?.data ?? null, app.t("inspector.data"))
-      : null,
-
-    ...justApplied(app),
-
-    heading(app.t("inspector.timers")),
-    timers(app, doer, node),
-    clock(app, doer, node),
-  ].filter((part) => part !== null);
+  const fields = (/** @type {"durable" | "volatile" | "data"} */ part) =>
+    factTable(app, now[part], before?.[part] ?? null, app.t(`inspector.${part}`));
+  const period = before && before.period !== now.period ? `${before.period} → ${now.period}` : now.period;
+  const faults = [
+    FAULTS.map((type) => actionButton(app, { type, node }, app.t(`action.${type}`), app.t(`action.${type}.hint`))),
+    actionButton(app, { type: "partition", side: [node] }, app.t("node.isolate"), app.t("partition.how")),
+  ];
+  // The tab shows the name. Actions come first, since on a phone the rest needs scrolling.
+  return html`
+    <div class="who">
+      <h2 class="unseen">${name}</h2>
+      <span class="role shape-${now.shape}">${now.role}</span>
+      ${status === "paused" && html`<span class="role status">${app.t("inspector.paused")}</span>`}
+      ${diskHeld && html`<span class="role status">${app.t("inspector.diskHeld")}</span>`}
+      ${sheet.period && html`<span class="quiet">${sheet.period} ${period}</span>`}
+    </div>
+    ${buttonGroup(app.t("inspector.actions"), faults)}
+    ${sheet.commands.length > 0 && commands(app, node)}
+    ${heading(app.t("inspector.durable"), app.t("inspector.durableHint"))}
+    ${fields("durable")}${logs(true)}
+    ${heading(app.t("inspector.volatile"), app.t("inspector.volatileHint"))}
+    ${status === "down" && now.volatile.length === 0 ? quiet(app.t("inspector.forgotten")) : fields("volatile")}
+    ${logs(false)}
+    ${now.data.length + (before?.data.length ?? 0) > 0 && [heading(app.t("inspector.data")), fields("data")]}
+    ${lastAction(app)}
+    ${heading(app.t("inspector.timers"))}
+    ${timers(app, node)}${clock(app, node)}`;
 }
 
-/** @param {App} app @param {Doer} doer @param {number} node */
-function timers(app, doer, node) {
+/** @param {App} app @param {number} node */
+function timers(app, node) {
   const { nodes, cursor } = app.run.frame;
-  const running = new Map(nodes[node].timers.map((timer) => [timer.timer, timer]));
-  return h(
-    "div",
-    { class: "buttons", role: "group", "aria-label": app.t("inspector.timers"), "data-key": "timers" },
-    h(
-      "ul",
-      { class: "timers" },
-      app.run.sheet.timers.map(({ name, text }, timer) => {
-        const state = running.get(timer);
-        const left = state?.dueMs == null ? null : Math.max(0, Math.round(state.dueMs - cursor.nowMs));
-        return h(
-          "li",
-          { "data-key": name },
-          h("span", { class: "timer-name", title: text }, name),
-          h(
-            "span",
-            { class: "timer-left" },
-            !state
-              ? app.t("inspector.timerOff")
-              : left === null
-                ? app.t("inspector.timerStands")
-                : app.t("inspector.timerLeft", { left, span: state.spanMs }),
-          ),
-          state && left !== null
-            ? h(
-                "span",
-                { class: "timer-bar", "aria-hidden": "true" },
-                h("span", { style: { width: `${Math.min(100, (100 * left) / Math.max(1, state.spanMs))}%` } }),
-              )
-            : null,
-          actionButton(app, doer, {
-            key: `fire-${timer}`,
-            text: app.t("action.fire"),
-            action: { type: "fire", node, timer },
-            title: app.t("action.fire.hint"),
-          }),
-        );
-      }),
-    ),
-    h("p", { class: "reason" }),
-  );
+  const rows = app.run.sheet.timers.map(({ name, text }, timer) => {
+    const state = nodes[node].timers.find((running) => running.timer === timer);
+    const span = state?.spanMs ?? 0;
+    const left = state?.dueMs == null ? null : Math.max(0, Math.round(state.dueMs - cursor.nowMs));
+    const words =
+      left === null
+        ? app.t(state ? "inspector.timerStands" : "inspector.timerOff")
+        : app.t("inspector.timerLeft", { left, span });
+    const width = `width: ${Math.min(100, (100 * (left ?? 0)) / Math.max(1, span))}%`;
+    return html`
+      <li>
+        <span class="timer-name" title=${text}>${name}</span>
+        <span class="timer-left">${words}</span>
+        ${left !== null && html`<span class="timer-bar" aria-hidden="true"><span .style=${width}></span></span>`}
+        ${actionButton(app, { type: "fire", node, timer }, app.t("action.fire"), app.t("action.fire.hint"))}
+      </li>`;
+  });
+  return buttonGroup(app.t("inspector.timers"), html`<ul class="timers">${rows}</ul>`);
 }
 
-/**
- * An operator's commands to a node, each with the node that it is about.
- * @param {App} app @param {Doer} doer @param {number} node
- */
-function commands(app, doer, node) {
-  const others = app.run.frame.nodes.map(({ name }, index) => ({ name, index })).filter(({ index }) => index !== node);
+/** An operator's commands to a node, each with the node that it is about. @param {App} app @param {number} node */
+function commands(app, node) {
+  const { frame, sheet } = app.run;
+  const others = frame.nodes.map(({ name }, index) => ({ name, index })).filter(({ index }) => index !== node);
   const first = others[0]?.index ?? node;
-  const reasons = app.run.sheet.commands.map((_, command) =>
-    reasonAgainst(app, { type: "command", node, command, argument: first }),
+  const reasons = sheet.commands.map((_, command) =>
+    app.run.refusal({ type: "command", node, command, argument: first }),
   );
-  if (reasons.length === 0) return null;
-  // Commands fold away, with their reasons, if none can be given now.
-  const isAsked = reasons.some((reason) => !reason);
-  const rows = app.run.sheet.commands.map(({ name, text }, command) => {
-    const key = `command-${command}`;
-    const reason = reasons[command];
-    doer.add(key, (event) => {
-      const select = /** @type {HTMLElement} */ (event.target).closest(".operator")?.querySelector("select");
+  const rows = sheet.commands.map(({ name, text }, command) => {
+    const send = (/** @type {Event} */ { currentTarget }) => {
+      const select = /** @type {Element} */ (currentTarget).parentElement?.querySelector("select");
       app.run.act({ type: "command", node, command, argument: Number(select?.value ?? first) });
-    });
-    return h(
-      "span",
-      { class: "operator", "data-key": `operator-${command}` },
-      h(
-        "button",
-        {
-          type: "button",
-          class: "edge",
-          "data-key": key,
-          "data-do": key,
-          title: reason ?? text,
-          "data-reason": reason,
-          "aria-disabled": reason ? "true" : null,
-          "aria-description": reason,
-        },
-        plain(name, app.run.sheet),
-      ),
-      // Nodes to choose from belong to this node: the key makes another node's list a list of its own.
-      h(
-        "select",
-        {
-          "aria-label": app.t("inspector.commandTarget", { name: plain(name, app.run.sheet) }),
-          "data-key": `target-${node}`,
-        },
-        others.map(({ name: other, index }) => h("option", { value: index }, other)),
-      ),
-    );
+    };
+    const target = html`
+      <select aria-label=${app.t("inspector.commandTarget", { name: plain(name, sheet) })}>
+        ${others.map((other) => html`<option value=${other.index}>${other.name}</option>`)}
+      </select>`;
+    return html`
+      <span class="operator">
+        ${button(plain(name, sheet), send, { title: text, reason: reasons[command] })}${keyed(node, target)}
+      </span>`;
   });
-  return h(
-    "details",
-    { class: "commands", "data-key": `commands-${isAsked}`, open: isAsked },
-    h("summary", null, app.t("inspector.commands")),
-    buttonGroup("commands", app.t("inspector.commands"), rows),
-  );
+  // They fold away while none is possible.
+  const title = app.t("inspector.commands");
+  return details(title, buttonGroup(title, rows), { look: "commands", open: reasons.some((reason) => !reason) });
 }
 
-/** @param {App} app @param {Doer} doer @param {number} node */
-function clock(app, doer, node) {
-  const { clockMs, clockRate, name } = app.run.frame.nodes[node];
+/** @param {App} app @param {number} node */
+function clock(app, node) {
+  const { clockMs, clockRate } = app.run.frame.nodes[node];
   const ahead = Math.round(clockMs - app.run.frame.cursor.nowMs);
-  const rates = RATES.includes(clockRate) ? RATES : [...RATES, clockRate].sort((one, other) => one - other);
-  doer.add("clock-rate", (event) => {
-    app.run.act({ type: "clock-rate", node, permille: Number(/** @type {HTMLSelectElement} */ (event.target).value) });
-  });
-  return h(
-    "details",
-    { class: "clock", "data-key": "clock" },
-    h(
-      "summary",
-      null,
+  const offset =
+    ahead !== 0 && ` (${app.t(ahead > 0 ? "inspector.clockAhead" : "inspector.clockBehind", { ms: Math.abs(ahead) })})`;
+  const rates = [...new Set([...RATES, clockRate])]
+    .sort((one, other) => one - other)
+    .map((value) => ({ value, words: `× ${value / 1000}` }));
+  const setRate = withValue((rate) => app.run.act({ type: "clock-rate", node, permille: Number(rate) }));
+  return details(
+    html`${app.t("inspector.clock")}<span class="quiet"> ${clockMs} ms${offset}${clockRate !== 1000 && ` · × ${clockRate / 1000}`}</span>`,
+    buttonGroup(
       app.t("inspector.clock"),
-      h(
-        "span",
-        { class: "quiet" },
-        ` ${clockMs} ms${ahead === 0 ? "" : ` (${app.t(ahead > 0 ? "inspector.clockAhead" : "inspector.clockBehind", { ms: Math.abs(ahead) })})`}`,
-        clockRate === 1000 ? "" : ` · × ${clockRate / 1000}`,
+      html`<label class="inline">${app.t("inspector.clockRate")} <select @change=${setRate}>${options(rates, clockRate)}</select></label>`,
+      actionButton(
+        app,
+        { type: "clock-jump", node, aheadMs: CLOCK_JUMP_MS },
+        app.t("action.clock-jump", { ms: CLOCK_JUMP_MS }),
       ),
     ),
-    h(
-      "div",
-      { class: "buttons", role: "group", "aria-label": app.t("inspector.clock") },
-      h(
-        "label",
-        { class: "inline" },
-        app.t("inspector.clockRate"),
-        " ",
-        h(
-          "select",
-          { "data-do": "clock-rate", "data-on": "change", "data-key": `rate-${name}-${clockRate}` },
-          rates.map((rate) => h("option", { value: rate, selected: rate === clockRate }, `× ${rate / 1000}`)),
-        ),
-      ),
-      actionButton(app, doer, {
-        key: "clock-jump",
-        text: app.t("action.clock-jump", { ms: CLOCK_JUMP_MS }),
-        action: { type: "clock-jump", node, aheadMs: CLOCK_JUMP_MS },
-      }),
-      h("p", { class: "reason" }),
-    ),
+    { look: "clock" },
   );
 }

@@ -1,125 +1,59 @@
-// Each invariant in words: whether it holds, and if not, since when and why; and what the scenario
-// itself expects.
+// The panel of invariants: whether each holds, and if not, since when and why; and the scenario's own expectations.
 
-import { h, icon } from "../../lib/dom.js";
 import { formatMs } from "../../diagram/labels.js";
-import { heading, paced, plain } from "../../ui/parts.js";
-import { Doer, patch } from "../../ui/patch.js";
+import { button, heading, icon, quiet } from "../../ui/components.js";
+import { html, render, repeat } from "../../ui/html.js";
+import { plain } from "../../ui/parts.js";
+import { invariantsOf } from "./violation.js";
 
-/** @typedef {import("../../run/app.js").App} App */
+const ICONS = { ok: "check", bad: "cross", pending: "more" };
 
-/**
- * The badge beside the tab's name: how many checks have failed.
- * @param {App} app
- * @returns {string | null}
- */
-export function badge(app) {
-  const violated = app.run.frame?.checks.filter((check) => check.violated).length ?? 0;
-  return violated > 0 ? String(violated) : null;
-}
-
-/**
- * @param {HTMLElement} host
- * @param {App} app
- * @returns {{ update(): void, destroy(): void }}
- */
+/** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
 export function create(host, app) {
-  const root = h("div", { class: "panel checks" });
-  host.append(root);
-  const doer = new Doer(root);
+  const goTo = (/** @type {number} */ index) =>
+    button(app.t("checks.go"), () => app.playback.seek(app.run.frame.cursor.branch, index));
+  /** @param {keyof typeof ICONS} state @param {unknown} content */
+  const row = (state, content) =>
+    html`<li class=${state}><span class="mark">${icon(ICONS[state])}</span><div>${content}</div></li>`;
 
-  const render = () => {
-    if (!app.run.frame) return;
-    doer.begin();
-    const { checks } = app.run.frame;
-    const violated = checks.filter((check) => check.violated).length;
-    const expectations = app.run.playground.expectations();
-    const bounds = app.run.playground.bounds();
-    patch(root, [
-      heading(
-        app.t("checks.invariants"),
-        violated > 0 ? app.t("checks.violatedCount", { count: violated }) : app.t("checks.allHold"),
-      ),
-      h(
-        "ul",
-        { class: "check-list", "data-key": "invariants" },
-        // Failed checks come first.
-        app.run.sheet.invariants
-          .map((invariant) => ({ invariant, violated: checks.find(({ id }) => id === invariant.id)?.violated ?? null }))
-          .sort((one, other) => Number(other.violated !== null) - Number(one.violated !== null))
-          .map(({ invariant, violated }) => invariantRow(invariant, violated)),
-      ),
-      ...(expectations.length > 0
-        ? [
-            heading(app.t("checks.expectations"), app.t("checks.expectationsHint")),
-            h("ul", { class: "check-list", "data-key": "expectations" }, expectations.map(expectationRow)),
-          ]
-        : []),
-      ...(bounds.length > 0
-        ? [
-            heading(app.t("checks.bounds")),
-            h(
-              "ul",
-              { class: "bounds", "data-key": "bounds" },
-              bounds.map((/** @type {string} */ text) => h("li", { class: "warn" }, text)),
-            ),
-          ]
-        : []),
-    ]);
-  };
-
-  /** @param {string} key @param {number} index */
-  function goThere(key, index) {
-    doer.add(key, () => app.playback.seek(app.run.frame.cursor.branch, index));
-    return h("button", { type: "button", class: "edge", "data-do": key }, app.t("checks.go"));
+  /** @param {import("./violation.js").Invariant} invariant */
+  function invariantRow({ id, text, source, violated }) {
+    const state = violated
+      ? app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) })
+      : app.t("checks.holds");
+    const content = html`
+      <p class="state"><b>${plain(id, app.run.sheet)}</b> · ${state}</p>
+      <p>${text}</p>
+      ${violated && html`<p class="why">${violated.why}</p>${goTo(violated.index)}`}
+      ${quiet(source)}`;
+    return row(violated ? "bad" : "ok", content);
   }
 
-  /**
-   * @param {import("../../core/types.js").Sheet["invariants"][number]} invariant
-   * @param {import("../../core/types.js").Check["violated"]} violated
-   */
-  function invariantRow(invariant, violated) {
-    return h(
-      "li",
-      { class: violated ? "bad" : "ok", "data-key": invariant.id },
-      h("span", { class: "mark" }, icon(violated ? "cross" : "check", 16)),
-      h(
-        "div",
-        null,
-        h(
-          "p",
-          { class: "state" },
-          h("b", null, plain(invariant.id, app.run.sheet)),
-          " · ",
-          violated
-            ? app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) })
-            : app.t("checks.holds"),
-        ),
-        h("p", null, invariant.text),
-        violated ? h("p", { class: "why" }, violated.why) : null,
-        violated ? goThere(`go-${invariant.id}`, violated.index) : null,
-        h("p", { class: "quiet" }, invariant.source),
-      ),
-    );
-  }
-
-  /** @param {{ index: number, text: string, ok: boolean | null, why: string | null }} expectation @param {number} place */
-  function expectationRow({ index, text, ok, why }, place) {
+  /** @param {{index: number, text: string, ok: boolean | null, why: string | null}} expectation */
+  function expectationRow({ index, text, ok, why }) {
     const state = ok === null ? "pending" : ok ? "ok" : "bad";
-    return h(
-      "li",
-      { class: state, "data-key": `expectation-${place}` },
-      h("span", { class: "mark" }, icon(ok === null ? "more" : ok ? "check" : "cross", 16)),
-      h(
-        "div",
-        null,
-        h("p", { class: "state" }, h("code", null, text)),
-        h("p", { class: "quiet" }, app.t(`checks.expectation.${state}`, { index })),
-        why ? h("p", { class: "why" }, why) : null,
-        ok === false ? goThere(`go-expectation-${place}`, index) : null,
-      ),
-    );
+    const content = html`
+      <p class="state"><code>${text}</code></p>
+      ${quiet(app.t(`checks.expectation.${state}`, { index }))}
+      ${why && html`<p class="why">${why}</p>`}
+      ${ok === false && goTo(index)}`;
+    return row(state, content);
   }
 
-  return { update: paced(app, render), destroy: () => root.remove() };
+  function update() {
+    const invariants = invariantsOf(app);
+    const count = invariants.filter(({ violated }) => violated).length;
+    const expectations = app.run.playground.expectations().map(expectationRow);
+    const bounds = app.run.playground.bounds().map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
+    const view = html`
+      <div class="panel checks">
+        ${heading(app.t("checks.invariants"), count > 0 ? app.t("checks.violatedCount", { count }) : app.t("checks.allHold"))}
+        <ul class="check-list">${repeat(invariants, ({ id }) => id, invariantRow)}</ul>
+        ${expectations.length > 0 && heading(app.t("checks.expectations"), app.t("checks.expectationsHint"))}
+        ${expectations.length > 0 && html`<ul class="check-list">${expectations}</ul>`}
+        ${bounds.length > 0 && html`${heading(app.t("checks.bounds"))}<ul class="bounds">${bounds}</ul>`}
+      </div>`;
+    render(view, host);
+  }
+  return { update };
 }

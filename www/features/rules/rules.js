@@ -1,295 +1,150 @@
-// The protocol's promises, whether they hold, and the rules that keep them, as switches: what each says, when it
-// would have applied, and the run that it prevents.
+// The panel of rules: each invariant with the rules that protect it, as switches. A rule shows when it would have
+// applied, and leads to the counterexample that it prevents.
 
-import { h, icon } from "../../lib/dom.js";
 import { formatMs } from "../../diagram/labels.js";
 import { addStyles } from "../../lib/workers.js";
-import { heading, paced, plain } from "../../ui/parts.js";
-import { Doer, patch } from "../../ui/patch.js";
+import { button, details, heading, icon, joined, link, quiet } from "../../ui/components.js";
+import { html, live, noChange, render, repeat } from "../../ui/html.js";
+import { plain } from "../../ui/parts.js";
+import { invariantsOf } from "./violation.js";
 
-/** @import { Key } from "../../locale/keys.js" */
-
-/** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../core/types.js").Sheet} Sheet */
-/** @typedef {Sheet["rules"][number]} Rule */
+/** @typedef {import("../../core/types.js").Sheet["rules"][number]} Rule */
+/** @typedef {{rule: string, count: number, at: number[]}} Missed the steps at which a rule would have applied */
 
 addStyles("pages/main/forms.css");
 
-/** With more nodes than this a rule is switched for all of them alone. */
+/** With more nodes than this, a rule is switched only for all of them together. */
 const NODES_MAX = 9;
 
-/**
- * @param {HTMLElement} host
- * @param {App} app
- * @returns {{ update(): void, destroy(): void }}
- */
+/** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
 export function create(host, app) {
-  const root = h("div", { class: "panel rules" });
-  host.append(root);
-  const doer = new Doer(root);
-  /** The rules off and promises broken at the last unfolding, since the reader may fold them again. */
-  let unfolded = "";
+  /** The rules off and the invariants violated at the last update. Sections unfold only when this changes. */
+  let lastState = "";
+  const seek = (/** @type {number} */ index) => () => app.playback.seek(app.run.frame.cursor.branch, index);
+  const namesOf = (/** @type {string[]} */ ids) => ids.map((id) => plain(id, app.run.sheet)).join(app.t("page.and"));
+  const switchWords = (/** @type {boolean} */ isOn) => app.t(isOn ? "rules.switchOff" : "rules.switchOn");
 
-  const render = () => {
-    if (!app.run.frame) return;
-    doer.begin();
-    const { rules, checks } = app.run.frame;
-    const { sheet } = app.run;
-    const off = rules.filter(({ on }) => !on).length;
-    const changed = new Set(rules.filter(({ on, offAt }) => !on || offAt.length > 0).map(({ id }) => id));
-    const broken = new Map(checks.flatMap(({ id, violated }) => (violated ? [[id, violated]] : [])));
-    const key = [sheet.id, ...changed, ...broken.keys()].join(" ");
-    const isNew = key !== unfolded;
-    unfolded = key;
-    /** @type {Map<string, {count: number, at: number[]}>} */
-    const missed = new Map(
-      app.run.playground
-        .missed()
-        .map((/** @type {{rule: string, count: number, at: number[]}} */ one) => [one.rule, one]),
-    );
-    // Each rule stands with the promise that it is there for first.
-    const rowsOf = (/** @type {string | undefined} */ promise) =>
-      sheet.rules.filter(({ protects }) => protects[0] === promise).map((rule) => ruleRow(rule, missed.get(rule.id)));
-    const promises = sheet.invariants
-      .map((invariant, place) => {
-        const own = sheet.rules.filter(({ protects }) => protects[0] === invariant.id);
-        const isOpen = place === 0 || broken.has(invariant.id) || own.some(({ id }) => changed.has(id));
-        return promiseRow(invariant, broken.get(invariant.id), rowsOf(invariant.id), isNew && isOpen);
-      })
-      // Broken promises come first.
-      .sort((one, other) => Number(other.matches(".bad")) - Number(one.matches(".bad")));
-    const others = rowsOf(undefined);
-    patch(root, [
-      heading(
-        app.t("rules.heading", { title: sheet.title }),
-        off > 0 ? app.t("rules.off", { count: off }) : app.t("rules.allOn"),
-      ),
-      ...promises,
-      others.length > 0
-        ? h(
-            "details",
-            {
-              class: "promise",
-              "data-key": "others",
-              open:
-                isNew &&
-                (app.run.hasSource || sheet.rules.some(({ id, protects }) => protects.length === 0 && changed.has(id))),
-            },
-            h(
-              "summary",
-              null,
-              icon("steps", 15),
-              h("span", null, app.t(app.run.hasSource ? "rules.ofText" : "rules.others")),
-            ),
-            h("ul", { class: "rule-list" }, others),
-          )
-        : null,
-      h(
-        "div",
-        { class: "promise-ways", "data-key": "ways" },
-        wayTo("explore", "search", "rules.another"),
-        wayTo("consistency", "check", "rules.consistency"),
-      ),
-    ]);
-  };
-
-  /** @param {string} tab @param {string} sign @param {Key} words */
-  function wayTo(tab, sign, words) {
-    doer.add(`to-${tab}`, () => app.panels.show(tab));
-    return h(
-      "button",
-      { type: "button", class: "edge with-icon", "data-do": `to-${tab}` },
-      icon(sign, 15),
-      app.t(words),
-    );
-  }
-
-  /**
-   * @param {Sheet["invariants"][number]} invariant
-   * @param {import("../../core/types.js").Check["violated"] | undefined} violated
-   * @param {HTMLElement[]} rows
-   * @param {boolean} isOpen
-   */
-  function promiseRow({ id, text }, violated, rows, isOpen) {
-    const also = app.run.sheet.rules.filter(({ protects }) => protects.indexOf(id) > 0);
-    if (violated) doer.add(`go-${id}`, () => app.playback.seek(app.run.frame.cursor.branch, violated.index));
-    return h(
-      "details",
-      { class: `promise${violated ? " bad" : ""}`, "data-key": `promise-${id}`, open: isOpen },
-      h(
-        "summary",
-        null,
-        icon(violated ? "cross" : "check", 15),
-        h("span", null, text, h("span", { class: "unseen" }, app.t(violated ? "timeline.violated" : "checks.holds"))),
-      ),
-      violated
-        ? h(
-            "p",
-            { class: "promise-why", "data-key": "why" },
-            violated.why,
-            " ",
-            h(
-              "button",
-              { type: "button", class: "link", "data-do": `go-${id}` },
-              app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) }),
-            ),
-          )
-        : null,
-      h("ul", { class: "rule-list", "data-key": "rules" }, rows),
-      also.length > 0
-        ? h(
-            "p",
-            { class: "quiet promise-also", "data-key": "also" },
-            app.t(rows.length > 0 ? "rules.also" : "rules.keptBy", {
-              names: also.map((rule) => plain(rule.id, app.run.sheet)).join(app.t("page.and")),
-            }),
-          )
-        : null,
-    );
-  }
-
-  /**
-   * @param {Rule} rule
-   * @param {{count: number, at: number[]} | undefined} wouldApply
-   */
-  function ruleRow(rule, wouldApply) {
-    const { rules, last } = app.run.frame;
-    const { on, offAt } = rules.find(({ id }) => id === rule.id) ?? { on: true, offAt: [] };
-    const [applied, missed] = [last.applied.includes(rule.id), last.missed.includes(rule.id)];
-    const key = `rule-${rule.id}`;
-    doer.add(key, () => app.run.act({ type: "rule", rule: rule.id, on: !on }));
-    const id = `rule-text-${rule.id}`;
-    return h(
-      "li",
-      { class: `rule${applied ? " lit" : ""}${missed ? " missed" : ""}${on ? "" : " off"}`, "data-key": key },
-      h(
-        "button",
-        {
-          type: "button",
-          role: "switch",
-          class: "switch",
-          "aria-checked": String(on),
-          "aria-labelledby": id,
-          "data-do": key,
-          title: app.t(on ? "rules.switchOff" : "rules.switchOn"),
-        },
-        h("span", { "aria-hidden": "true" }),
-      ),
-      h(
-        "div",
-        { class: "rule-body" },
-        applied ? h("span", { class: "tag lit", "data-key": "applied" }, app.t("rules.applied")) : null,
-        missed ? h("span", { class: "tag missed", "data-key": "missed" }, app.t("rules.missed")) : null,
-        !on ? h("span", { class: "tag off", "data-key": "off" }, app.t("rules.isOff")) : null,
-        offAt.length > 0
-          ? h("span", { class: "tag off", "data-key": "off-at" }, app.t("rules.offAt", { nodes: names(offAt) }))
-          : null,
-        h("p", { id, "data-key": "text" }, rule.text),
-        wouldApply ? h("p", { class: "rule-when", "data-key": "when" }, momentsOf(rule.id, wouldApply)) : null,
-        h(
-          "details",
-          { "data-key": "more" },
-          h(
-            "summary",
-            null,
-            rule.source,
-            rule.protects.length > 0
-              ? h(
-                  "span",
-                  null,
-                  ` · ${app.t("rules.protects", { what: rule.protects.map((id) => plain(id, app.run.sheet)).join(app.t("page.and")) })}`,
-                )
-              : null,
-          ),
-          h("p", null, h("b", null, app.t("rules.without")), rule.without),
-          nodeSwitches(rule.id, on, offAt),
-          rule.protects.map((invariant) =>
-            h(
-              "p",
-              { class: "quiet", "data-key": invariant },
-              h("b", null, plain(invariant, app.run.sheet)),
-              app.t("page.colon"),
-              app.run.sheet.invariants.find(({ id: other }) => other === invariant)?.text ?? "",
-            ),
-          ),
+  function update() {
+    const { sheet, frame, playground, hasSource } = app.run;
+    const invariants = invariantsOf(app);
+    const offCount = frame.rules.filter(({ on }) => !on).length;
+    const changed = frame.rules.filter(({ on, offAt }) => !on || offAt.length > 0).map(({ id }) => id);
+    const state = [sheet.id, changed, invariants.filter(({ violated }) => violated).map(({ id }) => id)].join(" ");
+    const isNew = state !== lastState;
+    lastState = state;
+    /** @type {Missed[]} */
+    const missed = playground.missed();
+    // A rule is listed under the first invariant that it protects.
+    const rulesOf = (/** @type {string | undefined} */ invariant) =>
+      sheet.rules.filter(({ protects }) => protects[0] === invariant);
+    const list = (/** @type {Rule[]} */ rules) =>
+      html`<ul class="rule-list">${rules.map((rule) =>
+        ruleRow(
+          rule,
+          missed.find((one) => one.rule === rule.id),
         ),
-      ),
-      findButton(rule.id, on),
+      )}</ul>`;
+    // Only the user folds a section.
+    const unfold = (/** @type {unknown} */ isWanted, /** @type {Rule[]} */ rules) =>
+      isNew && (isWanted || rules.some(({ id }) => changed.includes(id))) ? live(true) : noChange;
+
+    const section = (/** @type {import("./violation.js").Invariant} */ { id, text, violated }) => {
+      const rules = rulesOf(id);
+      const also = namesOf(sheet.rules.filter(({ protects }) => protects.indexOf(id) > 0).map((rule) => rule.id));
+      const since =
+        violated &&
+        link(app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) }), seek(violated.index));
+      return html`
+        <details class="promise${violated ? " bad" : ""}" .open=${unfold(violated || id === sheet.invariants[0].id, rules)}>
+          <summary>
+            ${icon(violated ? "cross" : "check", 15)}
+            <span>${text}<span class="unseen">${app.t(violated ? "timeline.violated" : "checks.holds")}</span></span>
+          </summary>
+          ${violated && html`<p class="promise-why">${violated.why} ${since}</p>`}
+          ${list(rules)}
+          ${also && html`<p class="quiet promise-also">${app.t(rules.length > 0 ? "rules.also" : "rules.keptBy", { names: also })}</p>`}
+        </details>`;
+    };
+    const others = rulesOf(undefined);
+    const otherSection = () => html`
+      <details class="promise" .open=${unfold(hasSource, others)}>
+        <summary>${icon("steps", 15)}<span>${app.t(hasSource ? "rules.ofText" : "rules.others")}</span></summary>
+        ${list(others)}
+      </details>`;
+    const look = "edge with-icon";
+    const view = html`
+      <div class="panel rules">
+        ${heading(app.t("rules.heading", { title: sheet.title }), offCount > 0 ? app.t("rules.off", { count: offCount }) : app.t("rules.allOn"))}
+        ${repeat(invariants, ({ id }) => id, section)}
+        ${others.length > 0 && otherSection()}
+        <div class="promise-ways">
+          ${button([icon("search", 15), app.t("rules.another")], () => app.panels.show("explore"), { look })}
+          ${button([icon("check", 15), app.t("rules.consistency")], () => app.panels.show("consistency"), { look })}
+        </div>
+      </div>`;
+    render(view, host);
+  }
+
+  /** @param {Rule} rule @param {Missed} [missed] */
+  function ruleRow({ id, text, source, protects, without }, missed) {
+    const { rules, last, nodes } = app.run.frame;
+    const { on, offAt } = rules.find((rule) => rule.id === id) ?? { on: true, offAt: [] };
+    const [isApplied, isMissed] = [last.applied.includes(id), last.missed.includes(id)];
+    const tag = (/** @type {string} */ look, /** @type {string} */ words) =>
+      html`<span class="tag ${look}">${words}</span>`;
+    const protectedText = (/** @type {string} */ invariant) =>
+      app.run.sheet.invariants.find((one) => one.id === invariant)?.text;
+    const more = details(
+      [source, protects.length > 0 && html`<span> · ${app.t("rules.protects", { what: namesOf(protects) })}</span>`],
+      html`
+        <p><b>${app.t("rules.without")}</b>${without}</p>
+        ${nodes.length <= NODES_MAX && nodeSwitches(id, on, offAt)}
+        ${protects.map((one) => quiet(html`<b>${namesOf([one])}</b>${app.t("page.colon")}${protectedText(one)}`))}`,
     );
+    const explore = app.t("rules.explore");
+    return html`
+      <li class="rule${isApplied ? " lit" : ""}${isMissed ? " missed" : ""}${on ? "" : " off"}" data-key="rule-${id}">
+        <button type="button" role="switch" class="switch" aria-checked=${String(on)} aria-labelledby="rule-text-${id}"
+          title=${switchWords(on)} @click=${() => app.run.act({ type: "rule", rule: id, on: !on })}>
+          <span aria-hidden="true"></span>
+        </button>
+        <div class="rule-body">
+          ${isApplied && tag("lit", app.t("rules.applied"))}
+          ${isMissed && tag("missed", app.t("rules.missed"))}
+          ${!on && tag("off", app.t("rules.isOff"))}
+          ${offAt.length > 0 && tag("off", app.t("rules.offAt", { nodes: offAt.map((node) => nodes[node]?.name).join(" ") }))}
+          <p id="rule-text-${id}">${text}</p>
+          ${missed && missedSteps(missed)}
+          ${more}
+        </div>
+        ${button(on ? icon("search") : explore, () => app.panels.show("explore", { without: id }), {
+          look: on ? "plain square find" : "edge find",
+          title: explore,
+          label: on && explore,
+        })}
+      </li>`;
   }
 
-  /**
-   * When a rule would have applied, each moment a way to it.
-   * @param {string} rule
-   * @param {{count: number, at: number[]}} wouldApply
-   */
-  function momentsOf(rule, { count, at }) {
-    const ways = at.flatMap((index, place) => {
-      const name = `missed-${rule}-${place}`;
-      doer.add(name, () => app.playback.seek(app.run.frame.cursor.branch, index));
-      return [
-        place > 0 ? app.t("page.and") : "",
-        h("button", { type: "button", class: "link", "data-do": name, "data-key": name }, String(index)),
-      ];
-    });
-    return [app.t(count > at.length ? "rules.wouldLast" : "rules.would", { count }), ...ways];
+  /** @param {Missed} missed */
+  function missedSteps({ count, at }) {
+    const links = joined(
+      at.map((index) => link(index, seek(index))),
+      app.t("page.and"),
+    );
+    return html`<p class="rule-when">${app.t(count > at.length ? "rules.wouldLast" : "rules.would", { count })}${links}</p>`;
   }
 
-  /** @param {number[]} places */
-  const names = (places) => places.map((place) => app.run.frame?.nodes[place]?.name ?? "").join(" ");
-
-  /**
-   * The rule at each node, as while a cluster is upgraded.
-   * @param {string} rule
-   * @param {boolean} on
-   * @param {number[]} offAt
-   */
+  /** A switch for each node, as during a rolling upgrade. @param {string} rule @param {boolean} on @param {number[]} offAt */
   function nodeSwitches(rule, on, offAt) {
-    const nodes = app.run.frame?.nodes ?? [];
-    if (nodes.length > NODES_MAX) return null;
-    return h(
-      "p",
-      { class: "rule-nodes", "data-key": "nodes" },
-      h("b", null, app.t("rules.keptAt")),
-      nodes.map(({ name }, node) => {
-        const [key, keeps] = [`rule-${rule}-${node}`, on && !offAt.includes(node)];
-        doer.add(key, () => app.run.act({ type: "rule", rule, on: !keeps, node }));
-        return h(
-          "button",
-          {
-            type: "button",
-            class: "edge",
-            "aria-pressed": String(keeps),
-            "data-key": key,
-            "data-do": key,
-            title: app.t(keeps ? "rules.switchOff" : "rules.switchOn"),
-          },
-          name,
-        );
-      }),
-    );
-  }
-
-  /** @param {string} rule @param {boolean} on */
-  function findButton(rule, on) {
-    const key = `find-${rule}`;
-    doer.add(key, () => {
-      app.panels.show("explore", { without: rule });
+    const switches = app.run.frame.nodes.map(({ name }, node) => {
+      const pressed = on && !offAt.includes(node);
+      return button(name, () => app.run.act({ type: "rule", rule, on: !pressed, node }), {
+        pressed,
+        title: switchWords(pressed),
+      });
     });
-    const words = app.t("rules.explore");
-    return h(
-      "button",
-      {
-        type: "button",
-        class: on ? "plain square find" : "edge find",
-        "data-key": key,
-        "data-do": key,
-        title: words,
-        "aria-label": on ? words : null,
-      },
-      on ? icon("search") : words,
-    );
+    return html`<p class="rule-nodes"><b>${app.t("rules.keptAt")}</b>${switches}</p>`;
   }
 
-  return { update: paced(app, render), destroy: () => root.remove() };
+  return { update };
 }

@@ -1,231 +1,164 @@
-// The card of a broken promise: what was promised, what happened, and the rule that would have kept it. It stays
-// until somebody answers, and is back whenever the run stands at that moment again. After the same run was played
-// with the rule on, it says so.
+// The card of a violation: the invariant, what happened, and the rule that would have prevented it. It stays until it
+// is dismissed, and returns whenever the run is at that step again. After the run has been replayed with the rule on,
+// it says that the invariant holds.
 
-import { fill, h, icon } from "../../lib/dom.js";
 import { fetchMore } from "../../core/engine.js";
-import { brokenPromise, toldClients } from "./violation.js";
+import { button, icon } from "../../ui/components.js";
+import { html, render } from "../../ui/html.js";
+import { lastViolation } from "./violation.js";
 
-/** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("./violation.js").Broken} Broken */
+/** @typedef {import("./violation.js").Violation} Violation */
 /**
- * This run with a rule on: its branch, and where the promise was broken before.
- * @typedef {{playground: unknown, branch: number, until: {index: number, nowMs: number}, broken: Broken,
+ * This run with a rule on: its branch, the step up to which it plays, and where the violation was.
+ * @typedef {{playground: unknown, branch: number, until: {index: number, nowMs: number}, violation: Violation,
  *   back: {branch: number, index: number}}} Replay
  */
 
-/** Panels that a broken promise closes; others may have brought it about, and go on telling. */
-const GIVE_WAY = ["inspector", "settings", "scenario"];
+/** The panels that a violation closes. The others may have caused it, and have more to say about it. */
+const CLOSED_PANELS = ["inspector", "settings", "scenario"];
+/** The card quotes the last results of at most this many clients. */
+const CLIENTS_MAX = 2;
 
-/**
- * @param {HTMLElement} host
- * @param {App} app
- */
+/** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
 export function createCard(host, app) {
-  /** The moment that somebody has answered, and the one that is shown. */
-  let answered = "",
-    shown = "";
+  /** The step at which the card was dismissed. */
+  let dismissed = "";
+  /** What is shown. Showing a card also sets the headline and closes panels, so it is done once. */
+  let shown = "";
   /** @type {Replay | null} */
   let replay = null;
   host.setAttribute("role", "region");
 
-  const present = () => {
-    const { branch, index } = app.run.frame.cursor;
-    return `${branch} ${index}`;
-  };
+  const step = () => `${app.run.frame.cursor.branch} ${app.run.frame.cursor.index}`;
   const isReplayed = () => {
     if (replay === null || app.run.playground !== replay.playground) return false;
     const { branch, index, length, nowMs } = app.run.frame.cursor;
     const { until } = replay;
-    // By time another number of actions may lead to the same moment.
+    // In a timed run another number of actions may lead to the same time.
     return branch === replay.branch && (app.run.byHand ? index >= Math.min(until.index, length) : nowMs >= until.nowMs);
   };
 
   function update() {
-    const here = present();
-    if (answered !== here) answered = "";
-    const isBroken = app.run.frame.last.violated.length > 0 && app.lesson.revealedUntil === Infinity;
-    const what = app.playback.playing || answered === here ? "" : isBroken ? "broken" : isReplayed() ? "kept" : "";
-    const key = what && `${what} ${here} ${app.language}`;
+    if (dismissed !== step()) dismissed = "";
+    const isViolated = app.run.frame.last.violated.length > 0 && app.lesson.revealedUntil === Infinity;
+    const kind = app.playback.playing || dismissed ? "" : isViolated ? "violated" : isReplayed() ? "holds" : "";
+    const key = kind && `${kind} ${step()} ${app.language}`;
     if (key === shown) return;
     shown = key;
-    host.hidden = what === "";
-    if (what === "broken") showBroken();
-    else if (what === "kept" && replay) showKept(replay);
-    else tell("");
+    host.hidden = kind === "";
+    if (kind === "violated") showViolation(lastViolation(app));
+    else if (kind === "holds" && replay) showHolds(replay);
+    else app.run.setHeadline(null);
   }
 
-  /** @param {string} words in the place of the sentence @param {"bad" | "ok"} [mood] */
-  function tell(words, mood) {
-    app.run.setHeadline(mood ? { words, mood } : null);
-  }
-
-  function answer() {
-    answered = present();
+  /** @param {boolean} plays whether the run continues */
+  function dismiss(plays) {
+    dismissed = step();
     update();
+    if (plays) app.playback.play();
   }
 
-  function showBroken() {
-    const broken = brokenPromise(app);
-    // The form of the action that broke it makes room.
-    if (GIVE_WAY.includes(app.panels.current)) app.panels.show("");
-    tell(app.t("card.broken", { why: broken.why }), "bad");
+  /** @param {import("../../locale/keys.js").Key} key @param {string} look @param {() => void} onclick @param {string} [iconName] */
+  const action = (key, look, onclick, iconName) =>
+    button([iconName && icon(iconName), app.t(key)], onclick, { look: iconName ? `${look} with-icon` : look });
+  const open = (/** @type {string} */ panel) => () => app.panels.show(panel);
+
+  /** @param {Violation} violation */
+  function showViolation(violation) {
+    const { invariant, why, rule, prevention, formulas } = violation;
+    if (CLOSED_PANELS.includes(app.panels.current)) app.panels.show("");
+    app.run.setHeadline({ words: app.t("card.broken", { why }), mood: "bad" });
     host.className = "card";
     host.setAttribute("aria-label", app.t("card.label"));
-    const { rule, prevention, formulas } = broken;
-    const told = toldClients(app);
-    fill(
-      host,
-      h(
-        "dl",
-        null,
-        h("dt", null, app.t("card.promised")),
-        h("dd", { class: "quote" }, broken.promise),
-        h("dt", null, app.t("card.happened")),
-        h("dd", null, broken.why, told ? h("small", null, told) : null),
-        h("dt", null, app.t(rule ? "card.ruleOff" : "card.noRule")),
-        rule
-          ? h(
-              "dd",
-              { class: "card-rule" },
-              h("span", { class: "card-switch", "aria-hidden": "true" }),
-              h("div", null, rule.text, h("small", null, whenWords(prevention))),
-            )
-          : h(
-              "dd",
-              null,
-              formulas.length > 0
-                ? formulas.map(({ filled, meaning }) =>
-                    h("p", null, h("b", null, filled), app.t("page.colon"), meaning),
-                  )
-                : app.t(app.run.hasSource ? "card.allOnText" : "card.allOn"),
-            ),
-      ),
-      h(
-        "div",
-        { class: "card-ways" },
-        rule && prevention
-          ? way("replay", "restart", "primary", () => playAgain(broken))
-          : formulas.length > 0
-            ? way("settings", "timer", "primary", () => app.panels.show("settings"))
-            : null,
-        way("shortest", "search", "edge", () => {
-          app.panels.show("explore", { without: rule?.id ?? "", start: true });
-        }),
-        app.run.hasSource ? way("protocol", "command", "edge", () => app.panels.show("protocol")) : null,
-      ),
-      h(
-        "div",
-        { class: "card-end" },
-        way("goOn", "", "plain", () => {
-          answer();
-          app.playback.play();
-        }),
-        way("share", "", "plain", () => app.panels.show("share")),
-      ),
+    const results = app.run.frame.clients
+      .flatMap(({ name, last }) =>
+        last?.outcome ? app.t("card.told", { name, text: last.text, outcome: last.outcome }) : [],
+      )
+      .slice(0, CLIENTS_MAX)
+      .join(" ");
+    const when =
+      prevention &&
+      (prevention.at === null
+        ? app.t("card.atCrash", { index: prevention.from + 1 })
+        : app.t("card.wouldApply", { index: prevention.at }));
+    const failing = formulas.map(
+      ({ filled, meaning }) => html`<p><b>${filled}</b>${app.t("page.colon")}${meaning}</p>`,
     );
+    const cause = rule
+      ? html`
+          <dd class="card-rule">
+            <span class="card-switch" aria-hidden="true"></span><div>${rule.text}<small>${when}</small></div>
+          </dd>`
+      : html`<dd>${failing.length > 0 ? failing : app.t(app.run.hasSource ? "card.allOnText" : "card.allOn")}</dd>`;
+    const view = html`
+      <dl>
+        <dt>${app.t("card.promised")}</dt><dd class="quote">${invariant}</dd>
+        <dt>${app.t("card.happened")}</dt><dd>${why}${results && html`<small>${results}</small>`}</dd>
+        <dt>${app.t(rule ? "card.ruleOff" : "card.noRule")}</dt>${cause}
+      </dl>
+      <div class="card-ways">
+        ${rule && prevention && action("card.replay", "primary", () => replayWithRule(violation, prevention), "restart")}
+        ${failing.length > 0 && action("card.settings", "primary", open("settings"), "timer")}
+        ${action("card.shortest", "edge", () => app.panels.show("explore", { without: rule?.id ?? "", start: true }), "search")}
+        ${app.run.hasSource && action("card.protocol", "edge", open("protocol"), "command")}
+      </div>
+      <div class="card-end">
+        ${action("card.goOn", "plain", () => dismiss(true))}${action("card.share", "plain", open("share"))}
+      </div>`;
+    render(view, host);
   }
 
-  /** @param {Broken["prevention"]} prevention */
-  function whenWords(prevention) {
-    if (!prevention) return "";
-    return prevention.at === null
-      ? app.t("card.atCrash", { index: prevention.from + 1 })
-      : app.t("card.wouldApply", { index: prevention.at });
-  }
-
-  /** @param {Replay} again */
-  function showKept({ broken, back }) {
-    tell(app.t("card.kept"), "ok");
+  /** @param {Replay} replayed */
+  function showHolds({ violation: { invariant, why, rule, prevention }, back }) {
+    app.run.setHeadline({ words: app.t("card.kept"), mood: "ok" });
     host.className = "card kept";
     host.setAttribute("aria-label", app.t("card.keptLabel"));
-    fill(
-      host,
-      // A lesson's sentence stands where it is said else.
-      app.lesson.id ? h("p", null, h("b", null, app.t("card.kept"))) : null,
-      h(
-        "dl",
-        null,
-        h("dt", null, app.t("card.promised")),
-        h("dd", { class: "quote" }, icon("check", 18), broken.promise),
-        h("dt", null, app.t("card.before")),
-        h("dd", null, broken.why),
-        h("dt", null, app.t("card.ruleOn", { index: (broken.prevention?.from ?? 0) + 1 })),
-        h(
-          "dd",
-          { class: "card-rule" },
-          h("span", { class: "card-switch on", "aria-hidden": "true" }),
-          h("div", null, broken.rule?.text ?? ""),
-        ),
-      ),
-      h(
-        "div",
-        { class: "card-ways" },
-        way("goOnKept", "play", "primary", () => {
-          replay = null;
-          answer();
-          app.playback.play();
-        }),
-        way("back", "step-back", "edge", () => app.playback.seek(back.branch, back.index)),
-      ),
-      h(
-        "div",
-        { class: "card-end" },
-        way("close", "", "plain", () => {
-          replay = null;
-          answer();
-        }),
-        way("share", "", "plain", () => app.panels.show("share")),
-      ),
-    );
+    const finish = (/** @type {boolean} */ plays) => () => {
+      replay = null;
+      dismiss(plays);
+    };
+    // A lesson's text takes the place of the headline.
+    const view = html`
+      ${app.lesson.id && html`<p><b>${app.t("card.kept")}</b></p>`}
+      <dl>
+        <dt>${app.t("card.promised")}</dt><dd class="quote">${icon("check", 18)}${invariant}</dd>
+        <dt>${app.t("card.before")}</dt><dd>${why}</dd>
+        <dt>${app.t("card.ruleOn", { index: (prevention?.from ?? 0) + 1 })}</dt>
+        <dd class="card-rule"><span class="card-switch on" aria-hidden="true"></span><div>${rule?.text}</div></dd>
+      </dl>
+      <div class="card-ways">
+        ${action("card.goOnKept", "primary", finish(true), "play")}
+        ${action("card.back", "edge", () => app.playback.seek(back.branch, back.index), "step-back")}
+      </div>
+      <div class="card-end">
+        ${action("card.close", "plain", finish(false))}${action("card.share", "plain", open("share"))}
+      </div>`;
+    render(view, host);
   }
 
-  /**
-   * @param {string} name of its words, too
-   * @param {string} sign
-   * @param {string} className
-   * @param {() => void} onclick
-   */
-  function way(name, sign, className, onclick) {
-    return h(
-      "button",
-      { type: "button", class: `${className}${sign ? " with-icon" : ""}`, "data-card": name, onclick },
-      sign ? icon(sign) : null,
-      app.t(`card.${name}`),
-    );
-  }
-
-  /** Plays the same run with the rule on, as a branch of its own. @param {Broken} broken */
-  function playAgain(broken) {
-    const { rule, prevention } = broken;
+  /** Plays the same run with the rule on, as a new branch. @param {Violation} violation @param {import("./violation.js").Prevention} prevention */
+  function replayWithRule(violation, { rule, from }) {
     const { branch, index, nowMs } = app.run.frame.cursor;
-    if (!rule || !prevention) return;
     app.guard(() => {
-      app.run.playground.replayWith(rule.id, prevention.from);
+      app.run.playground.replayWith(rule, from);
       app.undo.push(() => app.playback.seek(branch, index), app.run.isModified);
       app.run.markModified();
       app.playback.jump();
-      // The rule was switched on by an action of its own.
-      replay = {
-        playground: app.run.playground,
-        branch: app.run.frame.cursor.branch,
-        until: { index: index + 1, nowMs },
-        broken,
-        back: { branch, index },
-      };
+      // Switching the rule on is one more action.
+      const until = { index: index + 1, nowMs };
+      const { playground, frame } = app.run;
+      replay = { playground, branch: frame.cursor.branch, until, violation, back: { branch, index } };
       app.playback.play();
     });
   }
 
-  app.on("change", update);
-  app.on("play", update);
-  app.on("language", update);
+  app.on(["change", "play", "language"], update);
   app.on("refresh", ({ kind }) => {
     if (kind === "play" && isReplayed()) app.playback.pause();
   });
   app.on("open", () => {
     replay = null;
-    answered = "";
+    dismissed = "";
   });
   fetchMore().then(update, update);
 }

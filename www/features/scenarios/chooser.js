@@ -1,209 +1,156 @@
-// The chooser of scenarios: a search over all of them by what people say, and one group for each protocol and
-// each subject, of which the present one stands open.
+// The chooser of scenarios: a search over all of them, the user's saved runs, and one group for each protocol and each
+// subject, of which the present one is unfolded.
 
-import { closePopover, openPanel, standBelow } from "../../ui/popover.js";
-import { isCoreError, withRetry } from "../../core/errors.js";
-import { fill, h, icon } from "../../lib/dom.js";
 import { scenarioList } from "../../core/engine.js";
-import { finder } from "./finder.js";
+import { isCoreError, withRetry } from "../../core/errors.js";
 import { termTable } from "../../core/search-terms.js";
-import { ownRuns } from "./saved-list.js";
+import { details, icon, withValue } from "../../ui/components.js";
+import { html, render } from "../../ui/html.js";
+import { closePopover, moveFocus, note, openPanel, standBelow } from "../../ui/popover.js";
+import { finder } from "./finder.js";
 
-/** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").ScenarioEntry} ScenarioEntry */
-/** @typedef {import("../../core/search-terms.js").Subject} Subject */
+/** @typedef {import("../../ui/html.js").Content} Content */
 /** @typedef {{title: string, runs: ScenarioEntry[], isOpen: boolean}} Group */
-/** @typedef {(run: () => Promise<unknown>) => () => void} Guard */
+
+/** Saved runs beyond this number are folded away. */
+const SAVED_SHOWN = 3;
 
 /**
- * @param {App} app
- * @param {HTMLElement} button
+ * @param {import("../../run/app.js").App} app
+ * @param {HTMLElement} opener
  * @param {(error: import("../../core/types.js").CoreError) => void} onError
  * @param {() => unknown} openCourse
  */
-export async function openChooser(app, button, onError, openCourse) {
-  /** @type {Guard} */
-  const guarded = (run) => async () => {
-    closePopover();
-    try {
-      await run();
-    } catch (error) {
-      if (isCoreError(error)) onError(error);
-      else app.fail(error);
-    }
-  };
-  /** @type {ScenarioEntry[]} */
-  let entries;
-  /** @type {ReturnType<typeof finder>} */
-  let find;
-  /** @type {Subject[]} */
-  let subjects;
-  try {
-    // Without the table runs are found by their own words.
-    const [list, table] = await Promise.all([scenarioList(), termTable().catch(() => ({ terms: [], subjects: [] }))]);
-    entries = list;
-    subjects = table.subjects;
-    find = finder(list, table.terms, (name) => app.say(name));
-  } catch (error) {
-    app.fail(withRetry(error, () => openChooser(app, button, onError, openCourse)));
-    return;
-  }
-  const list = h("div", { class: "chooser-list" });
-  const search = /** @type {HTMLInputElement} */ (
-    h("input", {
-      type: "text",
-      class: "chooser-search",
-      enterkeyhint: "go",
-      autocomplete: "off",
-      spellcheck: "false",
-      data: { first: "" },
-      placeholder: app.t("header.search"),
-      "aria-label": app.t("header.search"),
-    })
+export async function openChooser(app, opener, onError, openCourse) {
+  // Without the table, scenarios are found by their own words.
+  const table = termTable().catch(() => ({ terms: [], subjects: [] }));
+  const entries = await scenarioList().catch((error) =>
+    app.fail(withRetry(error, () => openChooser(app, opener, onError, openCourse))),
   );
-  const found = h("p", { class: "pop-note", role: "status" });
-  const show = () => {
-    const isSearch = search.value.trim() !== "";
-    const matches = isSearch ? find(search.value) : entries;
-    fill(
-      list,
-      isSearch ? null : courseEntry(app, openCourse),
-      ...(isSearch ? [] : ownRuns(app, guarded)),
-      ...(isSearch
-        ? matches.map((entry) => entryButton(app, entry, guarded, true))
-        : groups(app, matches, subjects, guarded)),
-      matches.length === 0
-        ? h("p", { class: "pop-note" }, app.t(isSearch ? "header.noneFound" : "header.noScenarios"))
-        : null,
-    );
-    found.textContent = isSearch ? app.t("header.found", { count: matches.length }) : "";
-  };
-  show();
-  search.addEventListener("input", show);
-  const panel = openPanel(
-    button.getBoundingClientRect(),
-    { title: app.t("header.choose"), className: "pop-chooser" },
-    search,
-    found,
-    list,
-  );
-  panel.addEventListener("keydown", (event) => walk(event, panel, search));
-  standBelow(panel, button);
-  const present = /** @type {HTMLElement | null} */ (list.querySelector("[aria-current]"));
-  present?.scrollIntoView({ block: "nearest" });
-  // On a touch screen a keyboard would cover half of the list.
-  if (matchMedia("(pointer: coarse)").matches) present?.focus({ preventScroll: true });
-}
+  if (!entries) return;
+  const { terms, subjects } = await table;
+  const find = finder(entries, terms, (name) => app.say(name));
+  let query = "";
 
-/**
- * @param {App} app
- * @param {() => unknown} openCourse
- */
-function courseEntry(app, openCourse) {
-  return h(
-    "button",
-    {
-      type: "button",
-      class: "scenario-entry",
-      onclick: () => {
-        closePopover();
-        void openCourse();
-      },
-    },
-    h("b", null, icon("steps", 14), app.t("header.course")),
-    h("span", null, app.t("header.courseHint")),
-  );
-}
-
-/**
- * @param {App} app
- * @param {ScenarioEntry[]} entries
- * @param {Subject[]} subjects
- * @param {Guard} guarded
- */
-function groups(app, entries, subjects, guarded) {
-  const bySubject = subjects.map(({ title, runs }) => ({
-    title: app.words(title),
-    runs: runs.flatMap((id) => entries.find((entry) => entry.id === id) ?? []),
-    isOpen: runs.includes(app.run.scenarioId ?? ""),
-  }));
-  const isInSubject = bySubject.some(({ isOpen }) => isOpen);
-  const rest = entries.filter(({ id }) => !subjects.some(({ runs }) => runs.includes(id)));
-  const byProtocol = [...new Set(rest.map(({ protocol }) => protocol))].map((protocol) => {
-    const runs = rest.filter((entry) => entry.protocol === protocol);
-    return {
-      title: app.say(runs[0].protocolTitle),
-      runs,
-      isOpen: !isInSubject && protocol === app.run.about?.protocol,
+  /** @param {Content} title @param {string} about @param {() => unknown} open @param {boolean} [isCurrent] @param {string} [look] */
+  function entry(title, about, open, isCurrent, look = "scenario-entry") {
+    const onclick = async () => {
+      closePopover();
+      try {
+        await open();
+      } catch (error) {
+        if (isCoreError(error)) onError(error);
+        else app.fail(error);
+      }
     };
-  });
-  const section = (/** @type {string} */ heading, /** @type {Group[]} */ all) => [
-    all.length > 0 ? h("p", { class: "pop-note" }, heading) : null,
-    ...all.sort((one, two) => Number(two.isOpen) - Number(one.isOpen)).map((one) => group(app, one, guarded)),
-  ];
-  const sections = [section(app.t("header.byProtocol"), byProtocol), section(app.t("header.bySubject"), bySubject)];
-  // The present group stands first: the next scenario is mostly one of its own.
-  return (isInSubject ? sections.reverse() : sections).flat();
-}
+    return html`
+      <button type="button" class=${look} aria-current=${isCurrent} @click=${onclick}>
+        <b>${title}</b><span>${about}</span>
+      </button>`;
+  }
 
-/**
- * @param {App} app
- * @param {Group} group
- * @param {Guard} guarded
- */
-function group(app, { title, runs, isOpen }, guarded) {
-  return h(
-    "details",
-    { class: "chooser-group", open: isOpen },
-    h("summary", null, icon("chevron", 12), h("b", null, title), h("span", { class: "count" }, runs.length)),
-    h(
-      "div",
-      { class: "chooser-entries" },
-      runs.map((entry) => entryButton(app, entry, guarded, false)),
-    ),
+  /** A search result names its protocol. @param {ScenarioEntry} scenario */
+  function scenarioEntry({ id, title, about, protocolTitle }) {
+    const words = (query && `${app.say(protocolTitle)} · `) + app.words(about);
+    return entry(app.words(title), words, () => app.run.openScenario(id), id === app.run.scenarioId);
+  }
+
+  /** @param {Content} summary @param {Content} content @param {boolean} [open] */
+  const fold = (summary, content, open) =>
+    details([icon("chevron", 12), summary], content, { look: "chooser-group", open });
+
+  function savedRuns() {
+    const all = app.savedRuns.list().map((run) => {
+      const title = [icon("history", 14), app.words(run.title) || app.t("header.untitled")];
+      const date = new Date(run.savedAt).toLocaleString(app.language, { dateStyle: "medium", timeStyle: "short" });
+      return entry(
+        title,
+        date,
+        () => app.savedRuns.restore(run),
+        app.savedRuns.name === run.name,
+        "scenario-entry own-run",
+      );
+    });
+    const rest = all.slice(SAVED_SHOWN);
+    return [
+      all.length > 0 && html`<div class="menu-heading">${app.t("header.yours")}</div>`,
+      all.slice(0, SAVED_SHOWN),
+      rest.length > 0 && fold(app.t("header.yoursMore", { count: rest.length }), rest),
+    ];
+  }
+
+  const groups = () => {
+    const bySubject = subjects.map(({ title, runs }) => ({
+      title: app.words(title),
+      runs: runs.flatMap((id) => entries.find((entry) => entry.id === id) ?? []),
+      isOpen: runs.includes(app.run.scenarioId ?? ""),
+    }));
+    const isInSubject = bySubject.some(({ isOpen }) => isOpen);
+    const rest = entries.filter(({ id }) => !subjects.some(({ runs }) => runs.includes(id)));
+    const byProtocol = [...new Set(rest.map(({ protocol }) => protocol))].map((protocol) => {
+      const runs = rest.filter((entry) => entry.protocol === protocol);
+      return {
+        title: app.say(runs[0].protocolTitle),
+        runs,
+        isOpen: !isInSubject && protocol === app.run.about?.protocol,
+      };
+    });
+    const group = (/** @type {Group} */ { title, runs, isOpen }) =>
+      fold(
+        html`<b>${title}</b><span class="count">${runs.length}</span>`,
+        html`<div class="chooser-entries">${runs.map(scenarioEntry)}</div>`,
+        isOpen,
+      );
+    const section = (/** @type {string} */ heading, /** @type {Group[]} */ all) => [
+      all.length > 0 && note(heading),
+      all.sort((one, other) => Number(other.isOpen) - Number(one.isOpen)).map(group),
+    ];
+    const sections = [section(app.t("header.byProtocol"), byProtocol), section(app.t("header.bySubject"), bySubject)];
+    // The present group comes first: the next scenario is usually one of its own.
+    return isInSubject ? sections.reverse() : sections;
+  };
+
+  const view = () => {
+    const matches = query ? find(query) : entries;
+    const list = query
+      ? matches.map(scenarioEntry)
+      : [
+          entry([icon("steps", 14), app.t("header.course")], app.t("header.courseHint"), openCourse),
+          savedRuns(),
+          groups(),
+        ];
+    return html`
+      <input type="text" class="chooser-search" enterkeyhint="go" autocomplete="off" spellcheck="false" data-first
+        placeholder=${app.t("header.search")} aria-label=${app.t("header.search")} @input=${withValue(search)}>
+      <p class="pop-note" role="status">${query && app.t("header.found", { count: matches.length })}</p>
+      <div class="chooser-list">
+        ${list}
+        ${matches.length === 0 && note(app.t(query ? "header.noneFound" : "header.noScenarios"))}
+      </div>`;
+  };
+
+  /** @param {string} text */
+  function search(text) {
+    query = text.trim();
+    render(view(), panel);
+  }
+
+  const panel = openPanel(
+    opener.getBoundingClientRect(),
+    { title: app.t("header.choose"), className: "pop-chooser" },
+    view(),
   );
-}
-
-/**
- * @param {App} app
- * @param {ScenarioEntry} entry
- * @param {Guard} guarded
- * @param {boolean} isAlone whether it must say itself which protocol it is about
- */
-function entryButton(app, entry, guarded, isAlone) {
-  return h(
-    "button",
-    {
-      type: "button",
-      class: "scenario-entry",
-      "aria-current": entry.id === app.run.scenarioId ? "true" : undefined,
-      onclick: guarded(() => app.run.openScenario(entry.id)),
-    },
-    h("b", null, app.words(entry.title)),
-    h("span", null, isAlone ? `${app.say(entry.protocolTitle)} · ` : "", app.words(entry.about)),
-  );
-}
-
-/**
- * Arrows walk what can be seen; Enter in the search opens the first that it found.
- * @param {KeyboardEvent} event
- * @param {HTMLElement} panel
- * @param {HTMLInputElement} search
- */
-function walk(event, panel, search) {
-  if (event.isComposing) return;
-  if (event.key === "Enter" && event.target === search) {
-    if (search.value.trim() === "") return;
+  panel.addEventListener("keydown", (event) => {
+    if (event.isComposing) return;
+    if (event.key !== "Enter") return moveFocus(event, panel, "input, summary, .scenario-entry");
+    if (!query || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();
     /** @type {HTMLElement | null} */ (panel.querySelector(".scenario-entry"))?.click();
-    return;
-  }
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (!step) return;
-  const stops = /** @type {HTMLElement[]} */ ([...panel.querySelectorAll("input, summary, .scenario-entry")]).filter(
-    (stop) => stop.checkVisibility(),
-  );
-  const at = stops.indexOf(/** @type {HTMLElement} */ (document.activeElement));
-  event.preventDefault();
-  stops[Math.max(0, Math.min(stops.length - 1, at + step))]?.focus();
+  });
+  standBelow(panel, opener);
+  const current = /** @type {HTMLElement | null} */ (panel.querySelector("[aria-current]"));
+  current?.scrollIntoView({ block: "nearest" });
+  // On a touch screen the keyboard would cover half of the list.
+  if (matchMedia("(pointer: coarse)").matches) current?.focus({ preventScroll: true });
 }

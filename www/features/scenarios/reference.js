@@ -1,7 +1,8 @@
 // A short reference of the scenario language, to unfold below the editor. The code is the same in
 // all languages; what it means comes from the locale files.
 
-import { h } from "../../lib/dom.js";
+import { details, quiet } from "../../ui/components.js";
+import { html } from "../../ui/html.js";
 
 /** The key of the explanation, then the lines it explains. @type {[string, string[]][]} */
 const HEADER = [
@@ -54,63 +55,33 @@ const EXPECTATIONS = [
 
 /** @param {import("../../run/app.js").App} app */
 export function reference(app) {
-  const list = (/** @type {string} */ key, /** @type {[string, string[]][]} */ entries) => [
-    h("h4", null, app.t(`reference.${key}`)),
-    h(
-      "dl",
-      null,
-      entries
-        .map(([name, lines]) => [
-          h(
-            "dt",
-            null,
-            lines.map((line) => h("code", null, line)),
-          ),
-          h("dd", null, app.t(`reference.${key}.${name}`)),
-        ])
-        .flat(),
+  const codes = (/** @type {string[]} */ lines) => lines.map((line) => html`<code>${line}</code>`);
+  /** @param {"header" | "step" | "expect"} section @param {[string, string[]][]} entries */
+  const syntax = (section, entries) => html`
+    <h4>${app.t(`reference.${section}`)}</h4>
+    <dl>
+      ${entries.map(([name, lines]) => html`<dt>${codes(lines)}</dt><dd>${app.t(`reference.${section}.${name}`)}</dd>`)}
+    </dl>`;
+  /** @param {"kinds" | "timers" | "rules" | "invariants" | "settings"} section @param {string[]} names */
+  const vocabulary = (section, names) =>
+    names.length > 0 && html`<h4>${app.t(`reference.${section}`)}</h4><p class="words">${codes(names)}</p>`;
+  const { sheet } = app.run;
+  const content = [
+    quiet(app.t("reference.intro")),
+    syntax("header", HEADER),
+    syntax("step", STEPS),
+    syntax("expect", EXPECTATIONS),
+    vocabulary("kinds", ["Request", "Reply", ...sheet.messages.map(({ name }) => name)]),
+    vocabulary(
+      "timers",
+      sheet.timers.map(({ name }) => name),
+    ),
+    /** @type {const} */ (["rules", "invariants", "settings"]).map((section) =>
+      vocabulary(
+        section,
+        sheet[section].map(({ id }) => id),
+      ),
     ),
   ];
-  const { sheet } = app.run;
-  const words = (/** @type {string} */ title, /** @type {string[]} */ names) =>
-    names.length === 0
-      ? []
-      : [
-          h("h4", null, title),
-          h(
-            "p",
-            { class: "words" },
-            names.map((name) => h("code", null, name)),
-          ),
-        ];
-  return h(
-    "details",
-    { class: "reference" },
-    h("summary", null, app.t("reference.title")),
-    h("p", { class: "quiet" }, app.t("reference.intro")),
-    list("header", HEADER),
-    list("step", STEPS),
-    list("expect", EXPECTATIONS),
-    sheet
-      ? [
-          ...words(app.t("reference.kinds"), ["Request", "Reply", ...sheet.messages.map(({ name }) => name)]),
-          ...words(
-            app.t("reference.timers"),
-            sheet.timers.map(({ name }) => name),
-          ),
-          ...words(
-            app.t("reference.rules"),
-            sheet.rules.map(({ id }) => id),
-          ),
-          ...words(
-            app.t("reference.invariants"),
-            sheet.invariants.map(({ id }) => id),
-          ),
-          ...words(
-            app.t("reference.settings"),
-            sheet.settings.map(({ id }) => id),
-          ),
-        ]
-      : [],
-  );
+  return details(app.t("reference.title"), content, { look: "reference" });
 }

@@ -1,161 +1,92 @@
-// The scenario as text: to read, to change, to apply. What somebody writes is never overwritten,
-// whatever the run does meanwhile.
+// The scenario as text, to read, change and apply. What the user has typed is never overwritten, whatever the run does.
 
-import { fill, h } from "../../lib/dom.js";
-import { Editor } from "./text-area.js";
+import { h } from "../../lib/dom.js";
+import { CodeEditor } from "../../ui/code-editor.js";
+import { button, buttons, link } from "../../ui/components.js";
+import { guard, html, render } from "../../ui/html.js";
+import { keymap } from "../../vendor/codemirror.js";
 import { reference } from "./reference.js";
 
-/** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../core/types.js").CoreError} CoreError */
-
-/**
- * Drafts outlive the panel, which may be taken down when another tab is shown.
- * @type {WeakMap<App, { base: string, draft: string, error: CoreError | null }>}
- */
-const drafts = new WeakMap();
-
-/** @param {unknown} error @returns {CoreError} */
-function asCoreError(error) {
-  if (typeof error === "object" && error !== null && "message" in error) return /** @type {CoreError} */ (error);
-  return { kind: "text", code: "unknown", message: String(error) };
-}
-
-/**
- * @param {HTMLElement} host
- * @param {App} app
- * @returns {{ update(): void, destroy(): void }}
- */
+/** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
 export function create(host, app) {
-  const kept = drafts.get(app);
-  let base = kept?.base ?? "";
-  /** @type {CoreError | null} */
-  let error = kept?.error ?? null;
-  let applying = false;
-  let language = "";
+  /** The text of the open run, which the editor's is compared with. */
+  let base = "";
+  /** @type {{message: string, at: import("../../ui/code-editor.js").Problem | null} | null} */
+  let error = null;
+  let isApplying = false;
+  const editorHost = h("div", { class: "editor" });
+  const editor = new CodeEditor(editorHost, show, keymap.of([{ key: "Mod-Enter", run: () => Boolean(apply()) }]));
 
-  const editor = new Editor({ label: app.t("scenario.editor"), onInput: () => show(), onApply: apply });
-  const message = h("div", { class: "editor-message", role: "alert" });
-  const applyButton = h("button", { type: "button", class: "strong", onclick: apply });
-  const revertButton = h("button", { type: "button", class: "edge", onclick: revert });
-  const loadButton = h("button", { type: "button", class: "edge", onclick: load });
-  const state = h("p", { class: "quiet", role: "status" });
-  const help = h("div", null);
-  const root = h(
-    "div",
-    { class: "panel scenario" },
-    h("div", { class: "buttons" }, applyButton, revertButton, loadButton),
-    state,
-    message,
-    editor.root,
-    help,
-  );
-  host.append(root);
-
-  const off = app.on("open", onOpen);
-  if (kept) editor.text = kept.draft;
-  else if (app.run.playground) setBase(presentText());
-  show();
-
-  /** The opened text: a shipped scenario as its author wrote it, anything else as the core prints it. */
-  function presentText() {
-    return app.run.scenarioId === null ? app.run.playground.text() : app.run.scenarioText;
-  }
-
-  /** @param {string} text */
-  function setBase(text) {
+  /** @param {string} text @param {boolean} [canUndo] */
+  function reset(text, canUndo) {
     base = text;
-    editor.text = text;
     error = null;
+    editor.setText(text, canUndo);
+    editor.mark(null);
+    show();
   }
 
+  /** Takes the open run's text, unless the user has changed the former: a built-in scenario's as its author wrote it. */
   function onOpen() {
-    if (applying) return;
-    // Another scenario was opened from elsewhere: its text comes in, unless that would cost work.
-    const text = presentText();
-    if (editor.text === base) setBase(text);
-    else base = text;
+    if (isApplying) return;
+    const text = app.run.scenarioId === null ? app.run.playground.text() : app.run.scenarioText;
+    if (editor.text === base) return reset(text);
+    base = text;
     show();
   }
 
   async function apply() {
     const { text } = editor;
-    applying = true;
+    isApplying = true;
     try {
       await app.run.openText(text);
       base = text;
       error = null;
       app.toast(app.t("scenario.applied"));
     } catch (thrown) {
-      error = asCoreError(thrown);
-    } finally {
-      applying = false;
+      const { message = String(thrown), line, column } = Object(thrown);
+      error = { message, at: line ? { line, column: column ?? 1 } : null };
+      if (error.at) editor.scrollTo(error.at);
     }
+    isApplying = false;
+    editor.mark(error?.at ?? null);
     show();
   }
 
-  function revert() {
-    setBase(base);
-    show();
-  }
-
+  /** Takes the run as it is now. Undo brings back what the user had typed. */
   function load() {
-    const text = app.run.playground.text();
-    const former = editor.text;
-    if (former !== base && former !== text) {
-      // The undo of the text field itself brings the former text back.
-      editor.area.focus();
-      editor.area.select();
-      if (!document.execCommand("insertText", false, text)) editor.text = text;
-    }
-    setBase(text);
-    show();
+    const isChanged = editor.text !== base;
+    reset(app.run.playground.text(), isChanged);
+    if (isChanged) editor.view.focus();
   }
 
   function show() {
-    drafts.set(app, { base, draft: editor.text, error });
     const isChanged = editor.text !== base;
-    revertButton.disabled = !isChanged;
-    state.textContent = app.t(isChanged ? "scenario.changed" : "scenario.unchanged");
-    editor.markWrong(error?.line ? { line: error.line, column: error.column ?? 1 } : null);
-    showError();
-    if (language === app.language) return;
-    language = app.language;
-    editor.area.setAttribute("aria-label", app.t("scenario.editor"));
-    fill(applyButton, app.t("scenario.apply"));
-    applyButton.title = app.t("scenario.applyHint");
-    fill(revertButton, app.t("scenario.revert"));
-    fill(loadButton, app.t("scenario.load"));
-    loadButton.title = app.t("scenario.loadHint");
-    fill(help, reference(app));
+    const at = error?.at;
+    const view = html`
+      <div class="panel scenario">
+        ${buttons(
+          button(app.t("scenario.apply"), apply, { look: "strong", title: app.t("scenario.applyHint") }),
+          html`<button type="button" class="edge" ?disabled=${!isChanged} @click=${() => reset(base)}>${app.t("scenario.revert")}</button>`,
+          button(app.t("scenario.load"), load, { title: app.t("scenario.loadHint") }),
+        )}
+        <p class="quiet" role="status">${app.t(isChanged ? "scenario.changed" : "scenario.unchanged")}</p>
+        <div class="editor-message" role="alert">
+          ${at && [link(app.t("scenario.place", { line: at.line, column: at.column }), () => editor.goTo(at)), app.t("page.colon")]}
+          ${error && app.say(error.message)}
+        </div>
+        ${editorHost}
+        <div>${guard([app.language, app.run.sheet], () => reference(app))}</div>
+      </div>`;
+    render(view, host);
   }
 
-  function showError() {
-    if (!error) {
-      fill(message);
-      return;
-    }
-    const { line, column } = error;
-    fill(
-      message,
-      line
-        ? h(
-            "button",
-            { type: "button", class: "link", onclick: () => editor.goTo(line, column ?? 1) },
-            app.t("scenario.place", { line, column: column ?? 1 }),
-          )
-        : null,
-      line ? app.t("page.colon") : null,
-      app.say(error.message),
-    );
-  }
-
+  app.on("open", onOpen);
+  onOpen();
   return {
     update() {
-      if (language !== app.language) show();
-    },
-    destroy() {
-      off();
-      root.remove();
+      editor.setLabel(app.t("scenario.editor"));
+      show();
     },
   };
 }

@@ -1,4 +1,4 @@
-// The forms that open on their own: a new run, and the card of a broken promise. Fetched, with its words and its
+// The forms that open on their own: a new run, and the card of a violation. Fetched, with its words and its
 // sheet, when it is first needed.
 
 import { addWords } from "../../i18n/i18n.js";

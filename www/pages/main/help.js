@@ -1,7 +1,7 @@
 // The help: every key and gesture, in a panel below its button.
 
-import { h } from "../../lib/dom.js";
-import { openPanel, standBelow } from "../../ui/popover.js";
+import { html } from "../../ui/html.js";
+import { note, openPanel, popTitle, standBelow } from "../../ui/popover.js";
 
 /** @import { Key } from "../../locale/keys.js" */
 
@@ -32,30 +32,16 @@ const KEYS = [
  * @param {HTMLElement} button
  */
 export function openHelp(app, button) {
-  const rows = KEYS.map(([keys, words]) =>
-    h(
-      "tr",
-      null,
-      h(
-        "th",
-        { scope: "row" },
-        keys.split(" ").map((key) => h("kbd", null, key)),
-      ),
-      h("td", null, app.t(words)),
-    ),
+  const rows = KEYS.map(
+    ([keys, words]) =>
+      html`<tr><th scope="row">${keys.split(" ").map((key) => html`<kbd>${key}</kbd>`)}</th><td>${app.t(words)}</td></tr>`,
   );
-  const panel = openPanel(
-    button.getBoundingClientRect(),
-    { title: app.t("help.title"), className: "pop-help" },
-    h("div", { class: "pop-title" }, app.t("help.title")),
-    h(
-      "ul",
-      { class: "help-list" },
-      /** @type {const} */ ([1, 2, 3, 4]).map((number) => h("li", null, app.t(`help.pointer${number}`))),
-    ),
-    h("table", { class: "keys" }, h("tbody", null, rows)),
-    h("p", { class: "pop-note" }, app.t("help.debug")),
-  );
+  const view = html`
+    ${popTitle(app.t("help.title"))}
+    <ul class="help-list">${[1, 2, 3, 4].map((number) => html`<li>${app.t(`help.pointer${number}`)}</li>`)}</ul>
+    <table class="keys"><tbody>${rows}</tbody></table>
+    ${note(app.t("help.debug"))}`;
+  const panel = openPanel(button.getBoundingClientRect(), { title: app.t("help.title"), className: "pop-help" }, view);
   standBelow(panel, button);
   panel.tabIndex = -1;
   panel.focus({ preventScroll: true });

@@ -2,8 +2,7 @@
 // the protocol has any, and nothing at all where it has none.
 
 import { h } from "../../lib/dom.js";
-import { paced } from "../../ui/parts.js";
-import { patch } from "../../ui/patch.js";
+import { PLAYING_INTERVAL_MS, throttle } from "../../lib/throttle.js";
 
 /** @typedef {import("../../core/types.js").Meter} Meter */
 
@@ -16,20 +15,24 @@ export function createMeters(host, app) {
   host.append(list);
   // Only a new picture, or another language, is worth asking the core.
   let isNew = false;
-  const update = paced(app, () => {
-    if (!isNew) return;
+  const update = () => {
+    const meters = isNew && measured(app);
     isNew = false;
-    const meters = measured(app);
     if (!meters) return;
     list.hidden = meters.length === 0;
     list.setAttribute("aria-label", app.t("meters.label"));
-    patch(
-      list,
-      meters.map((meter) => meterRow(meter, app.t("meters.of", { value: meter.value, of: meter.of }))),
-    );
-  });
+    // The rows are kept, so that their bars are animated.
+    while (list.children.length > meters.length) list.lastChild?.remove();
+    meters.forEach((meter, index) => {
+      const row = list.children[index] ?? list.appendChild(emptyRow());
+      showMeter(row, meter, app.t("meters.of", { value: meter.value, of: meter.of }));
+    });
+  };
   app.on(["refresh", "language"], () => (isNew = true));
-  app.on("change", update);
+  app.on(
+    "change",
+    throttle(update, () => (app.playback.playing ? PLAYING_INTERVAL_MS : 0)),
+  );
 }
 
 /**
@@ -45,26 +48,18 @@ function measured(app) {
   }
 }
 
-/**
- * @param {Meter} meter
- * @param {string} words
- */
-function meterRow({ name, value, of }, words) {
-  const share = of > 0 ? Math.min(1, value / of) : 0;
-  return h(
-    "div",
-    {
-      class: "meter",
-      "data-key": name,
-      role: "meter",
-      "aria-label": name,
-      "aria-valuemin": 0,
-      "aria-valuemax": of,
-      "aria-valuenow": Math.min(value, of),
-      "aria-valuetext": words,
-    },
-    h("span", { class: "meter-name" }, name),
-    h("span", { class: "meter-track" }, h("span", { class: "meter-bar", style: { width: `${share * 100}%` } })),
-    h("span", { class: "meter-value" }, words),
-  );
+function emptyRow() {
+  const part = (/** @type {string} */ name) => h("span", { class: `meter-${name}` });
+  const track = h("span", { class: "meter-track" }, part("bar"));
+  return h("div", { class: "meter", role: "meter", "aria-valuemin": 0 }, part("name"), track, part("value"));
+}
+
+/** @param {Element} row @param {Meter} meter @param {string} words */
+function showMeter(row, { name, value, of }, words) {
+  const [label, , bar, figure] = row.querySelectorAll("span");
+  const states = { label: name, valuemax: of, valuenow: Math.min(value, of), valuetext: words };
+  for (const [state, text] of Object.entries(states)) row.setAttribute(`aria-${state}`, String(text));
+  label.textContent = name;
+  figure.textContent = words;
+  bar.style.width = `${of > 0 ? Math.min(1, value / of) * 100 : 0}%`;
 }

@@ -1,13 +1,14 @@
 // Rare commands, behind one button of the header: comparing, the run's settings and text, a history
-// to be judged, keys, colours and language.
+// to be checked, keys, colours and language.
 
 import { openCourse, openQuiz } from "./course-loader.js";
-import { h, icon } from "../../lib/dom.js";
 import { fetchMore, isMoreThere } from "../../core/engine.js";
 import { openHelp } from "./help.js";
 import { openSpeedMenu } from "./speed-menu.js";
 import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
-import { pageSettings } from "../../lib/query.js";
+import { icon } from "../../ui/components.js";
+import { html } from "../../ui/html.js";
+import { comparisonAddress } from "../../ui/parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
@@ -56,6 +57,11 @@ export function openOverflowMenu(app, button, onError) {
     })),
   ]);
   standBelow(panel, button);
+  if (!isMoreThere())
+    fetchMore().then(
+      () => panel.querySelector("a")?.setAttribute("href", comparisonAddress(app)),
+      () => {},
+    );
 }
 
 /**
@@ -63,36 +69,21 @@ export function openOverflowMenu(app, button, onError) {
  * @param {App} app
  */
 function compareRow(app) {
-  const row = h(
-    "a",
-    { class: "menu-row", role: "menuitem", tabindex: "-1", href: "compare.html" },
-    icon("columns"),
-    h("span", { class: "menu-words" }, app.t("header.compare"), h("small", null, app.t("header.compareHint"))),
-  );
-  const setHref = () => {
-    try {
-      row.href = `compare.html${pageSettings()}#${app.run.playground.link(true).replace(/^#/, "")}`;
-    } catch {
-      // A run beyond what a link holds: the comparison opens with its own.
-      row.href = `compare.html${pageSettings()}`;
-    }
-  };
-  if (isMoreThere()) setHref();
-  else fetchMore().then(setHref, () => {});
-  row.addEventListener("click", (event) => {
+  const onclick = (/** @type {MouseEvent} */ event) => {
     setTimeout(closePopover);
     if (isMoreThere()) return;
     // The address does not hold the run yet.
     event.preventDefault();
-    const isBeside = event.ctrlKey || event.metaKey || event.shiftKey;
+    const target = event.ctrlKey || event.metaKey || event.shiftKey ? "_blank" : "_self";
     fetchMore().then(
-      () => {
-        // The fetch above may have failed, and left the address as it was.
-        setHref();
-        window.open(row.href, isBeside ? "_blank" : "_self");
-      },
+      () => window.open(comparisonAddress(app), target),
       (error) => app.reportNotFetched(error),
     );
-  });
-  return row;
+  };
+  return html`
+    <a class="menu-row" role="menuitem" tabindex="-1" href=${isMoreThere() ? comparisonAddress(app) : "compare.html"}
+      @click=${onclick}>
+      ${icon("columns")}
+      <span class="menu-words">${app.t("header.compare")}<small>${app.t("header.compareHint")}</small></span>
+    </a>`;
 }

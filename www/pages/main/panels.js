@@ -5,9 +5,8 @@ import { create as consistency } from "../../features/history/history.js";
 import english from "../../locale/en.more.js";
 import { create as checks } from "../../features/rules/invariants.js";
 import { create as rules } from "../../features/rules/rules.js";
-import { create as scenario } from "../../features/scenarios/scenario.js";
 import { create as settings } from "../../features/setup/settings.js";
 
 addWords(english, () => import("../../locale/zh.more.js"));
 
-export const panels = { checks, consistency, rules, scenario, settings };
+export const panels = { checks, consistency, rules, settings };

@@ -1,8 +1,8 @@
 // The speed of a run, and whether things happen by themselves: one menu beside the step button.
 
-import { h } from "../../lib/dom.js";
 import { SPEEDS } from "../../run/run-playback.js";
-import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
+import { html } from "../../ui/html.js";
+import { closing, openMenu, standBelow } from "../../ui/popover.js";
 import { SPEED_WORDS } from "./transport.js";
 
 /**
@@ -11,27 +11,12 @@ import { SPEED_WORDS } from "./transport.js";
  */
 export function openSpeedMenu(app, button) {
   const { pace } = app.run.about;
-  const speeds = h(
-    "div",
-    { class: "targets speeds", role: "group", "aria-label": app.t("bar.speed") },
-    SPEEDS.map((speed) =>
-      h(
-        "button",
-        {
-          type: "button",
-          class: "target",
-          role: "menuitemradio",
-          "aria-checked": String(speed === app.playback.speed),
-          onclick: () => {
-            app.playback.setSpeed(speed);
-            closePopover();
-          },
-        },
-        `${SPEED_WORDS[speed] ?? speed}×`,
-      ),
-    ),
+  const speeds = SPEEDS.map(
+    (speed) => html`
+      <button type="button" class="target" role="menuitemradio" aria-checked=${String(speed === app.playback.speed)}
+        @click=${closing(() => app.playback.setSpeed(speed))}>${SPEED_WORDS[speed] ?? speed}×</button>`,
   );
-  const way = (/** @type {string} */ wanted, /** @type {string} */ key) => ({
+  const mode = (/** @type {string} */ wanted, /** @type {string} */ key) => ({
     label: app.t(`bar.${key}`),
     hint: app.t(`bar.${key}Hint`),
     checked: pace === wanted,
@@ -41,11 +26,11 @@ export function openSpeedMenu(app, button) {
     },
   });
   const panel = openMenu(button.getBoundingClientRect(), { title: app.t("bar.speed") }, [
-    { content: speeds },
+    { content: html`<div class="targets speeds" role="group" aria-label=${app.t("bar.speed")}>${speeds}</div>` },
     { heading: app.t("bar.pace") },
-    way("by-time", "byTime"),
-    way("by-hand", "byHand"),
-    ...(pace === "at-random" ? [way("at-random", "atRandom")] : []),
+    mode("by-time", "byTime"),
+    mode("by-hand", "byHand"),
+    ...(pace === "at-random" ? [mode("at-random", "atRandom")] : []),
     { heading: app.t("bar.goTo") },
     {
       label: app.t("bar.start"),

@@ -1,11 +1,11 @@
-// Looks of the editor: paper, ink and the page's own edges, in light, dark and forced colours.
+// The editor's styles, in the page's light, dark and forced colours.
 
-import { EditorView } from "../../vendor/codemirror.js";
+import { EditorView } from "../vendor/codemirror.js";
 
 const MONO = "ui-monospace, SFMono-Regular, Menlo, Consolas, monospace";
 const WASH = "color-mix(in srgb, var(--line) 32%, transparent)";
 
-/** As many blanks as a line may begin with, and have the rest of it stand below its beginning. */
+/** The deepest indentation that a wrapped line keeps. */
 export const INDENT_MAX = 20;
 const hanging = Object.fromEntries(
   Array.from({ length: INDENT_MAX + 1 }, (_, blanks) => [
