@@ -1,135 +1,101 @@
 // The cost of a partition, made visible: a slider cuts nodes off, and two meters per protocol show
 // how many answers clients still get and how many of the answers are consistent.
 
-import { fill, h } from "../../lib/dom.js";
+import { withValue } from "../../ui/components.js";
+import { html, live, render } from "../../ui/html.js";
 
 /**
  * @typedef {import("./comparison.js").Comparison} Comparison
  * @typedef {import("../../core/types.js").Tradeoff} Tradeoff
- * @typedef {{costs: Tradeoff} | {trouble: string}} Seen
+ * @typedef {{name: string, costs: Tradeoff} | {name: string, error: string}} Result
  */
 
 /** While the slider moves nothing is computed; a run takes some milliseconds. */
 const WAIT_MS = 90;
 /** The opening panel is drawn first. */
 const OPENING_MS = 250;
-const KEPT_MAX = 200;
 
 /**
  * @param {HTMLElement} host
  * @param {Comparison} page
  */
 export function createCap(host, page) {
-  const heading = h("h2", { id: "cap-heading" });
-  const intro = h("p", { class: "soft" });
-  const label = h("label", { for: "cap-cut" });
-  const slider = h("input", {
-    type: "range",
-    id: "cap-cut",
-    min: "0",
-    max: "0",
-    step: "1",
-    "aria-describedby": "cap-seen",
-  });
-  const count = h("output", { class: "num", for: "cap-cut" });
-  const meters = h("div", { class: "cap-meters" });
-  const seen = h("p", { id: "cap-seen", class: "cap-seen", role: "status" });
-  fill(host, heading, intro, h("div", { class: "cap-slider" }, label, slider, count), meters, seen);
-
-  /** Cached results, by run and cut. @type {Map<string, Seen>} */
-  const kept = new Map();
-  /** The present runs; their numbers part what was kept for others. */
-  let opening = 0;
+  /** The results for the open runs, by cut and side. @type {(Tradeoff | string)[][]} */
+  let cache = [];
+  let cut = 0;
+  /** The last complete results; they stay while the next are computed. @type {{cut: number, results: Result[]} | null} */
+  let shown = null;
   let timer = 0;
 
-  const cut = () => Number(slider.value);
-  const show = () => {
-    const [left] = page.columns;
-    if (!left.playground) return;
-    const found = page.runs().map((run) => ({ name: run.sheet.title, seen: kept.get(key(run)) }));
-    const cost = found.every(({ seen }) => seen !== undefined);
-    if (!cost) return;
-    const results = /** @type {{name: string, seen: Seen}[]} */ (found);
-    fill(
-      meters,
-      results.map(({ name, seen }) => card(page, name, seen)),
-    );
-    const words = sentence(page, cut(), left.about.nodes, results);
-    if (seen.textContent !== words) seen.textContent = words;
-    host.dataset.cut = String(cut());
-  };
-  const key = (/** @type {import("./column.js").Column} */ run) => `${opening} ${page.columns.indexOf(run)} ${cut()}`;
-  const compute = () => {
-    timer = 0;
-    // One run at a time, so that a frame may be drawn between them.
-    const run = page.runs().find((candidate) => !kept.has(key(candidate)));
-    if (!run) return show();
-    if (kept.size > KEPT_MAX) kept.clear();
-    try {
-      kept.set(key(run), { costs: run.playground.tradeoff(cut()) });
-    } catch (error) {
-      kept.set(key(run), { trouble: String(/** @type {{message?: string}} */ (error)?.message ?? error) });
-    }
-    timer = window.setTimeout(compute, 0);
-  };
-  const ask = (/** @type {number} */ waitMs) => {
+  /** Computes one run at a time, so that a frame can be drawn between them. */
+  function compute() {
+    const runs = page.runs();
+    const known = (cache[cut] ??= []);
+    if (known.length < runs.length) {
+      try {
+        known.push(runs[known.length].playground.tradeoff(cut));
+      } catch (error) {
+        known.push(String(/** @type {{message?: string}} */ (error)?.message ?? error));
+      }
+      timer = window.setTimeout(compute);
+    } else show();
+  }
+
+  /** @param {number} wanted @param {number} waitMs */
+  function setCut(wanted, waitMs) {
+    page.setCut((cut = wanted));
     window.clearTimeout(timer);
     timer = window.setTimeout(compute, waitMs);
-  };
-  const relabel = () => {
-    heading.textContent = page.t("compare.cap");
-    intro.textContent = page.t("compare.capIntro");
-    label.textContent = page.t("compare.capSlider");
-    showCount();
     show();
-  };
-  const showCount = () => {
+  }
+
+  function show() {
     const nodes = page.columns[0].about?.nodes ?? 0;
-    const words = page.t("compare.capCount", { cut: cut(), nodes });
-    count.textContent = words;
-    slider.setAttribute("aria-valuetext", words);
-  };
-  slider.addEventListener("input", () => {
-    page.setCut(cut());
-    showCount();
-    ask(WAIT_MS);
-  });
+    const runs = page.runs();
+    if (cache[cut]?.length === runs.length) {
+      const results = cache[cut].map((costs, side) => {
+        const name = runs[side].sheet.title;
+        return typeof costs === "string" ? { name, error: costs } : { name, costs };
+      });
+      shown = { cut, results };
+      host.dataset.cut = String(cut);
+    }
+    const count = page.t("compare.capCount", { cut, nodes });
+    const view = html`
+      <h2 id="cap-heading">${page.t("compare.cap")}</h2>
+      <p class="soft">${page.t("compare.capIntro")}</p>
+      <div class="cap-slider">
+        <label for="cap-cut">${page.t("compare.capSlider")}</label>
+        <input type="range" id="cap-cut" min="0" max=${Math.max(0, nodes - 1)} step="1" aria-describedby="cap-seen"
+          aria-valuetext=${count} ?disabled=${nodes < 2} .value=${live(String(cut))}
+          @input=${withValue((value) => setCut(Number(value), WAIT_MS))}>
+        <output class="num" for="cap-cut">${count}</output>
+      </div>
+      <div class="cap-meters">${shown?.results.map((result) => card(page, result))}</div>
+      <p id="cap-seen" class="cap-seen" role="status">${shown && sentence(page, shown.cut, nodes, shown.results)}</p>`;
+    render(view, host);
+  }
+
   page.on("open", () => {
     const { nodes } = page.columns[0].about;
-    opening += 1;
-    slider.max = String(Math.max(0, nodes - 1));
-    slider.disabled = nodes < 2;
-    // A minority, where nobody has said: there the difference begins.
-    slider.value = String(page.cut ?? Math.max(1, Math.floor((nodes - 1) / 2)));
-    page.setCut(cut());
-    relabel();
-    ask(OPENING_MS);
+    cache = [];
+    // By default a minority is cut off: there the protocols begin to differ.
+    setCut(Math.min(nodes - 1, page.cut ?? Math.max(1, Math.floor((nodes - 1) / 2))), OPENING_MS);
   });
-  page.on("language", relabel);
+  page.on("language", show);
+  show();
 }
 
-/**
- * @param {Comparison} page
- * @param {string} name
- * @param {Seen} seen
- */
-function card(page, name, seen) {
-  const title = h("h3", null, name);
-  if ("trouble" in seen)
-    return h(
-      "div",
-      { class: "cap-card" },
-      title,
-      h("p", { class: "soft" }, `${page.say(seen.trouble)}${page.language === "zh" ? "。" : "."}`),
-    );
-  const { asked, answered, reads, fresh } = seen.costs;
-  return h(
-    "div",
-    { class: "cap-card" },
-    title,
-    meter(page, name, "available", answered, asked),
-    meter(page, name, "consistent", fresh, reads),
-  );
+/** @param {Comparison} page @param {Result} result */
+function card(page, result) {
+  const content =
+    "error" in result
+      ? html`<p class="soft">${page.say(result.error)}${page.language === "zh" ? "。" : "."}</p>`
+      : [
+          meter(page, result.name, "available", result.costs.answered, result.costs.asked),
+          meter(page, result.name, "consistent", result.costs.fresh, result.costs.reads),
+        ];
+  return html`<div class="cap-card"><h3>${result.name}</h3>${content}</div>`;
 }
 
 /**
@@ -143,27 +109,16 @@ function meter(page, name, what, part, whole) {
   const percent = whole > 0 ? Math.floor((100 * part) / whole) : 0;
   const words = page.t(`compare.${what}`);
   const value = whole > 0 ? page.t(`compare.${what}Of`, { part, whole }) : page.t("compare.noReads");
-  return h(
-    "div",
-    { class: `cap-meter ${what}${whole > 0 && part === whole ? " full" : ""}` },
-    h("span", { class: "cap-name" }, words),
-    h(
-      "div",
-      {
-        class: "cap-bar",
-        role: "meter",
-        "aria-label": `${name}: ${words}`,
-        "aria-valuemin": "0",
-        "aria-valuemax": "100",
-        "aria-valuenow": String(percent),
-        "aria-valuetext": `${percent} %, ${value}`,
-        data: { what, percent: String(percent) },
-      },
-      h("i", { style: { width: `${percent}%` } }),
-    ),
-    h("b", { class: "num" }, whole > 0 ? `${percent} %` : "–"),
-    h("small", { class: "soft" }, value),
-  );
+  return html`
+    <div class="cap-meter ${what}${whole > 0 && part === whole ? " full" : ""}">
+      <span class="cap-name">${words}</span>
+      <div class="cap-bar" role="meter" aria-label="${name}: ${words}" aria-valuemin="0" aria-valuemax="100"
+        aria-valuenow=${percent} aria-valuetext="${percent} %, ${value}" data-what=${what} data-percent=${percent}>
+        <i .style=${`width: ${percent}%`}></i>
+      </div>
+      <b class="num">${whole > 0 ? `${percent} %` : "–"}</b>
+      <small class="soft">${value}</small>
+    </div>`;
 }
 
 /**
@@ -171,12 +126,13 @@ function meter(page, name, what, part, whole) {
  * @param {Comparison} page
  * @param {number} cut
  * @param {number} nodes
- * @param {{name: string, seen: Seen}[]} results
+ * @param {Result[]} results
  */
 function sentence(page, cut, nodes, results) {
-  const clauses = results.map(({ name, seen }) => {
-    if ("trouble" in seen) return page.t("compare.seen.none", { name });
-    const { asked, answered, reads, fresh } = seen.costs;
+  const clauses = results.map((result) => {
+    const { name } = result;
+    if ("error" in result) return page.t("compare.seen.none", { name });
+    const { asked, answered, reads, fresh } = result.costs;
     const key = `${answered === asked ? "all" : answered === 0 ? "nothing" : "some"}${answered === 0 ? "" : fresh === reads ? "Fresh" : "Stale"}`;
     return page.t(`compare.seen.${key}`, { name, unanswered: asked - answered, asked, stale: reads - fresh, reads });
   });

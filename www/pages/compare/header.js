@@ -1,74 +1,48 @@
-// The header of the comparison: the way back to the playground, the link, language and colours.
+// The header of the comparison: a link to the playground, and buttons for the link, the language and the theme.
 
-import { fill, h, icon } from "../../lib/dom.js";
+import { icon } from "../../ui/components.js";
+import { html, render } from "../../ui/html.js";
+import { themeButton } from "../../ui/theme-button.js";
 import { addressOf, pageQuery } from "./url.js";
 
-/** @typedef {import("./comparison.js").Comparison} Comparison */
-
-const THEMES = /** @type {const} */ (["auto", "light", "dark"]);
-const THEME_ICONS = { auto: "auto", light: "sun", dark: "moon" };
-
-/**
- * @param {HTMLElement} host
- * @param {Comparison} page
- */
+/** @param {HTMLElement} host @param {import("./comparison.js").Comparison} page */
 export function createHeader(host, page) {
   const query = pageQuery();
-  const home = h(
-    "a",
-    { class: "home", href: query.size > 0 ? `./?${query}` : "./", "aria-label": "Consensus Playground" },
-    icon("step-back", 15),
-    h("span", { class: "wide-only" }, "Consensus Playground"),
-  );
-  const title = h("h1");
-  const copy = h("button", { type: "button", class: "primary with-icon", onclick: copyLink });
-  const language = h("button", {
-    type: "button",
-    class: "plain",
-    onclick: () => page.setLanguage(page.language === "zh" ? "en" : "zh"),
-  });
-  const theme = h("button", {
-    type: "button",
-    class: "plain square",
-    onclick: () => page.setTheme(THEMES[(THEMES.indexOf(page.theme) + 1) % THEMES.length]),
-  });
-  fill(host, home, icon("chevron", 12), title, h("nav", { class: "header-end" }, copy, language, theme));
 
   async function copyLink() {
+    let address = "";
     try {
-      const address = addressOf(page);
-      copy.dataset.address = address;
+      address = addressOf(page);
       await navigator.clipboard.writeText(address);
       page.toast(page.t("share.copied"));
     } catch (error) {
-      // Without a clipboard the link stands in the address bar, to be copied there.
-      if (copy.dataset.address && error instanceof Error) {
-        history.replaceState(null, "", copy.dataset.address);
-        page.toast(page.t("compare.inAddressBar"));
-      } else {
-        page.reportError(error);
-      }
+      if (!address) return page.reportError(error);
+      // Without a clipboard the link is put into the address bar, to be copied there.
+      history.replaceState(null, "", address);
+      page.toast(page.t("compare.inAddressBar"));
     }
   }
 
-  const relabel = () => {
-    title.textContent = page.t("compare.title");
-    document.title = `${
-      page
-        .runs()
-        .map(({ sheet }) => sheet.title)
-        .join(" | ") || page.t("compare.title")
-    } · Consensus Playground`;
-    fill(copy, icon("copy", 15), h("span", null, page.t("compare.copy")));
-    copy.disabled = page.runs().length === 0;
-    language.textContent = page.language === "zh" ? "English" : "中文";
-    language.lang = page.language === "zh" ? "en" : "zh-Hans";
-    language.title = page.t("header.language");
-    fill(theme, icon(THEME_ICONS[page.theme]));
-    const words = page.t("header.theme", { theme: page.t(`theme.${page.theme}`) });
-    theme.setAttribute("aria-label", words);
-    theme.title = words;
-  };
-  relabel();
-  page.on(["open", "language", "theme"], relabel);
+  function show() {
+    const titles = page.runs().map(({ sheet }) => sheet.title);
+    document.title = `${titles.join(" | ") || page.t("compare.title")} · Consensus Playground`;
+    const isChinese = page.language === "zh";
+    const view = html`
+      <a class="home" href=${query.size > 0 ? `./?${query}` : "./"} aria-label="Consensus Playground">
+        ${icon("step-back", 15)}<span class="wide-only">Consensus Playground</span>
+      </a>
+      ${icon("chevron", 12)}
+      <h1>${page.t("compare.title")}</h1>
+      <nav class="header-end">
+        <button type="button" class="primary with-icon" ?disabled=${titles.length === 0} @click=${copyLink}>
+          ${icon("copy", 15)}<span>${page.t("compare.copy")}</span>
+        </button>
+        <button type="button" class="plain" lang=${isChinese ? "en" : "zh-Hans"} title=${page.t("header.language")}
+          @click=${() => page.setLanguage(isChinese ? "en" : "zh")}>${isChinese ? "English" : "中文"}</button>
+        ${themeButton(page, page.t("header.theme", { theme: page.t(`theme.${page.theme}`) }))}
+      </nav>`;
+    render(view, host);
+  }
+  show();
+  page.on(["open", "language", "theme"], show);
 }

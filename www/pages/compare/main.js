@@ -1,12 +1,13 @@
 // Boot and wiring of the comparison: loads the core, makes the parts of the page, opens what the
 // address asks for.
 
-import { fill, h } from "../../lib/dom.js";
+import { h } from "../../lib/dom.js";
 import { applyLanguage, fetchWords, attachTranslator } from "../../i18n/i18n.js";
 import { yieldToBrowser } from "../../run/page.js";
 import { popoverIsOpen } from "../../ui/popover.js";
 import { applyTheme, watchSystemTheme, prefersReducedMotion } from "../../lib/theme.js";
 import { createErrorDialog } from "../../ui/error-dialog.js";
+import { html, render } from "../../ui/html.js";
 import { createToasts } from "../../ui/toast.js";
 import { readAddress } from "./url.js";
 import { createCap } from "./cap.js";
@@ -115,11 +116,9 @@ function createSpeech(host) {
     const now = performance.now();
     if (page.playback.playing && now - spokenMs < SPOKEN_EVERY_MS) return;
     spokenMs = now;
-    const sentences = page.runs().map(figuresSentence);
-    if (host.textContent === sentences.join("")) return;
-    fill(
+    render(
+      page.runs().map((run) => html`<p>${figuresSentence(run)}</p>`),
       host,
-      sentences.map((sentence) => h("p", null, sentence)),
     );
   };
   page.on("change", speak);

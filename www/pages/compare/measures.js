@@ -1,14 +1,14 @@
 // A run's costs and results, in figures: the six tiles under each stage, and the same as a
 // sentence for those who listen.
 
-import { fill, h } from "../../lib/dom.js";
+import { html } from "../../ui/html.js";
 
 /**
  * @typedef {import("./column.js").Column} Column
  * @typedef {{key: string, value: string, of: string, bad: boolean}} Figure
  */
 
-/** The placeholder while nothing can be divided or judged. */
+/** The placeholder while nothing can be divided or checked. */
 const NOTHING = "–";
 
 /**
@@ -42,29 +42,14 @@ export function figures(run) {
   ];
 }
 
-/**
- * @param {HTMLElement} host a definition list
- * @param {Column} run
- */
-export function showFigures(host, run) {
-  const shown = figures(run);
-  const key = `${run.page.language} ${shown.map(({ value, of }) => value + of).join("|")}`;
-  if (host.dataset.shown === key) return;
-  host.dataset.shown = key;
-  fill(
-    host,
-    shown.map((figure) =>
-      h(
-        "div",
-        {
-          class: `figure${figure.bad ? " bad" : ""}`,
-          data: { figure: figure.key },
-          title: run.page.t(`compare.figure.${figure.key}Hint`),
-        },
-        h("dt", null, run.page.t(`compare.figure.${figure.key}`)),
-        h("dd", null, h("b", null, figure.value), figure.of ? h("span", null, ` ${figure.of}`) : null),
-      ),
-    ),
+/** @param {Column} run */
+export function figureTiles(run) {
+  return figures(run).map(
+    ({ key, value, of, bad }) => html`
+      <div class="figure${bad ? " bad" : ""}" data-figure=${key} title=${run.page.t(`compare.figure.${key}Hint`)}>
+        <dt>${run.page.t(`compare.figure.${key}`)}</dt>
+        <dd><b>${value}</b>${of && html`<span> ${of}</span>`}</dd>
+      </div>`,
   );
 }
 

@@ -1,85 +1,44 @@
-// A protocol's settings in one short line, and the fields behind it.
+// A protocol's settings: one short line, and the fields behind it.
 
-import { h, icon } from "../../lib/dom.js";
+import { options, unlessTyping, verbatim, withValue } from "../../ui/components.js";
+import { html } from "../../ui/html.js";
 import { plain } from "../../ui/parts.js";
-import { refill } from "./refill.js";
 
 /** @typedef {import("./comparison.js").Comparison} Comparison */
+/** @typedef {import("./column.js").Column} Column */
 
-/** More than this many differing settings are counted and not listed. */
+/** More changed settings than this are counted and not listed. */
 const LISTED_MAX = 2;
 
-/**
- * @param {Comparison} page
- * @param {number} place
- * @returns {{summary: HTMLElement, body: HTMLElement}}
- */
-export function createSettings(page, place) {
-  const run = page.columns[place];
-  const body = h("div", { class: "side-settings", id: `settings-${place}`, hidden: true });
-  const words = h("span");
-  const summary = h(
-    "button",
-    {
-      type: "button",
-      class: "plain side-summary",
-      "aria-expanded": "false",
-      "aria-controls": body.id,
-      onclick: () => {
-        body.hidden = !body.hidden;
-        summary.setAttribute("aria-expanded", String(!body.hidden));
-      },
-    },
-    words,
-    icon("down", 13),
-  );
+/** @param {Column} run @param {string} id */
+const valueOf = ({ about }, id) => about.settings.find((setting) => setting.id === id)?.value ?? "";
 
-  const update = () => {
-    summary.hidden = !run.playground || run.sheet.settings.length === 0;
-    if (!run.playground) {
-      body.hidden = true;
-      return;
-    }
-    const { sheet, about } = run;
-    const valueOf = (/** @type {string} */ id) => about.settings.find((setting) => setting.id === id)?.value ?? "";
-    const differing = sheet.settings.filter((setting) => valueOf(setting.id) !== defaultWord(setting));
-    const off = about.rulesOff.length > 0 ? [page.t("compare.rulesOff", { count: about.rulesOff.length })] : [];
-    const listed =
-      differing.length > LISTED_MAX
-        ? [page.t("compare.settingsDiffer", { count: differing.length })]
-        : differing.map(({ id }) => `${plain(id, sheet)} ${valueOf(id)}`);
-    words.textContent = [...(listed.length > 0 ? listed : [page.t("compare.settingsUsual")]), ...off].join(" · ");
-    refill(body, () => sheet.settings.map((setting) => field(setting, valueOf(setting.id))));
-  };
-
-  /** @param {import("../../core/types.js").Sheet["settings"][number]} setting @param {string} value */
-  const field = (setting, value) => {
-    const { choice, number } = setting.range;
-    const id = `setting-${place}-${setting.id}`;
-    const change = (/** @type {Event} */ event) =>
-      page.set(place, setting.id, /** @type {HTMLInputElement} */ (event.target).value);
-    const input = choice
-      ? h(
-          "select",
-          { id, onchange: change },
-          choice.map((/** @type {string} */ word) => h("option", { value: word, selected: word === value }, word)),
-        )
-      : h("input", { id, type: "number", value, min: number?.[0], max: number?.[1], onchange: change });
-    return h(
-      "div",
-      { class: "side-setting" },
-      h("label", { for: id }, plain(setting.id, run.sheet), h("small", null, setting.text)),
-      input,
-    );
-  };
-
-  page.on("open", update);
-  page.on("unchanged", update);
-  page.on("language", update);
-  return { summary, body };
+/** The settings that differ from their defaults, and the number of rules that are off. @param {Comparison} page @param {Column} run */
+export function settingsWords(page, run) {
+  const { sheet, about } = run;
+  const changed = sheet.settings
+    .filter(({ id, range, default: usual }) => valueOf(run, id) !== String(range.choice?.[usual] ?? usual))
+    .map(({ id }) => `${plain(id, sheet)} ${valueOf(run, id)}`);
+  const count = changed.length;
+  const words =
+    count > LISTED_MAX
+      ? page.t("compare.settingsDiffer", { count })
+      : changed.join(" · ") || page.t("compare.settingsUsual");
+  return about.rulesOff.length > 0
+    ? `${words} · ${page.t("compare.rulesOff", { count: about.rulesOff.length })}`
+    : words;
 }
 
-/** @param {import("../../core/types.js").Sheet["settings"][number]} setting */
-function defaultWord(setting) {
-  return String(setting.range.choice ? setting.range.choice[setting.default] : setting.default);
+/** @param {Comparison} page @param {number} side */
+export function settingFields(page, side) {
+  const run = page.columns[side];
+  return run.sheet.settings.map(({ id: setting, text, range: { choice, number } }) => {
+    const [id, value] = [`setting-${side}-${setting}`, valueOf(run, setting)];
+    const onchange = withValue((entered) => page.set(side, setting, entered));
+    const control = choice
+      ? html`<select id=${id} @change=${onchange}>${options(verbatim(choice), value)}</select>`
+      : html`<input id=${id} type="number" min=${number?.[0]} max=${number?.[1]} .value=${unlessTyping(id, value)} @change=${onchange}>`;
+    return html`
+      <div class="side-setting"><label for=${id}>${plain(setting, run.sheet)}<small>${text}</small></label>${control}</div>`;
+  });
 }

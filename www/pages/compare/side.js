@@ -1,143 +1,121 @@
-// One side of the comparison as it is seen: which protocol, what it promises, its settings, the
-// stage, what happened last, the figures, and the invariants that are broken.
+// One side of the comparison: its protocol, settings and guarantee, the stage, the last action, the metrics, and the
+// invariants that are violated.
 
+import { h } from "../../lib/dom.js";
+import { throttle } from "../../lib/throttle.js";
 import { nodeName } from "../../stage/names.js";
-import { fill, h, icon } from "../../lib/dom.js";
 import { Stage } from "../../stage/stage.js";
+import { button, icon, options, withValue } from "../../ui/components.js";
+import { html, noChange, render } from "../../ui/html.js";
+import { createDisclosure } from "./disclosure.js";
 import { protocols } from "./load.js";
-import { showFigures } from "./measures.js";
-import { createSettings } from "./settings.js";
+import { figureTiles } from "./measures.js";
+import { settingFields, settingsWords } from "./settings.js";
 
-/**
- * @typedef {import("./comparison.js").Comparison} Comparison
- */
-
-/** Figures that change with every message are shown at the pace of the eye. */
+/** While the runs play, the last action is shown at this interval, and the nodes' descriptions for screen readers at that. */
 const LAST_EVERY_MS = 350;
-/** The nodes in words follow at the pace of the ear. */
 const NODES_EVERY_MS = 1500;
 
 /**
  * @param {HTMLElement} host
- * @param {Comparison} page
- * @param {number} place 0 for left, 1 for right
+ * @param {import("./comparison.js").Comparison} page
+ * @param {number} side 0 for left, 1 for right
  */
-export function createSide(host, page, place) {
-  const run = page.columns[place];
-  const chooser = h("select", {
-    class: "edge side-protocol",
-    onchange: () => page.chooseProtocol(place, chooser.value),
-  });
-  const alone = h("a", { class: "side-alone", href: "./" });
-  const settings = createSettings(page, place);
-  const guarantee = h("p", { class: "side-guarantee" });
-  const picture = h("div", { class: "side-stage" });
-  const problem = h("div", { class: "side-problem", role: "alert", hidden: true });
-  const last = h("p", { class: "side-last" });
-  const nodes = h("ul", { class: "unseen" });
-  const measures = h("dl", { class: "figures" });
-  const broken = h("p", { class: "side-broken", role: "alert", hidden: true });
-  fill(
-    host,
-    h("div", { class: "side-head" }, chooser, settings.summary, alone),
-    settings.body,
-    picture,
-    problem,
-    last,
-    guarantee,
-    broken,
-    measures,
-    nodes,
-  );
+export function createSide(host, page, side) {
+  const run = page.columns[side];
+  const disclosure = createDisclosure(`settings-${side}`, "side-summary", () => show(true));
+  const stage = h("div", { class: "side-stage" });
+  let last = "";
+  /** @type {string[]} */
+  let nodes = [];
 
-  new Stage(picture, page, run, { watched: true, label: "compare.stage" });
-  let shownLastMs = 0,
-    namedMs = 0;
-
-  alone.addEventListener("click", (event) => {
+  /** @param {MouseEvent} event */
+  function openAlone(event) {
     try {
-      alone.href = `./#${run.playground.link(true).replace(/^#/, "")}`;
+      /** @type {HTMLAnchorElement} */ (event.currentTarget).href = `./#${run.playground.link(true).replace(/^#/, "")}`;
     } catch (error) {
       event.preventDefault();
       page.reportError(error);
     }
-  });
+  }
 
-  const relabel = () => {
-    const side = page.t(place === 0 ? "compare.left" : "compare.right");
-    host.setAttribute("aria-label", run.playground ? `${side}: ${run.sheet.title}` : side);
-    chooser.setAttribute("aria-label", `${side}: ${page.t("compare.protocol")}`);
-    const present = run.playground ? run.about.protocol : page.right;
-    const list = protocols();
-    const isKnown = list.some(({ id }) => id === present);
-    fill(
-      chooser,
-      isKnown ? null : h("option", { value: present, selected: true }, present || "–"),
-      list.map(({ id, title }) =>
-        h(
-          "option",
-          { value: id, selected: id === present },
-          id === present && run.playground ? run.sheet.title : page.say(title),
-        ),
-      ),
+  function head() {
+    const isOpen = Boolean(run.playground);
+    const name = page.t(side === 0 ? "compare.left" : "compare.right");
+    host.setAttribute("aria-label", isOpen ? `${name}: ${run.sheet.title}` : name);
+    stage.hidden = !isOpen;
+    const chosen = isOpen ? run.about.protocol : page.right;
+    const choices = protocols().map(({ id, title }) => ({
+      value: id,
+      words: isOpen && id === chosen ? run.sheet.title : page.say(title),
+    }));
+    if (!choices.some(({ value }) => value === chosen)) choices.unshift({ value: chosen, words: chosen || "–" });
+    return html`
+      <div class="side-head">
+        <select class="edge side-protocol" aria-label="${name}: ${page.t("compare.protocol")}"
+          @change=${withValue((id) => page.chooseProtocol(side, id))}>${options(choices, chosen)}</select>
+        ${isOpen && run.sheet.settings.length > 0 && disclosure.summary(settingsWords(page, run))}
+        <a class="side-alone" href="./" ?hidden=${!isOpen} @click=${openAlone}>${page.t("compare.alone")}${icon("chevron", 12)}</a>
+      </div>
+      <div class="side-settings" id="settings-${side}" ?hidden=${!isOpen || !disclosure.isOpen}>
+        ${isOpen && settingFields(page, side)}
+      </div>`;
+  }
+
+  function problem() {
+    const message = page.say(page.problem?.message ?? "");
+    return html`
+      ${icon("warning", 18)}
+      <div>
+        <p>${message.slice(0, 1).toUpperCase()}${message.slice(1)}</p>
+        <p class="soft">${page.t("compare.problemHint")}</p>
+        ${button(page.t("compare.withoutSteps"), () => page.withoutSteps())}
+      </div>`;
+  }
+
+  function results() {
+    const violated = run.violated().join(page.t("page.and"));
+    return html`
+      <p class="side-last">${last}</p>
+      <p class="side-guarantee">${run.sheet.guarantee}</p>
+      <p class="side-broken" role="alert" ?hidden=${!violated}>
+        ${violated && [icon("warning", 15), page.t("compare.broken", { what: violated })]}
+      </p>
+      <dl class="figures">${figureTiles(run)}</dl>
+      <ul class="unseen" aria-label=${page.t("compare.nodes", { name: run.sheet.title })}>
+        ${nodes.map((words) => html`<li>${words}</li>`)}
+      </ul>`;
+  }
+
+  /** @param {boolean} withFields only when the setup has changed: a field is ahead of the run while a change is applied */
+  function show(withFields) {
+    const view = html`
+      ${withFields ? head() : noChange}${stage}
+      <div class="side-problem" role="alert" ?hidden=${run.playground || !page.problem}>${withFields ? !run.playground && problem() : noChange}</div>
+      ${run.playground && results()}`;
+    render(view, host);
+  }
+
+  /** @param {number} intervalMs @param {() => void} read */
+  const whilePlaying = (intervalMs, read) =>
+    throttle(
+      () => run.playground && read(),
+      () => (page.playback.playing ? intervalMs : 0),
     );
-    fill(alone, page.t("compare.alone"), icon("chevron", 12));
-    const isThere = run.playground !== null;
-    for (const part of [picture, last, measures, guarantee, alone]) part.hidden = !isThere;
-    problem.hidden = isThere;
-    if (!isThere) {
-      fill(
-        problem,
-        icon("warning", 18),
-        h(
-          "div",
-          null,
-          h("p", null, sentence(page.say(page.problem?.message ?? ""))),
-          h("p", { class: "soft" }, page.t("compare.problemHint")),
-          h(
-            "button",
-            { type: "button", class: "edge", onclick: () => page.withoutSteps() },
-            page.t("compare.withoutSteps"),
-          ),
-        ),
-      );
-      broken.hidden = true;
-      return;
-    }
-    guarantee.textContent = run.sheet.guarantee;
-    nodes.setAttribute("aria-label", page.t("compare.nodes", { name: run.sheet.title }));
-  };
-  const update = () => {
-    if (!run.playground) return;
-    showFigures(measures, run);
-    const violated = run.violated();
-    broken.hidden = violated.length === 0;
-    const words = page.t("compare.broken", { what: violated.join(page.t("page.and")) });
-    if (violated.length > 0 && broken.dataset.shown !== words) {
-      broken.dataset.shown = words;
-      fill(broken, icon("warning", 15), words);
-    }
-    const now = performance.now();
-    if (!page.playback.playing || now - shownLastMs > LAST_EVERY_MS) {
-      shownLastMs = now;
-      const text = page.words(run.frame.note) || run.frame.last.text || page.t("compare.nothingYet");
-      if (last.textContent !== text) last.textContent = text;
-    }
-    if (!page.playback.playing || now - namedMs > NODES_EVERY_MS) {
-      namedMs = now;
-      fill(
-        nodes,
-        run.frame.nodes.map((_, node) => h("li", null, nodeName(page, run, node))),
-      );
-    }
-  };
-  page.on("open", relabel);
-  page.on("unchanged", relabel);
-  page.on("language", relabel);
-  page.on("change", update);
-}
+  const readLast = whilePlaying(LAST_EVERY_MS, () => {
+    last = page.words(run.frame.note) || run.frame.last.text || page.t("compare.nothingYet");
+  });
+  const readNodes = whilePlaying(
+    NODES_EVERY_MS,
+    () => (nodes = run.frame.nodes.map((_, node) => nodeName(page, run, node))),
+  );
 
-/** @param {string} message */
-function sentence(message) {
-  return message.slice(0, 1).toUpperCase() + message.slice(1);
+  show(false);
+  new Stage(stage, page, run, { watched: true, label: "compare.stage" });
+  page.on(["open", "unchanged", "language"], () => show(true));
+  page.on("change", () => {
+    readLast();
+    readNodes();
+    show(false);
+  });
 }

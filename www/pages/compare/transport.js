@@ -1,6 +1,7 @@
 // The bar: the clock that both runs share, and the faults that both suffer at the same moment.
 
-import { fill, h, icon } from "../../lib/dom.js";
+import { icon, options, withValue } from "../../ui/components.js";
+import { html, noChange, render } from "../../ui/html.js";
 import { anchorOf, openMenu, standBelow } from "../../ui/popover.js";
 import { SPEEDS } from "./playback.js";
 import { faultsOf } from "./faults.js";
@@ -15,102 +16,82 @@ const ROWS_MAX = 8;
 
 /**
  * @param {HTMLElement} host
- * @param {HTMLElement} list where the faults of the run are told
+ * @param {HTMLElement} list for the run's faults
  * @param {Comparison} page
  */
 export function createTransport(host, list, page) {
-  const start = h("button", { type: "button", class: "edge square", onclick: () => page.toStart() }, icon("start"));
-  const playIcon = h("span", { class: "play-icon" });
-  const playWords = h("span", { class: "wide-only" });
-  const play = h(
-    "button",
-    { type: "button", class: "play", onclick: () => page.playback.toggle() },
-    playIcon,
-    playWords,
-  );
-  const speed = h(
-    "select",
-    { class: "edge", onchange: () => page.playback.setSpeed(Number(speed.value)) },
-    SPEEDS.map((value) => h("option", { value: String(value) }, `${value === 0.5 ? "½" : value}×`)),
-  );
-  const clock = h("span", { class: "num position" });
-  const withWords = (/** @type {string} */ name, /** @type {() => void} */ onclick, popup = true) => {
-    const words = h("span");
-    const button = h(
-      "button",
-      { type: "button", class: "edge with-icon", "aria-haspopup": popup ? "menu" : undefined, onclick },
-      icon(name),
-      words,
-    );
-    return { button, words };
-  };
-  const crash = withWords("cross", () => openNodes(page, crash.button));
-  const partition = withWords("cut", () => openPartition(page, partition.button));
-  const heal = withWords("link", () => page.act({ type: "heal-all" }), false);
-  const loss = h("select", { class: "edge", onchange: () => page.change(networkLine(page, Number(loss.value))) });
-  fill(
-    host,
-    h("div", { class: "bar-group" }, start, play, speed),
-    h("div", { class: "bar-group where" }, clock),
-    h("div", { class: "bar-group end faults-group" }, crash.button, partition.button, heal.button, loss),
-  );
+  /** @type {{at: number, text: string}[]} */
+  let faults = [];
+  const time = (/** @type {number} */ ms) => page.t("bar.ms", { ms: ms.toLocaleString("en") });
 
-  const relabel = () => {
-    const label = (/** @type {HTMLElement} */ element, /** @type {string} */ words) => {
-      element.setAttribute("aria-label", words);
-      element.title = words;
-    };
-    label(start, page.t("compare.start"));
-    label(speed, page.t("bar.speed"));
-    label(loss, page.t("compare.lossHint"));
-    crash.words.textContent = page.t("compare.crash");
-    partition.words.textContent = page.t("bar.partition");
-    heal.words.textContent = page.t("partition.healAll");
-    for (const { button } of [crash, partition, heal]) button.title = page.t("compare.faultHint");
-    showPlaying();
-    showScenario();
-  };
-  const showPlaying = () => {
-    const { playing } = page.playback;
-    fill(playIcon, icon(playing ? "pause" : "play", 15));
-    playWords.textContent = page.t(playing ? "bar.pause" : "bar.play");
-    play.classList.toggle("playing", playing);
-    play.setAttribute("aria-label", playWords.textContent);
-    play.title = page.t("bar.playHint");
-    speed.value = String(page.playback.speed);
-  };
-  const showScenario = () => {
-    const [left] = page.columns;
-    if (!left.playground) return;
-    const present = lossOf(left.about.network);
-    const choices = LOSSES.includes(present) ? LOSSES : [...LOSSES, present].sort((a, b) => a - b);
-    fill(
-      loss,
-      choices.map((percent) =>
-        h("option", { value: String(percent), selected: percent === present }, page.t("compare.loss", { percent })),
-      ),
+  /** @param {string} iconName @param {string} words @param {(page: Comparison, button: HTMLElement) => void} open @param {boolean} [isHidden] */
+  const menuButton = (iconName, words, open, isHidden) => html`
+    <button type="button" class="edge with-icon" aria-haspopup="menu" title=${page.t("compare.faultHint")} ?hidden=${isHidden}
+      @click=${(/** @type {Event} */ event) => open(page, /** @type {HTMLElement} */ (event.currentTarget))}>
+      ${icon(iconName)}<span>${words}</span>
+    </button>`;
+
+  function lossOptions() {
+    const present = lossOf(page.columns[0].about?.network ?? "");
+    const percents = [...new Set([...LOSSES, present])].sort((one, other) => one - other);
+    return options(
+      percents.map((value) => ({ value, words: page.t("compare.loss", { percent: value }) })),
+      present,
     );
-    partition.button.hidden = left.about.nodes < 2;
-    heal.button.hidden = left.about.nodes < 2;
-    showFaults(list, page);
-  };
-  const showMoment = () => {
-    const text = page.t("bar.ms", { ms: page.playback.wholeMs.toLocaleString("en") });
-    if (clock.textContent !== text) clock.textContent = text;
-    start.disabled = page.playback.simMs === 0;
-    const isWhole = page.columns[0].frame?.cuts.every((row) => row.length === 0) ?? true;
-    heal.button.setAttribute("aria-disabled", String(isWhole));
-    for (const item of list.children) {
-      item.classList.toggle("past", Number(item.getAttribute("data-at")) <= page.playback.wholeMs);
-    }
-  };
-  page.on("open", relabel);
-  page.on("unchanged", relabel);
-  page.on("language", relabel);
-  page.on("play", showPlaying);
-  page.on("act", showScenario);
-  page.on("change", showMoment);
-  relabel();
+  }
+
+  /** @param {boolean} withFields not on every frame: a field is ahead of the run while a change is applied */
+  function show(withFields) {
+    const { playback } = page;
+    const [{ about, frame }] = page.columns;
+    const isSingle = about?.nodes < 2;
+    const isWhole = frame?.cuts.every((row) => row.length === 0) ?? true;
+    const playWords = page.t(playback.playing ? "bar.pause" : "bar.play");
+    const speeds = SPEEDS.map((value) => ({ value, words: `${value === 0.5 ? "½" : value}×` }));
+    const bar = html`
+      <div class="bar-group">
+        <button type="button" class="edge square" aria-label=${page.t("compare.start")} title=${page.t("compare.start")}
+          ?disabled=${playback.simMs === 0} @click=${() => page.toStart()}>${icon("start")}</button>
+        <button type="button" class="play${playback.playing ? " playing" : ""}" aria-label=${playWords}
+          title=${page.t("bar.playHint")} @click=${() => playback.toggle()}>
+          <span class="play-icon">${icon(playback.playing ? "pause" : "play", 15)}</span>
+          <span class="wide-only">${playWords}</span>
+        </button>
+        <select class="edge" aria-label=${page.t("bar.speed")} title=${page.t("bar.speed")}
+          @change=${withValue((speed) => playback.setSpeed(Number(speed)))}>
+          ${withFields ? options(speeds, playback.speed) : noChange}
+        </select>
+      </div>
+      <div class="bar-group where"><span class="num position">${time(playback.wholeMs)}</span></div>
+      <div class="bar-group end faults-group">
+        ${menuButton("cross", page.t("compare.crash"), openNodes)}
+        ${menuButton("cut", page.t("bar.partition"), openPartition, isSingle)}
+        <button type="button" class="edge with-icon" title=${page.t("compare.faultHint")} ?hidden=${isSingle}
+          aria-disabled=${String(isWhole)} @click=${() => page.act({ type: "heal-all" })}>
+          ${icon("link")}<span>${page.t("partition.healAll")}</span>
+        </button>
+        <select class="edge" aria-label=${page.t("compare.lossHint")} title=${page.t("compare.lossHint")}
+          @change=${withValue((percent) => page.change(networkLine(page, Number(percent))))}>
+          ${withFields ? lossOptions() : noChange}
+        </select>
+      </div>`;
+    render(bar, host);
+    const items = faults.map(
+      ({ at, text }) =>
+        html`<li class=${at <= playback.wholeMs && "past"}><span class="num">${time(at)}</span> ${text}</li>`,
+    );
+    if (frame) render(items.length > 0 ? items : html`<li class="none past">${page.t("compare.noFaults")}</li>`, list);
+  }
+
+  page.on(["open", "unchanged", "language", "act"], () => {
+    const [{ playground }] = page.columns;
+    const latest = playground ? faultsOf(playground).slice(-LISTED_MAX) : [];
+    faults = latest.map(({ at, index }) => ({ at, text: playground.describe(playground.cursor().branch, index) }));
+    show(true);
+  });
+  page.on("play", () => show(true));
+  page.on("change", () => show(false));
+  show(true);
 }
 
 /** @param {string} network "delay 10..30 loss 5%" */
@@ -172,10 +153,10 @@ function openPartition(page, button) {
   const stride = Math.ceil((names.length - 1) / ROWS_MAX);
   const some = names
     .slice(1)
-    .map((_, place) => place)
-    .filter((place) => place % stride === 0);
-  const firsts = some.map((place) => item(Array.from({ length: place + 1 }, (_, node) => node)));
-  const singles = some.map((place) => item([place + 1]));
+    .map((_, index) => index)
+    .filter((index) => index % stride === 0);
+  const firsts = some.map((index) => item(Array.from({ length: index + 1 }, (_, node) => node)));
+  const singles = some.map((index) => item([index + 1]));
   standBelow(
     openMenu(anchorOf(button), { title }, [
       { heading: page.t("compare.partitionFirst") },
@@ -190,29 +171,4 @@ function openPartition(page, button) {
 /** @param {string[]} names */
 function listed(names) {
   return names.length > 5 ? `${names[0]} … ${names[names.length - 1]}` : names.join(" ");
-}
-
-/**
- * @param {HTMLElement} host
- * @param {Comparison} page
- */
-function showFaults(host, page) {
-  const [{ playground }] = page.columns;
-  const { branch } = playground.cursor();
-  const shown = faultsOf(playground)
-    .slice(-LISTED_MAX)
-    .map(({ at, index }) => ({ at, text: playground.describe(branch, index) }));
-  fill(
-    host,
-    shown.length === 0
-      ? h("li", { class: "none", data: { at: "-1" } }, page.t("compare.noFaults"))
-      : shown.map(({ at, text }) =>
-          h(
-            "li",
-            { data: { at: String(at) } },
-            h("span", { class: "num" }, page.t("bar.ms", { ms: at.toLocaleString("en") })),
-            ` ${text}`,
-          ),
-        ),
-  );
 }

@@ -1,6 +1,7 @@
-// The bar: commands that concern the whole run. Its messages are held, one goes back in it, ends it, keeps it.
+// The bar: commands for the whole run. They hold its messages, move through it, end it and save it.
 
-import { fill, h, icon } from "../../lib/dom.js";
+import { button, icon, options, withValue } from "../../ui/components.js";
+import { html, live, noChange, render } from "../../ui/html.js";
 import { saveMermaid, saveText } from "./recorded-files.js";
 
 /** @typedef {import("./run.js").OwnRun} OwnRun */
@@ -14,96 +15,63 @@ const PACES = [0, 0.01, USUAL_PACE, 0.2, 1];
  * @param {OwnRun} run
  */
 export function createBar(host, run) {
-  let asks = true;
-  const button = (/** @type {() => void} */ onclick, primary = false) =>
-    h("button", { type: "button", class: `${primary ? "primary" : "edge"} with-icon`, onclick });
-  const play = button(() => run.playback.toggle());
-  const back = h("button", { type: "button", class: "edge square", onclick: () => run.seek(run.index - 1) });
-  const on = h("button", { type: "button", class: "edge square", onclick: () => run.seek(run.index + 1) });
-  const slider = h("input", {
-    type: "range",
-    min: 0,
-    class: "moment",
-    oninput: () => run.seek(Number(slider.value)),
-  });
-  const position = h("span", { class: "num soft" });
-  const follow = button(() => run.follow(), true);
-  const hold = button(() => void run.order({ do: run.state.holds ? "release" : "hold" }));
-  const ask = button(async () => {
-    if (await run.order({ do: asks ? "rest" : "ask" })) asks = !asks;
-    update();
-  });
-  const pace = h("select", {
-    class: "edge",
-    onchange: () => void run.order({ do: "pace", times: Number(pace.value) }),
-  });
-  const heal = button(() => void run.step("heal"));
-  const end = button(() => void run.order({ do: "end" }));
-  const save = button(() => saveText("run.jsonl", run.recording.text));
-  const steps = button(() => saveText("steps.txt", run.recording.steps));
-  const mermaid = button(() => void saveMermaid(run));
-  const otherwise = button(() => void run.order({ do: "replay", events: run.index }));
-  const proceed = button(() => void run.order({ do: "pace", times: USUAL_PACE }), true);
-  const past = h("div", { class: "bar-group" }, follow, otherwise);
-  const live = h("div", { class: "bar-group" }, proceed, hold, ask, pace, heal);
-  fill(
-    host,
-    h("div", { class: "bar-group moments" }, back, play, on, slider, position),
-    past,
-    live,
-    h("div", { class: "bar-group end" }, steps, save, mermaid, end),
-  );
+  let clientsSend = true;
 
-  const update = () => {
-    const { recording, state, isLive, moment } = run;
-    const { t } = { t: (/** @type {string} */ key) => run.t(`programs.${key}`) };
-    const isPast = moment !== null;
+  async function toggleClients() {
+    if (await run.order({ do: clientsSend ? "rest" : "ask" })) clientsSend = !clientsSend;
+    show();
+  }
+
+  /** @param {import("../../locale/keys.js").Key} key @param {() => unknown} onclick @param {string} [iconName] */
+  const command = (key, onclick, iconName, look = "edge") =>
+    button([iconName && icon(iconName, 15), run.t(key)], onclick, { look: `${look} with-icon` });
+  const setPace = (/** @type {number} */ times) => run.order({ do: "pace", times });
+
+  function show() {
+    const { recording, state, isLive, index, playback } = run;
+    const isPast = run.moment !== null;
+    const { length } = recording.events;
+    const paces = PACES.map((times) => ({
+      value: times,
+      words: times === 0 ? run.t("programs.still") : run.t("programs.times", { times }),
+    }));
+    // The run reports its new pace only after the user has chosen it.
+    const isChoosing = document.activeElement === host.querySelector("select");
+    const playing = playback.playing ? "pause" : "play";
     host.hidden = !recording.header;
-    fill(play, icon(run.playback.playing ? "pause" : "play", 15), t(run.playback.playing ? "pause" : "play"));
-    play.hidden = !isPast;
-    fill(back, icon("step-back", 15));
-    fill(on, icon("step-forward", 15));
-    for (const [element, key] of /** @type {const} */ ([
-      [back, "back"],
-      [on, "on"],
-      [slider, "moment"],
-      [pace, "pace"],
-    ]))
-      element.setAttribute("aria-label", t(key));
-    on.disabled = !isPast;
-    slider.max = String(recording.events.length);
-    slider.value = String(run.index);
-    position.textContent = recording.header?.untimed
-      ? `${run.index} / ${recording.events.length}`
-      : `${(state.nowMs / 1000).toFixed(2)} s`;
-    past.hidden = !isLive || !isPast;
-    fill(follow, t("follow"));
-    fill(otherwise, t("otherwise"));
-    otherwise.title = t("otherwiseHint");
-    otherwise.disabled = recording.isReplaying;
-    live.hidden = !run.isPresent;
-    end.hidden = !isLive;
-    fill(proceed, t("proceed"));
-    proceed.hidden = state.pace !== 0;
-    fill(mermaid, icon("download", 15), "Mermaid");
-    mermaid.title = t("mermaidHint");
-    fill(hold, icon(state.holds ? "play" : "pause", 15), t(state.holds ? "release" : "hold"));
-    fill(ask, t(asks ? "rest" : "ask"));
-    fill(heal, t("heal"));
-    heal.hidden = recording.now.cuts.size === 0;
-    pace.hidden = recording.now.pace === null;
-    if (!pace.hidden && document.activeElement !== pace) {
-      const words = (/** @type {number} */ times) => (times === 0 ? t("still") : run.t("programs.times", { times }));
-      fill(
-        pace,
-        PACES.map((times) => h("option", { value: times, selected: times === recording.now.pace }, words(times))),
-      );
-    }
-    fill(steps, icon("download", 15), t("steps"));
-    steps.hidden = recording.steps === "";
-    fill(save, icon("download", 15), t("save"));
-    fill(end, t("end"));
-  };
-  run.on(["open", "play", "moment", "heard", "language"], update);
-  update();
+    const view = html`
+      <div class="bar-group moments">
+        ${button(icon("step-back", 15), () => run.seek(run.index - 1), { look: "edge square", label: run.t("programs.back") })}
+        ${isPast && command(`programs.${playing}`, () => playback.toggle(), playing)}
+        <button type="button" class="edge square" aria-label=${run.t("programs.on")} ?disabled=${!isPast}
+          @click=${() => run.seek(run.index + 1)}>${icon("step-forward", 15)}</button>
+        <input type="range" min="0" max=${length} class="moment" aria-label=${run.t("programs.moment")}
+          .value=${live(String(index))} @input=${withValue((value) => run.seek(Number(value)))}>
+        <span class="num soft">${recording.header?.untimed ? `${index} / ${length}` : `${(state.nowMs / 1000).toFixed(2)} s`}</span>
+      </div>
+      <div class="bar-group" ?hidden=${!isLive || !isPast}>
+        ${command("programs.follow", () => run.follow(), "", "primary")}
+        <button type="button" class="edge with-icon" title=${run.t("programs.otherwiseHint")} ?disabled=${recording.isReplaying}
+          @click=${() => run.order({ do: "replay", events: run.index })}>${run.t("programs.otherwise")}</button>
+      </div>
+      <div class="bar-group" ?hidden=${!run.isPresent}>
+        ${state.pace === 0 && command("programs.proceed", () => setPace(USUAL_PACE), "", "primary")}
+        ${command(`programs.${state.holds ? "release" : "hold"}`, () => run.order({ do: run.state.holds ? "release" : "hold" }), state.holds ? "play" : "pause")}
+        ${command(clientsSend ? "programs.rest" : "programs.ask", toggleClients)}
+        <select class="edge" aria-label=${run.t("programs.pace")} ?hidden=${recording.now.pace === null}
+          @change=${withValue((times) => setPace(Number(times)))}>
+          ${isChoosing ? noChange : options(paces, recording.now.pace ?? 0)}
+        </select>
+        ${recording.now.cuts.size > 0 && command("programs.heal", () => run.step("heal"))}
+      </div>
+      <div class="bar-group end">
+        ${recording.steps && command("programs.steps", () => saveText("steps.txt", run.recording.steps), "download")}
+        ${command("programs.save", () => saveText("run.jsonl", run.recording.text), "download")}
+        ${button([icon("download", 15), "Mermaid"], () => saveMermaid(run), { look: "edge with-icon", title: run.t("programs.mermaidHint") })}
+        ${isLive && command("programs.end", () => run.order({ do: "end" }))}
+      </div>`;
+    render(view, host);
+  }
+  run.on(["open", "play", "moment", "heard", "language"], show);
+  show();
 }

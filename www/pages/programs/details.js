@@ -1,8 +1,9 @@
 // The details beside the picture: all that is known of a node, a client or a message, with buttons for what can be
 // done to it; and a list of all of them, for those who use no mouse.
 
-import { fill, h } from "../../lib/dom.js";
 import { afterClick } from "../../lib/press.js";
+import { button, onSubmit, withValue } from "../../ui/components.js";
+import { html, keyed, render, repeat } from "../../ui/html.js";
 import { saveText } from "./recorded-files.js";
 import { parseExactly } from "./recording.js";
 import { inShort, outcome } from "./run.js";
@@ -20,15 +21,13 @@ const LISTED_MAX = 12;
 export function createDetails(host, run) {
   /** @type {Chosen} */
   let chosen = null;
-  let shown = "";
+  /** The index of the kind of request that a client's form shows. */
+  let requestKind = 0;
   let presses = 0;
-  const t = (/** @type {string} */ key, /** @type {Record<string, string>} */ values = {}) =>
-    run.t(`programs.${key}`, values);
-  const button = (/** @type {string} */ words, /** @type {() => unknown} */ onclick) =>
-    h("button", { type: "button", class: "edge", onclick }, words);
 
   const choose = (/** @type {Chosen} */ next) => {
     chosen = next;
+    requestKind = 0;
     const { recording } = run;
     run.selection =
       next?.type === "node"
@@ -39,249 +38,169 @@ export function createDetails(host, run) {
             ? next
             : null;
     run.invalidate();
-    update(true);
+    show();
     host.querySelector("h2")?.focus();
   };
 
-  /** @param {string} title @param {...(Node | Node[] | null)} rest */
-  const titled = (title, ...rest) => [
-    h(
-      "div",
-      { class: "details-head" },
-      h("h2", { tabindex: -1 }, title),
-      chosen && button(t("all"), () => choose(null)),
-    ),
-    ...rest.flat(),
-  ];
+  /** @param {string} title */
+  const head = (title) => html`
+    <div class="details-head"><h2 tabindex="-1">${title}</h2>${chosen && button(run.t("programs.all"), () => choose(null))}</div>`;
+  const actions = (/** @type {unknown[]} */ ...buttons) => html`<div class="ways">${buttons}</div>`;
 
   /** The messages in which a replay differs from the earlier run. */
-  const differences = () => {
-    const { recording } = run;
-    const side = (/** @type {string} */ key, /** @type {unknown} */ body) =>
-      h("pre", null, t(key, { body: JSON.stringify(body) ?? t("noMessages") }));
-    const rows = recording.differences.map((index) => {
-      const { node, to, was, body } = recording.events[index - 1];
-      return h(
-        "li",
-        null,
-        button(`${node} → ${to}`, () => run.seek(index)),
-        side("was", was),
-        side("is", body),
-      );
+  function differences() {
+    const json = (/** @type {unknown} */ body) => ({ body: JSON.stringify(body) ?? run.t("programs.noMessages") });
+    const rows = run.recording.differences.map((index) => {
+      const { node, to, was, body } = run.recording.events[index - 1];
+      return html`
+        <li>
+          ${button(`${node} → ${to}`, () => run.seek(index))}
+          <pre>${run.t("programs.was", json(was))}</pre><pre>${run.t("programs.is", json(body))}</pre>
+        </li>`;
     });
-    return titled(t("differences"), h("ul", { class: "rows differences" }, rows));
-  };
+    return html`${head(run.t("programs.differences"))}<ul class="rows differences">${rows}</ul>`;
+  }
 
-  const overview = () => {
-    const { recording, state } = run;
-    const listed = [...state.flights.values()].slice(0, LISTED_MAX);
-    return titled(
-      t("who"),
-      run.earlier || recording.differences.length > 0
-        ? h(
-            "div",
-            { class: "ways" },
-            recording.differences.length > 0 && button(t("differences"), () => choose({ type: "differences" })),
-            run.earlier && button(t("saveEarlier"), () => saveText("earlier-run.jsonl", run.earlier?.text ?? "")),
-          )
-        : null,
-      h(
-        "ul",
-        { class: "rows" },
-        recording.nodes.map((name) => {
-          const { card, status } = run.frame.nodes[recording.nodes.indexOf(name)];
-          const words = status === "up" ? card.activity : run.t(`node.${status}`);
-          return h(
-            "li",
-            null,
-            button(name, () => choose({ type: "node", name })),
-            h("span", null, words),
-          );
-        }),
-        [...state.clients].map(([name, { open, last }]) =>
-          h(
-            "li",
-            null,
-            button(name, () => choose({ type: "client", name })),
-            h("span", null, open ? run.t("client.waiting", { what: inShort(open.body) }) : outcome(last?.told)),
-          ),
-        ),
-      ),
-      h("h3", null, t("messages")),
-      listed.length === 0 ? h("p", { class: "soft" }, t("noMessages")) : null,
-      h(
-        "ul",
-        { class: "rows" },
-        listed.map(({ id, from, to, body, dueMs }) =>
-          h(
-            "li",
-            // The id tells two messages of equal words apart, so that buttons do not keep the earlier one.
-            { "data-message": id },
-            button(`${from} → ${to}`, () => choose({ type: "message", id })),
-            h("span", null, inShort(body)),
-            run.isPresent &&
-              (dueMs === null || state.pace === 0) &&
-              button(t("deliver"), () => run.order({ do: "deliver", msg: id })),
-          ),
-        ),
-      ),
+  function overview() {
+    const { recording, state, earlier } = run;
+    /** @param {"node" | "client"} type @param {string} name @param {unknown} words */
+    const row = (type, name, words) =>
+      html`<li>${button(name, () => choose({ type, name }))}<span>${words}</span></li>`;
+    const nodes = recording.nodes.map((name, index) => {
+      const { card, status } = run.frame.nodes[index];
+      return row("node", name, status === "up" ? card.activity : run.t(`node.${status}`));
+    });
+    const clients = [...state.clients].map(([name, { open, last }]) =>
+      row("client", name, open ? run.t("client.waiting", { what: inShort(open.body) }) : outcome(last?.told)),
     );
-  };
+    const flights = [...state.flights.values()].slice(0, LISTED_MAX);
+    const flight = (/** @type {typeof flights[number]} */ { id, from, to, body, dueMs }) => html`
+      <li data-message=${id}>
+        ${button(`${from} → ${to}`, () => choose({ type: "message", id }))}
+        <span>${inShort(body)}</span>
+        ${run.isPresent && (dueMs === null || state.pace === 0) && button(run.t("programs.deliver"), () => run.order({ do: "deliver", msg: id }))}
+      </li>`;
+    const replay = [
+      recording.differences.length > 0 && button(run.t("programs.differences"), () => choose({ type: "differences" })),
+      earlier && button(run.t("programs.saveEarlier"), () => saveText("earlier-run.jsonl", earlier.text)),
+    ];
+    return html`
+      ${head(run.t("programs.who"))}
+      ${replay.some(Boolean) && actions(replay)}
+      <ul class="rows">${nodes}${clients}</ul>
+      <h3>${run.t("programs.messages")}</h3>
+      ${flights.length === 0 && html`<p class="soft">${run.t("programs.noMessages")}</p>`}
+      <ul class="rows">${repeat(flights, ({ id }) => id, flight)}</ul>`;
+  }
 
   /** @param {string} name */
-  const node = (name) => {
-    const { status, view, lines, why } = run.state.nodes.get(name) ?? {
-      status: "down",
-      view: null,
-      lines: [],
-      why: null,
-    };
-    const others = run.recording.header?.nodes ?? [];
-    const isOwn = others.includes(name);
-    const can = (/** @type {string} */ step) => button(t(step), () => run.step(`${step} ${name}`));
-    const ways = status === "down" ? [can("restart"), can("lose-disk")] : [can("crash")];
-    if (status === "up") ways.push(can("pause"));
-    if (status === "paused") ways.push(can("resume"));
-    if (others.length > 1) ways.push(button(t("isolate"), () => run.step(`partition ${name}`)));
-    return titled(
-      name,
-      h("p", null, status === "up" ? t("up") : run.t(`node.${status}`)),
-      why ? h("pre", { class: "bad", lang: "en" }, why) : null,
-      run.isPresent && isOwn ? h("div", { class: "ways" }, ways) : null,
-      view ? h("h3", null, t("says")) : null,
-      view ? h("pre", { lang: "en" }, JSON.stringify(view, null, 1)) : null,
-      isOwn ? h("h3", null, t("log")) : null,
-      isOwn ? h("pre", { lang: "en" }, lines.join("\n") || t("noLog")) : null,
+  function node(name) {
+    const { status = "down", view, lines = [], why } = run.state.nodes.get(name) ?? {};
+    const programs = run.recording.header?.nodes ?? [];
+    const isProgram = programs.includes(name);
+    const steps = status === "down" ? ["restart", "lose-disk"] : ["crash", status === "up" ? "pause" : "resume"];
+    const faults = actions(
+      repeat(
+        steps,
+        (step) => step,
+        (step) => button(run.t(`programs.${step}`), () => run.step(`${step} ${name}`)),
+      ),
+      programs.length > 1 && button(run.t("programs.isolate"), () => run.step(`partition ${name}`)),
     );
-  };
+    return html`
+      ${head(name)}
+      <p>${status === "up" ? run.t("programs.up") : run.t(`node.${status}`)}</p>
+      ${why && html`<pre class="bad" lang="en">${why}</pre>`}
+      ${run.isPresent && isProgram && faults}
+      ${view ? html`<h3>${run.t("programs.says")}</h3><pre lang="en">${JSON.stringify(view, null, 1)}</pre>` : null}
+      ${isProgram && html`<h3>${run.t("programs.log")}</h3><pre lang="en">${lines.join("\n") || run.t("programs.noLog")}</pre>`}`;
+  }
 
   /** @param {number} id */
-  const message = (id) => {
-    const said = run.bodyOf(id);
-    const isOnWay = run.state.flights.has(id);
-    const order = (/** @type {string} */ deed, /** @type {unknown} */ body = undefined) =>
-      run.order({ do: deed, msg: id, body });
-    const text = h("textarea", {
-      rows: 9,
-      spellcheck: "false",
-      "aria-label": t("body"),
-      readonly: !isOnWay || !run.isPresent,
-    });
-    text.value = JSON.stringify(said?.body, null, 1) ?? "";
+  function message(id) {
+    const sent = run.bodyOf(id);
+    const isInFlight = run.state.flights.has(id);
+    const order = (/** @type {string} */ command) => () => run.order({ do: command, msg: id });
     const edit = () => {
       try {
-        void order("edit", parseExactly(text.value));
+        void run.order({ do: "edit", msg: id, body: parseExactly(host.querySelector("textarea")?.value ?? "") });
       } catch (error) {
-        run.toast(t("noJson", { why: error instanceof Error ? error.message : String(error) }), "bad");
+        run.toast(run.t("programs.noJson", { why: error instanceof Error ? error.message : String(error) }), "bad");
       }
     };
-    return titled(
-      said ? `${said.from} → ${said.to}` : t("messages"),
-      run.isPresent && isOnWay
-        ? h(
-            "div",
-            { class: "ways" },
-            button(t("deliver"), () => order("deliver")),
-            button(t("drop-message"), () => order("drop")),
-            button(t("copy"), () => order("copy")),
-            button(t("edit"), edit),
-          )
-        : isOnWay
-          ? null
-          : h("p", { class: "soft" }, t("arrived")),
-      text,
+    const commands = actions(
+      button(run.t("programs.deliver"), order("deliver")),
+      button(run.t("programs.drop-message"), order("drop")),
+      button(run.t("programs.copy"), order("copy")),
+      button(run.t("programs.edit"), edit),
     );
-  };
+    return html`
+      ${head(sent ? `${sent.from} → ${sent.to}` : run.t("programs.messages"))}
+      ${isInFlight ? run.isPresent && commands : html`<p class="soft">${run.t("programs.arrived")}</p>`}
+      <textarea rows="9" spellcheck="false" aria-label=${run.t("programs.body")} ?readonly=${!isInFlight || !run.isPresent}
+        .value=${JSON.stringify(sent?.body, null, 1) ?? ""}></textarea>`;
+  }
 
   /** @param {string} name */
-  const client = (name) => {
-    const { open, last } = run.state.clients.get(name) ?? { open: null, last: null };
-    return titled(
-      name,
-      open ? h("p", null, run.t("client.waiting", { what: inShort(open.body) })) : null,
-      last
-        ? h("p", null, `${inShort(last.body)} → ${last.told ? outcome(last.told) : run.t("client.noAnswer")}`)
-        : null,
-      run.isPresent ? asking(name) : null,
-    );
-  };
+  function client(name) {
+    const { open, last } = run.state.clients.get(name) ?? {};
+    return html`
+      ${head(name)}
+      ${open && html`<p>${run.t("client.waiting", { what: inShort(open.body) })}</p>`}
+      ${last && html`<p>${inShort(last.body)} → ${last.told ? outcome(last.told) : run.t("client.noAnswer")}</p>`}
+      ${run.isPresent && requestForm(name)}`;
+  }
 
-  /** A form with which a client asks. @param {string} name */
-  const asking = (name) => {
+  /** @param {string} name of the client */
+  function requestForm(name) {
     const { requests = [], nodes = [] } = run.recording.header ?? {};
-    const kind = h(
-      "select",
-      { class: "edge", onchange: () => fields() },
-      requests.map(([one]) => h("option", null, one)),
-    );
-    const to = h(
-      "select",
-      { class: "edge" },
-      nodes.map((one) => h("option", null, one)),
-    );
-    const inputs = h("div", { class: "fields" });
-    const fields = () =>
-      fill(
-        inputs,
-        (requests[kind.selectedIndex] ?? [])
-          .slice(1)
-          .map((field) => h("label", null, field, h("input", { name: field }))),
-      );
-    fields();
-    return h(
-      "form",
-      {
-        class: "asking",
-        onsubmit: (/** @type {SubmitEvent} */ event) => {
-          event.preventDefault();
-          /** @type {Record<string, unknown>} */
-          const body = { type: kind.value };
-          for (const input of inputs.querySelectorAll("input")) body[input.name] = valueOf(input.value);
-          void run.step(`invoke ${name} ${JSON.stringify(body)} to ${to.value}`);
-        },
-      },
-      h("label", null, t("request"), kind),
-      inputs,
-      h("label", null, t("to"), to),
-      h("button", { type: "submit", class: "primary" }, t("askNow")),
-    );
-  };
+    const [type = "", ...fields] = requests[requestKind] ?? [];
+    const send = (/** @type {HTMLFormElement} */ form) => {
+      const values = [...form.querySelectorAll("input")].map((input) => [input.name, valueOf(input.value)]);
+      const [, to] = form.querySelectorAll("select");
+      void run.step(`invoke ${name} ${JSON.stringify({ type, ...Object.fromEntries(values) })} to ${to.value}`);
+    };
+    const chooseKind = withValue((kind) => {
+      requestKind = requests.findIndex(([one]) => one === kind);
+      show();
+    });
+    const option = (/** @type {string} */ value) =>
+      html`<option value=${value} ?selected=${value === type}>${value}</option>`;
+    return html`
+      <form class="asking" @submit=${onSubmit(send)}>
+        <label>
+          ${run.t("programs.request")}<select class="edge" @change=${chooseKind}>${requests.map(([one]) => option(one))}</select>
+        </label>
+        <div class="fields">${keyed(
+          type,
+          fields.map((field) => html`<label>${field}<input name=${field}></label>`),
+        )}</div>
+        <label>${run.t("programs.to")}<select class="edge">${nodes.map(option)}</select></label>
+        <button type="submit" class="primary">${run.t("programs.askNow")}</button>
+      </form>`;
+  }
 
-  /** @param {boolean} [anew] whether even what somebody writes in is replaced */
-  const update = (anew = false) => {
+  function view() {
+    if (chosen?.type === "node") return node(chosen.name);
+    if (chosen?.type === "client") return client(chosen.name);
+    if (chosen?.type === "message") return message(chosen.id);
+    return chosen ? differences() : overview();
+  }
+
+  function show() {
     host.hidden = !run.recording.header;
-    if (host.hidden || !run.frame) return;
-    // A button that is replaced between press and release gets no click.
-    if (presses > 0 && !anew) return;
-    // A field is not taken away while somebody writes in it.
-    if (!anew && host.contains(document.activeElement) && document.activeElement?.matches("input, select, textarea"))
-      return;
-    const children =
-      chosen?.type === "node"
-        ? node(chosen.name)
-        : chosen?.type === "message"
-          ? message(chosen.id)
-          : chosen?.type === "client"
-            ? client(chosen.name)
-            : chosen
-              ? differences()
-              : overview();
-    const next = h("div", null, ...children);
-    // A button that is about to be pressed stays the same one.
-    if (next.innerHTML === shown && !anew) return;
-    shown = next.innerHTML;
-    const focused = document.activeElement instanceof HTMLButtonElement && host.contains(document.activeElement);
-    const words = focused ? document.activeElement?.textContent : null;
-    host.replaceChildren(...next.childNodes);
-    if (words) [...host.querySelectorAll("button")].find(({ textContent }) => textContent === words)?.focus();
-  };
-  run.on(["open", "language", "play"], () => update(true));
-  run.on(["moment", "heard"], () => update(false));
+    // What was typed stays until something else is chosen.
+    if (!host.hidden && run.frame) render(keyed(chosen, view()), host);
+  }
+
+  run.on(["open", "language", "play"], show);
+  // A button that moves between press and release gets no click.
+  run.on(["moment", "heard"], () => presses > 0 || show());
   host.addEventListener("pointerdown", () => {
     presses++;
     afterClick(() => {
       presses--;
-      update();
+      show();
     });
   });
   run.on("replayed", () => run.recording.differences.length > 0 && choose({ type: "differences" }));

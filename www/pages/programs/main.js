@@ -1,12 +1,14 @@
 // Boot and wiring of the page of people's own programs: a run that the command tells live, or a recorded one.
 
-import { fill, h, icon } from "../../lib/dom.js";
 import { takeDrops } from "../../lib/drop.js";
 import { addWords, applyLanguage, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.programs.js";
 import { Diagram } from "../../diagram/diagram.js";
 import { Stage } from "../../stage/stage.js";
 import { applyTheme, watchSystemTheme } from "../../lib/theme.js";
+import { button, icon } from "../../ui/components.js";
+import { html, render } from "../../ui/html.js";
+import { themeButton } from "../../ui/theme-button.js";
 import { createToasts } from "../../ui/toast.js";
 import { createBar } from "./bar.js";
 import { Connection } from "./connection.js";
@@ -19,8 +21,6 @@ import { OwnRun } from "./run.js";
 const REACH = 14;
 /** Messages that may be left out of the picture without a word. */
 const SKIPPED_MAX = 100;
-const THEMES = /** @type {const} */ (["auto", "light", "dark"]);
-const THEME_ICONS = { auto: "auto", light: "sun", dark: "moon" };
 
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -37,7 +37,10 @@ async function boot() {
   await fetchWords(run.language).catch(() => {});
   applyLanguage(run.language);
   Object.assign(globalThis, { consensusPrograms: run });
-  createHeader(part("header"));
+  // The page comes with a title, for the time until this script has loaded.
+  part("header").replaceChildren();
+  showTexts();
+  run.on(["language", "theme"], showTexts);
   const stage = new Stage(part("stage"), run, run, { watched: true, label: "programs.stage" });
   run.on("tick", () => run.fly() && run.invalidate());
   const { choose } = createDetails(part("details"), run);
@@ -49,10 +52,9 @@ async function boot() {
     if (chosen?.type === "client") choose({ type: "client", name: run.frame.clients[chosen.client].name });
   });
   createBar(part("bar"), run);
-  createWelcome(part("welcome"));
   takeClicks(part("stage"), stage, choose);
   takeDrops((file) => void openFile(run, file));
-  const tell = () => {
+  const showStatus = () => {
     const { told, verdict, holds } = run.state;
     // Another program's trace is opened for its verdict, so that is shown at every moment.
     const verdicts = run.recording.header?.source ? run.recording.now.verdict : verdict;
@@ -64,9 +66,9 @@ async function boot() {
     const text =
       lines.join(" ").replaceAll("。 ", "。") ||
       (run.recording.header ? run.t(run.isPresent ? "programs.watch" : "programs.look") : "");
-    if (part("told").textContent !== text) part("told").textContent = text;
+    render(text, part("told"));
   };
-  run.on(["open", "heard", "moment", "play", "language"], tell);
+  run.on(["open", "heard", "moment", "play", "language"], showStatus);
   run.on("open", () => {
     document.body.classList.add("ready");
     part("welcome").hidden = true;
@@ -96,51 +98,26 @@ async function listen(token) {
   run.toast(run.t("programs.gone"));
 }
 
-/** @param {HTMLElement} host */
-function createHeader(host) {
-  const title = h("h1");
-  const open = h("button", { type: "button", class: "edge with-icon", onclick: () => chooseFile(run) });
-  const language = h("button", {
-    type: "button",
-    class: "plain",
-    onclick: () => run.setLanguage(run.language === "zh" ? "en" : "zh"),
-  });
-  const theme = h("button", {
-    type: "button",
-    class: "plain square",
-    onclick: () => run.setTheme(THEMES[(THEMES.indexOf(run.theme) + 1) % THEMES.length]),
-  });
-  fill(
-    host,
-    h("a", { class: "home", href: "./", "aria-label": "Consensus Playground" }, icon("step-back", 15)),
-    title,
-    h("nav", { class: "header-end" }, open, language, theme),
-  );
-  const relabel = () => {
-    title.textContent = document.title = run.t("programs.title");
-    fill(open, run.t("programs.open"));
-    language.textContent = run.language === "zh" ? "EN" : "中文";
-    language.setAttribute("lang", run.language === "zh" ? "en" : "zh");
-    fill(theme, icon(THEME_ICONS[run.theme]));
-    theme.setAttribute("aria-label", run.t(`theme.${run.theme}`));
-  };
-  run.on("language", relabel);
-  run.on("theme", relabel);
-  relabel();
-}
-
-/** The first words, while nothing is open. @param {HTMLElement} host */
-function createWelcome(host) {
-  const write = () =>
-    fill(
-      host,
-      h("p", null, run.t("programs.welcome")),
-      h("pre", null, "consensus-playground nodes -w broadcast -- python3 broadcast.py"),
-      h("p", null, run.t("programs.drop")),
-      h("button", { type: "button", class: "primary", onclick: () => chooseFile(run) }, run.t("programs.open")),
-    );
-  run.on("language", write);
-  write();
+/** The header, and the welcome that is shown while nothing is open. */
+function showTexts() {
+  document.title = run.t("programs.title");
+  const other = run.language === "zh" ? "en" : "zh";
+  const open = (/** @type {string} */ look) => button(run.t("programs.open"), () => chooseFile(run), { look });
+  const header = html`
+    <a class="home" href="./" aria-label="Consensus Playground">${icon("step-back", 15)}</a>
+    <h1>${document.title}</h1>
+    <nav class="header-end">
+      ${open("edge with-icon")}
+      <button type="button" class="plain" lang=${other} @click=${() => run.setLanguage(other)}>${other === "en" ? "EN" : "中文"}</button>
+      ${themeButton(run, run.t(`theme.${run.theme}`))}
+    </nav>`;
+  render(header, part("header"));
+  const welcome = html`
+    <p>${run.t("programs.welcome")}</p>
+    <pre>consensus-playground nodes -w broadcast -- python3 broadcast.py</pre>
+    <p>${run.t("programs.drop")}</p>
+    ${open("primary")}`;
+  render(welcome, part("welcome"));
 }
 
 /**

@@ -4,6 +4,9 @@ import { h } from "../../lib/dom.js";
 import { ROOT } from "../../lib/root.js";
 import { saveFile } from "../../lib/save.js";
 import { textOf } from "../../lib/handover.js";
+import { button, onSubmit } from "../../ui/components.js";
+import { createDialog } from "../../ui/dialog.js";
+import { html, render } from "../../ui/html.js";
 import { Recording, WrongLine } from "./recording.js";
 
 /**
@@ -60,30 +63,23 @@ export async function openFile(run, file, expression) {
  * @param {string} why
  */
 function askForExpression(run, file, why, expression = EXPRESSION) {
-  const input = h("input", { spellcheck: "false", autocapitalize: "off", value: expression });
   const title = run.t("programs.unread", { name: file.name });
-  const dialog = h("dialog", { class: "unread", "aria-label": title, onclose: () => dialog.remove() });
-  const read = (/** @type {Event} */ event) => {
-    event.preventDefault();
+  const dialog = createDialog({ class: "unread", "aria-label": title });
+  const read = (/** @type {HTMLFormElement} */ form) => {
     dialog.close();
-    void openFile(run, file, input.value);
+    void openFile(run, file, form.querySelector("input")?.value);
   };
-  dialog.append(
-    h(
-      "form",
-      { class: "asking", onsubmit: read },
-      h("h2", null, title),
-      h("pre", { class: "bad", lang: "en" }, why),
-      h("label", null, run.t("programs.expression"), input),
-      h(
-        "div",
-        { class: "ways" },
-        h("button", { type: "submit", class: "primary" }, run.t("programs.read")),
-        h("button", { type: "button", class: "edge", onclick: () => dialog.close() }, run.t("programs.cancel")),
-      ),
-    ),
-  );
-  document.body.append(dialog);
+  const view = html`
+    <form class="asking" @submit=${onSubmit(read)}>
+      <h2>${title}</h2>
+      <pre class="bad" lang="en">${why}</pre>
+      <label>${run.t("programs.expression")}<input spellcheck="false" autocapitalize="off" value=${expression}></label>
+      <div class="ways">
+        <button type="submit" class="primary">${run.t("programs.read")}</button>
+        ${button(run.t("programs.cancel"), () => dialog.close())}
+      </div>
+    </form>`;
+  render(view, dialog);
   dialog.showModal();
 }
 
