@@ -10,7 +10,6 @@ mod input;
 #[cfg(unix)]
 mod live;
 mod memory;
-mod mermaid;
 mod names;
 mod nodes;
 #[cfg(feature = "parallel")]

@@ -47,7 +47,7 @@ pub(super) fn run(
         say!("{value}");
     } else if as_mermaid {
         let timeline = Timeline::open(scenario).map_err(|error| BadInput(error.to_string()))?;
-        super::mermaid::diagram(timeline).iter().for_each(|line| say!("{line}"));
+        timeline.mermaid(BranchId(0), &mut |note| note).iter().for_each(|line| say!("{line}"));
         report.failures.iter().for_each(|failure| say!("    %% FAILED {failure}"));
     } else {
         // Some hold an empty line before their own.

@@ -27,11 +27,11 @@ pub mod spec;
 mod states;
 
 pub use crate::model::budget::{Budget, Surprise};
-pub(crate) use request::surprise_of;
 pub use request::{
     ANSWERED, CONVERGED, Goal, Hunt, OFFERS_MAX, Plan, Properties, Reductions, Request,
     SearchOptions, UNREPAIRED, WAIT_MS, goal_of, hunt, hunts, options,
 };
+pub(crate) use request::{leads, surprise_of};
 pub use result::{
     After, Caption, Exploration, ExplorationView, FoundRun, PRUNED, Story, after, minimise, open,
     run_of, searchable, tell, tell_with, worlds_after,

@@ -1,6 +1,12 @@
 //! Everything that exists for the browser alone.
 
+#[cfg(any(test, target_arch = "wasm32"))]
+mod fields;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod history;
 pub mod qr;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod search;
 pub mod session;
 #[cfg(test)]
 mod types;

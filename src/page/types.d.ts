@@ -153,6 +153,27 @@ endMs: number,
 };
 
 /**
+ * One search, for one worker.
+ */
+export type BudgetLevel = {
+/**
+ * The number of events of each kind.
+ */
+budget: Array<[string, number]>,
+/**
+ * Its seed, if workers run the same random search with a seed each.
+ */
+seed: number | null,
+/**
+ * The request's lines.
+ */
+request: string,
+/**
+ * The indices of the levels whose runs are all runs of this one, itself included.
+ */
+covers: Array<number>, };
+
+/**
  * A node's card.
  */
 export type Card = {
@@ -437,6 +458,23 @@ quorums: Array<Quorum>,
 };
 
 /**
+ * The files of a folder that make its history.
+ */
+export type HistoryFiles = {
+/**
+ * The name to show.
+ */
+name: string,
+/**
+ * The indices of the files, in the order in which they are read.
+ */
+indices: Array<number>,
+/**
+ * The text that follows each file.
+ */
+separator: string, };
+
+/**
  * A rule, and how a run that breaks without it is found.
  */
 export type Hunt = {
@@ -523,6 +561,31 @@ about: Words,
  */
 task: Task,
 };
+
+/**
+ * A search that is known to find what a rule prevents.
+ */
+export type KnownCounterexample = {
+/**
+ * The entry of the table.
+ */
+entry: Hunt,
+/**
+ * Its request as a filled form.
+ */
+form: SearchForm,
+/**
+ * Its scenario's lines without the protocol; the rules that are off share the last one.
+ */
+header: Array<string>,
+/**
+ * The goals of its request.
+ */
+goals: Array<string>,
+/**
+ * The operations and actions that its request allows; empty for the defaults.
+ */
+offers: Array<string>, };
 
 /**
  * A message in words.
@@ -615,6 +678,44 @@ sent: Array<number>,
  */
 violated: Array<string>,
 };
+
+/**
+ * The steps during which one node leads in one period. Of several leaders that of the latest period counts.
+ */
+export type LeaderSpan = {
+/**
+ * The node's name.
+ */
+node: string,
+/**
+ * Its activity (`leads`) if that is the same throughout, else its role (`coordinator`).
+ */
+role: string,
+/**
+ * The term, ballot or view.
+ */
+period: number,
+/**
+ * The first step.
+ */
+from: number,
+/**
+ * The last step.
+ */
+to: number, };
+
+/**
+ * The leaders that are known so far.
+ */
+export type LeaderSpans = {
+/**
+ * The spans, in order.
+ */
+spans: Array<LeaderSpan>,
+/**
+ * False if another call will find more.
+ */
+isComplete: boolean, };
 
 /**
  * A run that is told sentence by sentence.
@@ -1171,6 +1272,63 @@ offAt: Array<number>,
 };
 
 /**
+ * The fields of the form.
+ */
+export type SearchForm = {
+/**
+ * `violation`, `leaders`, `candidates`, `expect`, or `property` and a property's word.
+ */
+goal: string,
+/**
+ * The goals of `expect`, one a line.
+ */
+goalText: string,
+/**
+ * The number of events of each kind.
+ */
+budget: Array<[string, number]>,
+/**
+ * The allowed operations and actions, one a line.
+ */
+offers: string,
+/**
+ * The timers that never fire.
+ */
+silent: Array<string>,
+/**
+ * The reductions that are off.
+ */
+off: Array<string>,
+/**
+ * True if clients send requests to leaders only.
+ */
+asksLeaders: boolean,
+/**
+ * True if stale messages are dropped.
+ */
+isTimely: boolean,
+/**
+ * The length of a wait, in milliseconds.
+ */
+waitMs: string,
+/**
+ * The strategy's word.
+ */
+search: string,
+/**
+ * The seed of a randomised strategy.
+ */
+seed: string,
+/**
+ * The most states of each search.
+ */
+states: string,
+/**
+ * The most actions of a run; empty for no limit.
+ */
+depth: string, };
+
+/**
  * The options of a search.
  */
 export type SearchOptions = {
@@ -1215,6 +1373,27 @@ reductions: Array<string>,
  */
 unusual: Array<string>,
 };
+
+/**
+ * The searches that a form asks for.
+ */
+export type SearchPlan = {
+/**
+ * The searches, smallest budget first.
+ */
+levels: Array<BudgetLevel>,
+/**
+ * The reductions that were switched off.
+ */
+off: Array<string>,
+/**
+ * True if the strategy takes a seed.
+ */
+isSeeded: boolean,
+/**
+ * True if more than the goal and the budget differs from the defaults.
+ */
+hasDetails: boolean, };
 
 /**
  * An error as the page shows it.
@@ -1282,6 +1461,43 @@ id: string,
  */
 value: string,
 };
+
+/**
+ * The network and the workload of a run, each value as its field shows it.
+ */
+export type Setup = {
+/**
+ * The shortest delay of a message, in milliseconds.
+ */
+delayLow: string,
+/**
+ * The longest.
+ */
+delayHigh: string,
+/**
+ * The percentage of messages that are lost.
+ */
+loss: string,
+/**
+ * The percentage of messages that arrive twice.
+ */
+duplicate: string,
+/**
+ * True if no message overtakes another on its link.
+ */
+ordered: boolean,
+/**
+ * The workload's id; empty if there is none.
+ */
+workload: string,
+/**
+ * The shortest rest of a client between two operations, in milliseconds.
+ */
+restLow: string,
+/**
+ * The longest.
+ */
+restHigh: string, };
 
 /**
  * The drawing of a role. Append only.

@@ -34,6 +34,11 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<session::OperationView>();
     types.visit::<session::ProtocolText>();
     types.visit::<session::LastView>();
+    types.visit::<session::leaders::LeaderSpans>();
+    types.visit::<session::setup::Setup>();
+    types.visit::<super::history::HistoryFiles>();
+    types.visit::<super::search::SearchPlan>();
+    types.visit::<super::search::KnownCounterexample>();
     types.visit::<crate::model::view::Formula>();
     types.visit::<crate::model::view::Meter>();
     types.visit::<explore::SearchOptions>();

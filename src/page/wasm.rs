@@ -6,6 +6,7 @@
 //! rebuilds them from their link.
 
 mod course;
+mod editing;
 mod explorer;
 mod judging;
 mod writing;
@@ -463,6 +464,12 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "NoteView[]")]
     pub fn notes(&self) -> Result<JsValue, JsValue> {
         plain(&self.session.notes())
+    }
+
+    /// The leaders of the present branch up to a step. Call it again until the answer is complete.
+    #[wasm_bindgen(js_name = leaderSpans, unchecked_return_type = "LeaderSpans")]
+    pub fn leader_spans(&mut self, until: f64) -> Result<JsValue, JsValue> {
+        plain(self.session.leader_spans(count(until)))
     }
 
     /// A node now and before the last action.

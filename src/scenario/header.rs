@@ -82,8 +82,8 @@ pub(super) fn header<'a>(
                     names.join(", ")
                 ));
             };
-            let mut conditions =
-                WorkloadConditions { workload: place, rest_min_ms: 100, rest_max_ms: 300 };
+            let (rest_min_ms, rest_max_ms) = workload::REST_MS;
+            let mut conditions = WorkloadConditions { workload: place, rest_min_ms, rest_max_ms };
             if line.accept("every") {
                 (conditions.rest_min_ms, conditions.rest_max_ms) =
                     line.span("milliseconds such as 100..300")?;

@@ -1,7 +1,9 @@
 //! A run as a scenario again: what was played, clicked and branched, in a form that people read and
 //! links carry.
 
-use super::{BranchId, Moment, Timeline};
+use std::ops::Range;
+
+use super::{BranchId, Moment, Note, Timeline};
 use crate::model::action::{Action, ActionKind};
 use crate::scenario::bounds::STEP_ACTIONS_MAX;
 use crate::scenario::run::selector_of;
@@ -22,20 +24,56 @@ impl Timeline {
             scenario.steps.push(step.clone());
             index = end;
         }
-        // A note or expectation with nothing behind it on this run still belongs to its moment.
+        self.write_actions(moment.branch, index..moment.index, &mut scenario.steps);
+        scenario
+    }
+
+    /// As [`Timeline::export`], with `notes` in the place of the scenario's own. They are sorted by index. A
+    /// step with a note in its middle is split there.
+    pub(crate) fn export_with_notes(&self, moment: Moment, notes: &[Note]) -> Scenario {
+        let mut steps = Vec::new();
+        let mut notes = notes.iter().peekable();
+        let mut index = 0;
+        let own =
+            self.steps_until(moment.branch, moment.index).map(|(end, step)| (end, Some(step)));
+        // The empty stretch puts the first notes before all steps; the last one is what was played on.
+        for (end, step) in [(0, None)].into_iter().chain(own).chain([(moment.index, None)]) {
+            match step {
+                Some(Step::Note(..)) => continue,
+                Some(step) if notes.peek().is_none_or(|note| note.index >= end) => {
+                    steps.push(step.clone());
+                    index = end;
+                }
+                _ => {}
+            }
+            while let Some(note) = notes.next_if(|note| note.index <= end) {
+                self.write_actions(moment.branch, index..note.index, &mut steps);
+                steps.extend(
+                    note.words.iter().map(|(language, text)| Step::Note(*language, text.clone())),
+                );
+                index = note.index;
+            }
+            self.write_actions(moment.branch, index..end, &mut steps);
+            index = end;
+        }
+        Scenario { steps, ..self.scenario.clone() }
+    }
+
+    /// Adds steps that unfold to exactly these actions of a branch.
+    fn write_actions(&self, branch: BranchId, actions: Range<u64>, steps: &mut Vec<Step>) {
+        if actions.is_empty() {
+            return;
+        }
         let mut writer = Writer {
-            world: self.world_at(moment.branch, index),
-            steps: &mut scenario.steps,
+            world: self.world_at(branch, actions.start),
+            steps,
             automatic: 0,
             schedule: self.scenario.pace.schedule(),
         };
-        for place in index..moment.index {
-            if let Some(action) = self.action(moment.branch, place) {
-                writer.write(action);
-            }
+        for action in actions.filter_map(|index| self.action(branch, index)) {
+            writer.write(action);
         }
         writer.end_automatic();
-        scenario
     }
 
     /// The scenario with every stretch that counts actions told by the clock instead: another

@@ -6,6 +6,7 @@
 mod checkpoints;
 mod diagram;
 mod export;
+mod mermaid;
 mod open;
 mod replay;
 
@@ -389,6 +390,16 @@ impl Timeline {
             (id, shared) = (parent, shared.min(at));
         }
         shared
+    }
+
+    /// True if the path to the end of `branch` runs along the branch of `moment` at least up to that moment.
+    pub(crate) fn passes(&self, branch: BranchId, moment: Moment) -> bool {
+        let (mut id, mut until) = (branch, self.length(branch));
+        while id != moment.branch {
+            let Some((parent, at)) = self.branch(id).parent else { return false };
+            (id, until) = (parent, until.min(at));
+        }
+        moment.index <= until
     }
 
     /// The number of actions that the scenario's own steps unfolded to.

@@ -12,6 +12,9 @@ use crate::model::operation::{
 use crate::protocol::Sheet;
 use stdx::stable_hash::{Purpose, draw};
 
+/// The default range of a client's rest between two operations, in milliseconds.
+pub(crate) const REST_MS: (u32, u32) = (100, 300);
+
 /// A way in which clients use a system.
 #[derive(Debug)]
 pub struct Workload {

@@ -1,7 +1,6 @@
 //! Recorded runs of distributed systems: one format (`trace`), readers for the formats of others, and
 //! sequence diagrams. The command `trace` and the page both use it; docs/programs.md is the manual.
 
-pub mod mermaid;
 pub mod message;
 pub mod picture;
 mod raft;
@@ -9,3 +8,5 @@ pub mod readers;
 pub mod trace;
 #[cfg(target_arch = "wasm32")]
 mod wasm;
+
+pub use stdx::mermaid;

@@ -5,12 +5,12 @@
 //! file says is escaped.
 
 mod circle;
-mod lanes;
 
 use std::fmt::Write;
 
 use consistency::history_files::{
-    AnomalyView, DRAWN_MAX, Left, Recorded, client_name, label, short, shown,
+    AnomalyView, DRAWN_MAX, DrawnBar, Left, PictureView, Recorded, client_name, escaped, label,
+    short, shown,
 };
 use consistency::{Model, Order, Verdict};
 
@@ -57,8 +57,9 @@ pub(super) fn page(judged: &[Judged<'_>]) -> String {
     html += "<p class=\"key\"><span>operation</span><span class=\"of-point\">takes effect</span>\
              <span class=\"of-open\">never returned</span><span class=\"of-unplaced\">not reached</span>\
              <span class=\"of-culprit\">cannot be ordered</span></p>\n";
-    for (number, one) in judged.iter().enumerate() {
-        section(&mut html, number, one, judged.len() > 1);
+    fades(&mut html);
+    for one in judged {
+        section(&mut html, one, judged.len() > 1);
     }
     html += "<script>\n";
     html += include_str!("script.js");
@@ -67,7 +68,7 @@ pub(super) fn page(judged: &[Judged<'_>]) -> String {
 }
 
 /// One verdict: the sentence, the picture, the order.
-fn section(html: &mut String, number: usize, judged: &Judged<'_>, has_title: bool) {
+fn section(html: &mut String, judged: &Judged<'_>, has_title: bool) {
     let Judged { recorded, verdict, line, .. } = judged;
     html.push_str("<section>\n");
     if has_title {
@@ -106,35 +107,62 @@ fn section(html: &mut String, number: usize, judged: &Judged<'_>, has_title: boo
     };
     let (shown, left) = shown(recorded, judged.model.unwrap_or(Model::Serializable), culprits);
     let is_ordered = !order.is_empty();
-    let mut is_first = number == 0;
     let few: Vec<usize> = culprits.iter().map(|place| *place as usize).collect();
     if (1..=CULPRITS_MAX).contains(&few.len()) && few.len() < shown.len() {
         // The culprits fit on one screen; the whole history seldom does.
         html.push_str("<p class=\"soft\">These alone cannot be ordered:</p>\n");
-        let picture = lanes::Picture {
-            recorded,
-            line,
-            shown: &few,
-            order: &[],
-            culprits,
-            is_ordered,
-            is_first,
-        };
-        lanes::draw(html, &picture);
-        is_first = false;
+        draw(html, &PictureView::of(recorded, &few, &[], culprits), is_ordered, line);
         html.push_str("<p class=\"soft\">Their position in the history:</p>\n");
     }
     if let Some(left_out) = left_out(&left, shown.len()) {
         let _ = writeln!(html, "<p class=\"soft\">{}</p>", escaped(&left_out));
     }
-    let picture =
-        lanes::Picture { recorded, line, shown: &shown, order, culprits, is_ordered, is_first };
-    lanes::draw(html, &picture);
+    draw(html, &PictureView::of(recorded, &shown, order, culprits), is_ordered, line);
     let is_broken = verdict.holds() == Some(false);
     for order in orders.iter().filter(|order| !order.records.is_empty()) {
         listed(html, recorded, order, is_broken);
     }
     html.push_str("</section>\n");
+}
+
+/// The gradients with which open operations fade out, for all pictures of the page.
+fn fades(html: &mut String) {
+    html.push_str("<svg class=\"fades\" aria-hidden=\"true\"><defs>");
+    for suffix in ["", "-soft", "-bad"] {
+        let _ = write!(
+            html,
+            "<linearGradient id=\"fade{suffix}\"><stop class=\"from{suffix}\" offset=\"0.3\"/>\
+             <stop class=\"to{suffix}\" offset=\"1\"/></linearGradient>"
+        );
+    }
+    html.push_str("</defs></svg>\n");
+}
+
+/// A picture, with a line below it for the operation under the pointer.
+fn draw(html: &mut String, picture: &PictureView, is_ordered: bool, line: &dyn Fn(u32) -> String) {
+    let describe = |bar: &DrawnBar| {
+        let mut text = format!("client {}: {}", picture.lanes[bar.lane], bar.text);
+        if bar.line > 0 {
+            let _ = write!(text, " · called on {}", line(bar.line));
+        }
+        if bar.open {
+            text += " · never returned: it may have taken effect at any later time, or never";
+        }
+        if let Some(number) = bar.number {
+            let _ = write!(text, " · number {number} in the order");
+        }
+        if bar.culprit {
+            text += " · one of those that cannot be ordered";
+        }
+        Some(text)
+    };
+    let _ = writeln!(
+        html,
+        "<div class=\"picture\" tabindex=\"0\" role=\"group\" \
+         aria-label=\"Operations of each client over time\">\n{}</div>\n\
+         <p class=\"said soft\" aria-live=\"polite\">Point at an operation or tap it to read it in full.</p>",
+        picture.markup(is_ordered, &describe)
+    );
 }
 
 /// A sentence about the operations that are not drawn.
@@ -174,22 +202,4 @@ fn listed(html: &mut String, recorded: &Recorded, order: &Order, is_broken: bool
         let _ = writeln!(html, "<li>… {} more</li>", count - LISTED_MAX);
     }
     html.push_str("</ol></details>\n");
-}
-
-/// Text as HTML has it, in content and in attributes. Control characters, which XML has none of,
-/// become visible.
-fn escaped(text: &str) -> String {
-    let mut html = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => html += "&amp;",
-            '<' => html += "&lt;",
-            '>' => html += "&gt;",
-            '"' => html += "&quot;",
-            '\'' => html += "&#39;",
-            c if c.is_control() => html.push('␣'),
-            c => html.push(c),
-        }
-    }
-    html
 }

@@ -11,7 +11,7 @@ for (const picture of document.querySelectorAll(".picture")) {
   if (first) jump();
   const say = (event) => {
     const operation = event.target.closest?.(".operation");
-    if (operation) said.textContent = operation.dataset.said;
+    if (operation) said.textContent = operation.querySelector("title").textContent;
   };
   for (const kind of ["pointerover", "click", "focusin"]) picture.addEventListener(kind, say);
 }

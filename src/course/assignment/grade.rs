@@ -1,10 +1,7 @@
-//! The searches of a task, run to their end. The page runs the same ones in workers.
+//! Grading a task: the search for each requirement, and what its result means.
 
-use super::markup::error;
-use super::{Assignment, Requirement, read};
-use crate::course::Complaint;
-use crate::explore::{self, Budget, Progress};
-use crate::scenario::{TextError, text};
+use super::{Assignment, Requirement};
+use crate::explore::{Budget, ExplorationView, Progress};
 
 /// The result for one requirement.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,51 +14,26 @@ pub enum Grade {
     Undecided,
 }
 
-/// Decides one requirement.
-///
-/// # Errors
-/// A goal, a property or an option that the explorer does not know.
-pub fn grade(task: &Assignment, requirement: &Requirement) -> Result<Grade, TextError> {
-    let numbers: Vec<u8> = task.budget.iter().map(|(_, number)| *number).collect();
-    let mut scenario = text::parse(&task.scenario)?;
-    scenario.budget = Some(Budget::of_numbers(&numbers));
-    let mut search = explore::open(&scenario, &requirement.request.join("\n"))
-        .or_else(|why| error(requirement.line, why))?;
-    let progress = search.advance(u64::MAX);
-    let view = search.view();
-    Ok(match (progress, requirement.is_goal) {
-        (Progress::Found, true) => Grade::Met,
-        (Progress::Found, false) => Grade::Failed(view.why.unwrap_or_default()),
-        (Progress::Exhausted, true) => Grade::Failed("no run reaches it".to_owned()),
-        (Progress::Exhausted, false) if view.judged.1 == 0 => Grade::Met,
-        _ => Grade::Undecided,
-    })
+impl Grade {
+    /// The grade that a finished search gives to a goal, or to a property that must always hold.
+    pub(crate) fn of(search: ExplorationView, is_goal: bool) -> Self {
+        let is_found = search.progress == Progress::Found.word();
+        let is_exhausted = search.progress == Progress::Exhausted.word();
+        let (_, undecided_histories) = search.judged;
+        match is_goal {
+            true if is_found => Grade::Met,
+            true if is_exhausted => Grade::Failed("no run reaches it".to_owned()),
+            false if is_found => Grade::Failed(search.why.unwrap_or_default()),
+            false if is_exhausted && undecided_histories == 0 => Grade::Met,
+            _ => Grade::Undecided,
+        }
+    }
 }
 
-/// Lists the requirements that a text does not meet. A teacher's text must also fail with empty gaps.
-///
-/// # Errors
-/// As [`grade`].
-pub fn review(task: &Assignment) -> Result<Vec<Complaint>, TextError> {
-    let mut complaints = Vec::new();
-    for requirement in &task.requirements {
-        let why = match grade(task, requirement)? {
-            Grade::Met => continue,
-            Grade::Failed(why) => why,
-            Grade::Undecided => "undecided within the limits of the search".to_owned(),
-        };
-        let keyword = if requirement.is_goal { "reach" } else { "always" };
-        let message = format!("{keyword} {}: {why}", requirement.subject);
-        complaints.push(Complaint { line: requirement.line, message });
+impl Assignment {
+    /// The request of the search that decides a requirement.
+    pub(crate) fn request(&self, requirement: &Requirement) -> String {
+        let numbers: Vec<u8> = self.budget.iter().map(|(_, number)| *number).collect();
+        format!("{}\nbudget {}", requirement.request.join("\n"), Budget::of_numbers(&numbers))
     }
-    let flaw = task.handout.as_ref().and_then(|handout| {
-        match read(handout).and_then(|empty| review(&empty)) {
-            Ok(unmet) if unmet.is_empty() => Some("it passes; add a line “#: reach”".to_owned()),
-            Ok(_) => None,
-            Err(wrong) => Some(wrong.message),
-        }
-    });
-    let complaint = |flaw| Complaint { line: 1, message: format!("with empty gaps: {flaw}") };
-    complaints.extend(flaw.map(complaint));
-    Ok(complaints)
 }

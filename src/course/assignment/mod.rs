@@ -3,13 +3,15 @@
 //! All of it stands in comments that begin with `#:` (docs/tasks.md). So a task is still Python, and links,
 //! files and saved work carry it like any other text. No verdict is stored: each reader searches again.
 
-#[cfg(not(target_arch = "wasm32"))]
 mod grade;
 mod markup;
-
 #[cfg(not(target_arch = "wasm32"))]
-pub use grade::{Grade, grade, review};
+mod review;
+
+pub use grade::Grade;
 pub use markup::is_task;
+#[cfg(not(target_arch = "wasm32"))]
+pub use review::{grade, review};
 
 use serde::Serialize;
 

@@ -18,9 +18,8 @@ mod properties;
 
 pub use known_counterexamples::{Hunt, hunt, hunts};
 pub use options::{SearchOptions, options};
-pub(super) use plan::leads;
-pub(crate) use plan::surprise_of;
 pub use plan::{Goal, OFFERS_MAX, Plan, Reductions, WAIT_MS};
+pub(crate) use plan::{leads, surprise_of};
 pub use properties::{ANSWERED, CONVERGED, Properties, UNREPAIRED};
 pub(super) use properties::{Judged, history_sum};
 

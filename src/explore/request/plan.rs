@@ -171,7 +171,7 @@ pub(crate) fn surprise_of(kind: &ActionKind) -> Option<Surprise> {
 }
 
 /// True if a node runs and leads.
-pub(in crate::explore) fn leads(world: &World, node: NodeId) -> bool {
+pub(crate) fn leads(world: &World, node: NodeId) -> bool {
     world.status(node) == Status::Up && world.node_view(node).shape == Shape::Double
 }
 

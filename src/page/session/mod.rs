@@ -4,9 +4,18 @@
 //! tested natively; `wasm.rs` only converts.
 
 mod action;
+// Only the browser edits annotations and asks for leaders.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod annotations;
 mod compare;
 mod error;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod json;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(super) mod leaders;
 mod promises;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod setup;
 mod stage;
 mod views;
 mod writing;
@@ -31,6 +40,8 @@ use stdx::worded;
 pub struct Session {
     timeline: Timeline,
     divergence: Option<String>,
+    annotations: annotations::Annotations,
+    leaders: Option<leaders::LeaderScan>,
 }
 
 impl Session {
@@ -66,7 +77,7 @@ impl Session {
         };
         let (timeline, divergence) =
             opened.map_err(|error| SessionError::new("link", "step", error.to_string()))?;
-        Ok(Session { timeline, divergence })
+        Ok(Session { divergence, ..Self::of(timeline) })
     }
 
     /// Opens the readable form, such as `?protocol=raft&nodes=5`; `None` where no protocol is named.
@@ -81,7 +92,7 @@ impl Session {
     }
 
     fn of(timeline: Timeline) -> Self {
-        Session { timeline, divergence: None }
+        Session { timeline, divergence: None, annotations: Default::default(), leaders: None }
     }
 
     /// The timeline.
@@ -110,14 +121,14 @@ impl Session {
 
     /// The run of the present branch, to its end, opened at the present moment.
     fn whole(&self) -> Scenario {
-        let mut scenario = self.timeline.export(self.branch_end());
+        let mut scenario = self.export(self.branch_end());
         scenario.open_at = self.timeline.cursor().index;
         scenario
     }
 
     /// The present branch as text.
     pub fn text(&self) -> String {
-        let mut scenario = self.timeline.export(self.branch_end());
+        let mut scenario = self.export(self.branch_end());
         scenario.open_at = self.timeline.scenario().open_at;
         text::print(&scenario)
     }
@@ -131,7 +142,7 @@ impl Session {
         let scenario = if whole {
             self.whole()
         } else {
-            let mut scenario = self.timeline.export(moment);
+            let mut scenario = self.export(moment);
             scenario.open_at = moment.index;
             scenario
         };
@@ -165,7 +176,7 @@ impl Session {
         let (sheet, config) = (scenario.sheet(), &scenario.config);
         About {
             protocol: sheet.id,
-            title: by_language(&scenario.title),
+            title: by_language(self.annotations.title.as_ref().unwrap_or(&scenario.title)),
             about: by_language(&scenario.about),
             nodes: config.nodes,
             clients: config.clients,
@@ -400,7 +411,7 @@ impl Session {
             en: note.words.get(&Language::En).cloned(),
             zh: note.words.get(&Language::Zh).cloned(),
         };
-        self.timeline.notes(branch).into_iter().map(view).collect()
+        self.notes_of(branch).into_iter().map(view).collect()
     }
 
     /// The narration that applies at the present moment.

@@ -138,7 +138,7 @@ impl Session {
             timeline.end_narration(same);
         }
         timeline.seek(BranchId(0), self.timeline.cursor().index);
-        Ok(Session { timeline, divergence: turn.map(|(_, words)| words) })
+        Ok(Session { divergence: turn.map(|(_, words)| words), ..Session::of(timeline) })
     }
 
     /// The first difference between another run and this one: after how many actions, and in words. `None`

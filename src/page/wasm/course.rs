@@ -50,6 +50,19 @@ pub fn assignment_of(source: &str) -> Result<JsValue, JsValue> {
     plain(&course::assignment::read(source).map_err(misread)?)
 }
 
+/// The request of the search that decides the requirement at `index` of a task.
+///
+/// # Errors
+/// The mistake in the text, with its line; or there is no such requirement.
+#[wasm_bindgen(js_name = requirementRequest)]
+pub fn requirement_request(source: &str, index: usize) -> Result<String, JsValue> {
+    let task = course::assignment::read(source).map_err(misread)?;
+    let request = task.requirements.get(index).map(|requirement| task.request(requirement));
+    request.ok_or_else(|| {
+        thrown(SessionError::request(format!("the task has no requirement {index}")))
+    })
+}
+
 /// The request of the search behind a challenge's hint.
 ///
 /// # Errors

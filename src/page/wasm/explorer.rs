@@ -4,7 +4,10 @@
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, plain, thrown};
+use crate::course::assignment::Grade;
 use crate::explore::{self, Caption, Exploration};
+use crate::page::fields::Fields;
+use crate::page::search::{self, SearchForm};
 use crate::page::session::{ActionRequest, SessionError};
 use crate::scenario::Language;
 
@@ -22,6 +25,41 @@ impl Playground {
         let mut known = explore::hunts().map_err(|error| thrown(SessionError::text(error)))?;
         known.retain(|hunt| hunt.is_about(self.session.timeline().scenario()));
         plain(&known)
+    }
+
+    /// The known counterexamples of the protocol, each with its filled form.
+    #[wasm_bindgen(js_name = knownCounterexamples, unchecked_return_type = "KnownCounterexample[]")]
+    pub fn known_counterexamples(&self) -> Result<JsValue, JsValue> {
+        let known = search::known_counterexamples(self.session.timeline().scenario());
+        plain(&known.map_err(|error| thrown(SessionError::text(error)))?)
+    }
+
+    /// The defaults of the page's search form, for a search from `searchStart` or from the present moment.
+    #[wasm_bindgen(js_name = searchForm, unchecked_return_type = "SearchForm")]
+    pub fn search_form(&self, from_start: bool) -> Result<JsValue, JsValue> {
+        let scenario = self.session.timeline().scenario();
+        plain(&match from_start {
+            true => SearchForm::from_start(scenario),
+            false => SearchForm::new(&explore::options(scenario)),
+        })
+    }
+
+    /// The searches that the fields of a `SearchForm` ask for, on so many workers.
+    #[wasm_bindgen(js_name = searchPlan, unchecked_return_type = "SearchPlan")]
+    pub fn search_plan(
+        &self,
+        fields: &str,
+        is_known: bool,
+        workers: u32,
+    ) -> Result<JsValue, JsValue> {
+        let options = explore::options(self.session.timeline().scenario());
+        plain(&SearchForm::from_fields(Fields(fields)).plan(&options, is_known, workers))
+    }
+
+    /// The text for a search from the start of the run, with the rules off that are off now, and `rule` too.
+    #[wasm_bindgen(js_name = searchStart)]
+    pub fn search_start(&self, rule: Option<String>) -> String {
+        crate::scenario::text::print(&search::start_of(self.session.timeline(), rule.as_deref()))
     }
 
     /// The text from which a search begins: the run up to this moment.
@@ -88,6 +126,16 @@ impl Explorer {
     #[wasm_bindgen(js_name = isRandomised)]
     pub fn is_randomised(&self) -> bool {
         self.exploration.scenario().is_randomised()
+    }
+
+    /// What the finished search means for a task's goal, or for a property that must always hold.
+    #[wasm_bindgen(unchecked_return_type = "\"met\" | \"failed\" | \"undecided\"")]
+    pub fn grade(&self, is_goal: bool) -> Result<JsValue, JsValue> {
+        plain(match Grade::of(self.exploration.view(), is_goal) {
+            Grade::Met => "met",
+            Grade::Failed(_) => "failed",
+            Grade::Undecided => "undecided",
+        })
     }
 
     /// The progress so far.

@@ -5,6 +5,7 @@ use consistency::{Limits, Model, judge};
 use wasm_bindgen::prelude::*;
 
 use super::{count, plain, thrown};
+use crate::page::history::history_files;
 use crate::page::session::SessionError;
 
 /// Judges a history that others recorded, as `consensus-playground history` does. The words are those
@@ -49,6 +50,12 @@ pub fn benchmark_history(text: &str, rounds: u32) -> Result<Option<bool>, JsValu
 #[wasm_bindgen(js_name = consistencyModels, unchecked_return_type = "Models")]
 pub fn consistency_models() -> Result<JsValue, JsValue> {
     plain(&history_files::models())
+}
+
+/// The files that make the history of a folder, among paths with NUL between them; null if there is none.
+#[wasm_bindgen(js_name = historyIn, unchecked_return_type = "HistoryFiles | null")]
+pub fn history_in(paths: &str) -> Result<JsValue, JsValue> {
+    plain(&history_files(&paths.split('\0').collect::<Vec<_>>()))
 }
 
 /// A history that is judged in slices. See [`history_files::Judging`].
@@ -96,5 +103,11 @@ impl Judging {
     #[wasm_bindgen(unchecked_return_type = "PictureView")]
     pub fn picture(&self, model: &str) -> Result<JsValue, JsValue> {
         plain(&self.judging.picture(model))
+    }
+
+    /// The same picture as HTML: the clients' names and an SVG, with classes and without styles.
+    #[wasm_bindgen(js_name = pictureMarkup)]
+    pub fn picture_markup(&self, model: &str) -> String {
+        self.judging.picture(model).markup(false, &|_| None)
     }
 }

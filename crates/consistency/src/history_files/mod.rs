@@ -16,6 +16,7 @@ mod judging;
 mod layout;
 mod log;
 mod maps;
+mod markup;
 mod meaning;
 mod notation;
 mod operations;
@@ -34,6 +35,7 @@ pub use judging::{
     Facts, Judging, ModelView, Models, OrderView, Standing, Told, VerdictView, models,
 };
 pub use layout::{Bar, Layout, layout};
+pub use markup::escaped;
 pub use picture::{DRAWN_MAX, DrawnBar, Left, PictureView, client_name, shown};
 pub use subjects::{SUBJECTS, Subject};
 pub use words::{LABEL_MAX, label, label_width, short};

@@ -130,39 +130,47 @@ pub(super) fn picture(recorded: &Recorded, model: Model, verdict: Option<&Verdic
         [order] => &order.records[..],
         _ => &[],
     };
-    let records = &recorded.history.records;
     let (shown, left) = shown(recorded, model, culprits);
-    let width = |place: usize| label_width(&short(&label(&records[place]), LABEL_MAX));
-    let found = layout(records, &shown, width, order);
-    let mut numbers = vec![0; records.len()];
-    for (number, place) in (1..).zip(order) {
-        numbers[*place as usize] = number;
-    }
-    let mut is_culprit = vec![false; records.len()];
-    for place in culprits {
-        is_culprit[*place as usize] = true;
-    }
-    let bars = found.bars.into_iter().map(|bar| {
-        let (place, text) = (bar.record, label(&records[bar.record]));
-        DrawnBar {
-            place: place as u32,
-            lane: bar.lane,
-            from: bar.from,
-            to: bar.to,
-            point: bar.point,
-            number: Some(numbers[place]).filter(|number| *number > 0),
-            label: short(&text, LABEL_MAX),
-            text: short(&text, 400),
-            line: recorded.lines.get(place).copied().unwrap_or_default(),
-            open: records[place].returned.is_none(),
-            culprit: is_culprit[place],
+    PictureView { left, ..PictureView::of(recorded, &shown, order, culprits) }
+}
+
+impl PictureView {
+    /// Lays out the operations `shown`, with the `order` in which they take effect as far as it is known, and
+    /// the `culprits` that cannot be ordered. All three are indices into the history.
+    pub fn of(recorded: &Recorded, shown: &[usize], order: &[u32], culprits: &[u32]) -> Self {
+        let records = &recorded.history.records;
+        let width = |place: usize| label_width(&short(&label(&records[place]), LABEL_MAX));
+        let found = layout(records, shown, width, order);
+        let mut numbers = vec![0; records.len()];
+        for (number, place) in (1..).zip(order) {
+            numbers[*place as usize] = number;
         }
-    });
-    PictureView {
-        bars: bars.collect(),
-        lanes: found.lanes.iter().map(|client| client_name(recorded, *client)).collect(),
-        width: found.width,
-        left,
+        let mut is_culprit = vec![false; records.len()];
+        for place in culprits {
+            is_culprit[*place as usize] = true;
+        }
+        let bars = found.bars.into_iter().map(|bar| {
+            let (place, text) = (bar.record, label(&records[bar.record]));
+            DrawnBar {
+                place: place as u32,
+                lane: bar.lane,
+                from: bar.from,
+                to: bar.to,
+                point: bar.point,
+                number: Some(numbers[place]).filter(|number| *number > 0),
+                label: short(&text, LABEL_MAX),
+                text: short(&text, 400),
+                line: recorded.lines.get(place).copied().unwrap_or_default(),
+                open: records[place].returned.is_none(),
+                culprit: is_culprit[place],
+            }
+        });
+        PictureView {
+            bars: bars.collect(),
+            lanes: found.lanes.iter().map(|client| client_name(recorded, *client)).collect(),
+            width: found.width,
+            left: Left::Nothing,
+        }
     }
 }
 

@@ -46,8 +46,13 @@ impl Diagram {
         format!("p{place}")
     }
 
+    /// True if further arrows and notes are only counted.
+    pub fn is_full(&self) -> bool {
+        self.rows.len() >= ROWS_MAX || self.bytes >= BYTES_MAX
+    }
+
     fn add(&mut self, text: &str, head: impl FnOnce(&mut Self) -> String) {
-        if self.rows.len() >= ROWS_MAX || self.bytes >= BYTES_MAX {
+        if self.is_full() {
             self.left_out += 1;
             return;
         }

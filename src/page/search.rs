@@ -1,0 +1,359 @@
+//! The form of a search: its defaults, known counterexamples as filled forms, and the searches that a filled
+//! form asks for.
+//!
+//! The form becomes the lines of a [`crate::explore::Request`], whose parser checks them.
+
+mod budgets;
+#[cfg(test)]
+mod tests;
+
+use serde::Serialize;
+
+use super::fields::Fields;
+use crate::explore::{self, Budget, Hunt, SearchOptions, Strategy, Surprise};
+use crate::model::ids::RuleSet;
+use crate::scenario::{Pace, Scenario, text};
+use crate::timeline::{Moment, Timeline};
+
+/// The choice of any violation of an invariant.
+const VIOLATION: &str = "violation";
+/// The choice of goals that are typed.
+const EXPECT: &str = "expect";
+/// Choices that stand for one goal.
+const NAMED_GOALS: [(&str, &str); 2] = [("leaders", "leaders 2"), ("candidates", "candidates 2")];
+/// The default limit. A page has less memory than the command line.
+const STATES: u32 = 1_000_000;
+
+/// The fields of the form.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct SearchForm {
+    /// `violation`, `leaders`, `candidates`, `expect`, or `property` and a property's word.
+    goal: String,
+    /// The goals of `expect`, one a line.
+    goal_text: String,
+    /// The number of events of each kind.
+    budget: Vec<(&'static str, u8)>,
+    /// The allowed operations and actions, one a line.
+    offers: String,
+    /// The timers that never fire.
+    silent: Vec<String>,
+    /// The reductions that are off.
+    off: Vec<String>,
+    /// True if clients send requests to leaders only.
+    asks_leaders: bool,
+    /// True if stale messages are dropped.
+    is_timely: bool,
+    /// The length of a wait, in milliseconds.
+    wait_ms: String,
+    /// The strategy's word.
+    search: String,
+    /// The seed of a randomised strategy.
+    seed: String,
+    /// The most states of each search.
+    states: String,
+    /// The most actions of a run; empty for no limit.
+    depth: String,
+}
+
+/// The searches that a form asks for.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct SearchPlan {
+    /// The searches, smallest budget first.
+    levels: Vec<BudgetLevel>,
+    /// The reductions that were switched off.
+    off: Vec<&'static str>,
+    /// True if the strategy takes a seed.
+    is_seeded: bool,
+    /// True if more than the goal and the budget differs from the defaults.
+    has_details: bool,
+}
+
+/// One search, for one worker.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct BudgetLevel {
+    /// The number of events of each kind.
+    budget: Vec<(&'static str, u8)>,
+    /// Its seed, if workers run the same random search with a seed each.
+    seed: Option<u32>,
+    /// The request's lines.
+    request: String,
+    /// The indices of the levels whose runs are all runs of this one, itself included.
+    covers: Vec<u32>,
+}
+
+/// A search that is known to find what a rule prevents.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct KnownCounterexample {
+    /// The entry of the table.
+    entry: Hunt<'static>,
+    /// Its request as a filled form.
+    form: SearchForm,
+    /// Its scenario's lines without the protocol; the rules that are off share the last one.
+    header: Vec<String>,
+    /// The goals of its request.
+    goals: Vec<&'static str>,
+    /// The operations and actions that its request allows; empty for the defaults.
+    offers: Vec<&'static str>,
+}
+
+/// The values of an option in a request's lines.
+fn values<'a>(lines: &[&'a str], option: &str) -> Vec<&'a str> {
+    lines.iter().filter_map(|line| line.strip_prefix(option)?.strip_prefix(' ')).collect()
+}
+
+fn owned(texts: &[&str]) -> Vec<String> {
+    texts.iter().map(|text| (*text).to_owned()).collect()
+}
+
+fn by_kind(budget: Budget) -> Vec<(&'static str, u8)> {
+    Budget::words().zip(budget.numbers()).collect()
+}
+
+impl SearchForm {
+    /// The defaults for a search from the present moment.
+    pub(crate) fn new(options: &SearchOptions) -> Self {
+        SearchForm {
+            goal: VIOLATION.to_owned(),
+            goal_text: String::new(),
+            budget: options.budget.clone(),
+            offers: options.offers.join("\n"),
+            silent: Vec::new(),
+            off: owned(&options.unusual),
+            asks_leaders: false,
+            is_timely: false,
+            wait_ms: options.wait_ms.to_string(),
+            search: options.searches[0].to_owned(),
+            seed: options.seed.to_string(),
+            states: STATES.to_string(),
+            depth: String::new(),
+        }
+    }
+
+    /// The defaults for a search from [`start_of`] a run.
+    pub(crate) fn from_start(scenario: &Scenario) -> Self {
+        let mut form = SearchForm::new(&explore::options(scenario));
+        if scenario.config.definition.is_some() {
+            // A user's protocol may do nothing without commands, and a kind that it lacks only repeats
+            // searches.
+            let sheet = scenario.sheet();
+            let mut budget = form.budget();
+            if sheet.operations.is_empty() {
+                budget = budget.with(Surprise::Operation, 0);
+            }
+            if sheet.timers.is_empty() {
+                budget = budget.with(Surprise::Timer, 0);
+            }
+            if !sheet.commands.is_empty() && budget.of(Surprise::Command) == 0 {
+                budget = budget.with(Surprise::Command, 2);
+            }
+            form.budget = by_kind(budget);
+        }
+        form
+    }
+
+    /// The form as the page sends it back.
+    pub(crate) fn from_fields(fields: Fields<'_>) -> Self {
+        let text = |name| fields.get(name).to_owned();
+        let mut budget = Budget::default();
+        for (kind, number) in fields.pairs("budget") {
+            if let (Some(kind), Ok(number)) = (Surprise::of_word(kind), number.parse()) {
+                budget = budget.with(kind, number);
+            }
+        }
+        SearchForm {
+            goal: text("goal"),
+            goal_text: text("goalText"),
+            budget: by_kind(budget),
+            offers: text("offers"),
+            silent: owned(&fields.all("silent")),
+            off: owned(&fields.all("off")),
+            asks_leaders: fields.is_on("asksLeaders"),
+            is_timely: fields.is_on("isTimely"),
+            wait_ms: text("waitMs"),
+            search: text("search"),
+            seed: text("seed"),
+            states: text("states"),
+            depth: text("depth"),
+        }
+    }
+
+    /// The form of a request; what it does not name is as on the command line.
+    fn from_request(lines: &[&str], options: &SearchOptions) -> Result<Self, String> {
+        let mut form =
+            SearchForm { states: options.states.to_string(), ..SearchForm::new(options) };
+        for line in lines {
+            let (option, value) = line.split_once(' ').unwrap_or((line, ""));
+            let value = value.to_owned();
+            match option {
+                "budget" => form.budget = by_kind(Budget::parse(&value)?),
+                "offer" => form.offers = values(lines, option).join("\n"),
+                "silent" => form.silent.push(value),
+                "no" => form.off.push(value),
+                "reduce" => form.off.retain(|name| *name != value),
+                "ask-leaders" => form.asks_leaders = true,
+                "timely" => form.is_timely = true,
+                "wait" => form.wait_ms = value,
+                "search" => form.search = value,
+                "seed" => form.seed = value,
+                "states" => form.states = value,
+                "depth" => form.depth = value,
+                "goal" | "property" => {}
+                _ => return Err(format!("the form has no field for “{line}”")),
+            }
+        }
+        let goals = values(lines, "goal").join("\n");
+        if let Some((name, _)) = NAMED_GOALS.iter().find(|(_, goal)| *goal == goals) {
+            form.goal = (*name).to_owned();
+        } else if !goals.is_empty() {
+            (form.goal, form.goal_text) = (EXPECT.to_owned(), goals);
+        } else if let Some(word) = values(lines, "property").first()
+            && *word != options.properties[0]
+        {
+            form.goal = format!("property {word}");
+        }
+        Ok(form)
+    }
+
+    fn budget(&self) -> Budget {
+        Budget::of_numbers(&self.budget.iter().map(|(_, number)| *number).collect::<Vec<_>>())
+    }
+
+    fn is_seeded(&self) -> bool {
+        matches!(Strategy::of_word(&self.search), Some(Strategy::Random | Strategy::Swarm))
+    }
+
+    /// The request's lines that say what to look for.
+    fn goal_lines(&self) -> Vec<String> {
+        match NAMED_GOALS.iter().find(|(name, _)| *name == self.goal) {
+            Some((_, goal)) => vec![format!("goal {goal}")],
+            None if self.goal == VIOLATION => Vec::new(),
+            // The request's parser answers an empty goal with what it expects.
+            None if self.goal == EXPECT && self.goal_text.trim().is_empty() => {
+                vec!["goal ".to_owned()]
+            }
+            None if self.goal == EXPECT => prefixed("goal", &self.goal_text),
+            None => vec![self.goal.clone()],
+        }
+    }
+
+    /// The reductions that are off, or on, against their default.
+    fn switched(&self, options: &SearchOptions, to_off: bool) -> Vec<&'static str> {
+        let is_switched = |name: &&str| {
+            self.off.iter().any(|off| off == name) == to_off
+                && options.unusual.contains(name) != to_off
+        };
+        options.reductions.iter().copied().filter(is_switched).collect()
+    }
+
+    /// The request's lines other than goals and budget.
+    fn detail_lines(&self, options: &SearchOptions) -> Vec<String> {
+        let usual = SearchForm::new(options);
+        let changed = |option, value: &str, usual: &str| {
+            prefixed(option, if value == usual { "" } else { value })
+        };
+        let flag =
+            |option: &str, is_on: bool| if is_on { vec![option.to_owned()] } else { Vec::new() };
+        [
+            changed("search", &self.search, &usual.search),
+            changed("seed", if self.is_seeded() { &self.seed } else { "" }, &usual.seed),
+            prefixed("offer", &self.offers),
+            prefixed("silent", &self.silent.join("\n")),
+            prefixed("no", &self.switched(options, true).join("\n")),
+            prefixed("reduce", &self.switched(options, false).join("\n")),
+            flag("ask-leaders", self.asks_leaders),
+            flag("timely", self.is_timely),
+            changed("wait", &self.wait_ms, &usual.wait_ms),
+            prefixed("states", &self.states),
+            prefixed("depth", &self.depth),
+        ]
+        .concat()
+    }
+
+    /// The searches to run. A known counterexample is searched as it is. Otherwise a breadth-first search
+    /// tries smaller budgets first, and a randomised one gives each of the workers another seed.
+    pub(crate) fn plan(&self, options: &SearchOptions, is_known: bool, workers: u32) -> SearchPlan {
+        let details = self.detail_lines(options);
+        let has_details = details != SearchForm::new(options).detail_lines(options);
+        let lines = [self.goal_lines(), details].concat().join("\n");
+        let budget = self.budget();
+        let searches: Vec<(Budget, Option<u32>)> = match self.seed.parse::<u32>() {
+            _ if is_known => vec![(budget, None)],
+            Ok(seed) if self.is_seeded() => (0..workers.max(1))
+                .map(|worker| (budget, Some(seed.wrapping_add(worker))))
+                .collect(),
+            _ if self.search != options.searches[0] => vec![(budget, None)],
+            _ => budgets::levels(budget).into_iter().map(|level| (level, None)).collect(),
+        };
+        let level = |(budget, seed): &(Budget, Option<u32>)| {
+            let seed_line = seed.map_or(String::new(), |seed| format!("seed {seed}\n"));
+            let covered =
+                (0..).zip(&searches).filter(|(_, (other, _))| budgets::covers(*budget, *other));
+            BudgetLevel {
+                budget: by_kind(*budget),
+                seed: *seed,
+                request: format!("{lines}\n{seed_line}budget {budget}"),
+                covers: covered.map(|(index, _)| index).collect(),
+            }
+        };
+        SearchPlan {
+            levels: searches.iter().map(level).collect(),
+            off: self.switched(options, true),
+            is_seeded: self.is_seeded(),
+            has_details,
+        }
+    }
+}
+
+/// An option once for each line of a text that is not blank.
+#[inline(never)]
+fn prefixed(option: &str, text: &str) -> Vec<String> {
+    let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+    lines.map(|line| format!("{option} {line}")).collect()
+}
+
+/// The known counterexamples of a scenario's protocol.
+///
+/// # Errors
+/// A mistake in the table.
+pub(crate) fn known_counterexamples(
+    scenario: &Scenario,
+) -> Result<Vec<KnownCounterexample>, String> {
+    let mut known = Vec::new();
+    for entry in explore::hunts()?.into_iter().filter(|entry| entry.is_about(scenario)) {
+        let start = text::parse(&entry.text).map_err(|error| error.to_string())?;
+        let form = SearchForm::from_request(&entry.request, &explore::options(&start))?;
+        let mut lines: Vec<&str> = entry.text.lines().skip(1).collect();
+        let off = format!("without {}", values(&lines, "without").join(" "));
+        lines.retain(|line| !line.starts_with("without "));
+        lines.push(&off);
+        let (goals, offers) = (values(&entry.request, "goal"), values(&entry.request, "offer"));
+        known.push(KnownCounterexample { form, header: owned(&lines), goals, offers, entry });
+    }
+    Ok(known)
+}
+
+/// The start of a run, to search from: stepped by hand, with the rules off that are off now, and `rule` too.
+pub(crate) fn start_of(timeline: &Timeline, rule: Option<&str>) -> Scenario {
+    let mut start = timeline.export(Moment { index: 0, ..timeline.cursor() });
+    let sheet = start.sheet();
+    let mut rules: RuleSet = timeline.world().rules();
+    if let Some(rule) = rule.and_then(|id| sheet.rule(id)) {
+        rules.remove(rule);
+    }
+    if rules != sheet.all_rules() {
+        start.config.rules = rules;
+        start.config.rules_off_at.clear();
+    }
+    start.pace = Pace::ByHand;
+    // A conflict takes two clients, and a user's protocol begins with one.
+    if start.config.definition.is_some() && !sheet.operations.is_empty() {
+        start.config.clients = start.config.clients.max(2);
+    }
+    start
+}

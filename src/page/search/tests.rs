@@ -1,0 +1,137 @@
+//! Forms and the requests that they make.
+
+use super::*;
+use crate::explore::Request;
+use crate::protocols::REGISTRY;
+use crate::timeline::BranchId;
+
+fn raft() -> SearchOptions {
+    explore::options(&text::parse("protocol raft\nnodes 3\nclients 1\n").unwrap())
+}
+
+fn form(lines: &[&str]) -> SearchForm {
+    SearchForm::from_request(lines, &raft()).unwrap()
+}
+
+/// The lines of the only search of a form, without the default offers and the budget.
+fn lines(form: &SearchForm) -> Vec<String> {
+    let request = &form.plan(&raft(), true, 1).levels[0].request;
+    let is_kept = |line: &&str| !line.starts_with("offer ") && !line.starts_with("budget ");
+    request.lines().filter(is_kept).map(str::to_owned).collect()
+}
+
+fn budgets(plan: &SearchPlan) -> Vec<&str> {
+    plan.levels.iter().map(|level| level.request.rsplit_once("budget ").unwrap().1).collect()
+}
+
+#[test]
+fn every_known_counterexample_is_the_same_request_after_the_form() {
+    let table = explore::hunts().unwrap();
+    assert!(table.len() > 120 && REGISTRY.len() > 1);
+    for entry in table {
+        let scenario = text::parse(&entry.text).unwrap();
+        let options = explore::options(&scenario);
+        let form = SearchForm::from_request(&entry.request, &options).unwrap();
+        let request = form.plan(&options, true, 4).levels.remove(0).request;
+        let again = SearchForm::from_request(&request.lines().collect::<Vec<_>>(), &options);
+        assert_eq!(again.as_ref(), Ok(&form));
+        let parsed = |lines: &str| {
+            let Request { plan, way, limits, .. } = Request::parse(&scenario, lines).unwrap();
+            format!("{plan:?} {way:?} {limits:?}")
+        };
+        assert_eq!(parsed(&request), parsed(&entry.request()), "{} {}", entry.protocol, entry.rule);
+    }
+}
+
+#[test]
+fn a_request_without_a_field_is_refused() {
+    let error = SearchForm::from_request(&["speed 9"], &raft()).unwrap_err();
+    assert_eq!(error, "the form has no field for “speed 9”");
+}
+
+#[test]
+fn a_form_prints_what_differs_from_the_defaults() {
+    let filled = form(&[
+        "goal leaders 2",
+        "seed 7",
+        "search swarm",
+        "wait 250",
+        "no equal",
+        "depth 9",
+        "states 77",
+    ]);
+    let expected = [
+        "goal leaders 2",
+        "search swarm",
+        "seed 7",
+        "no equal",
+        "wait 250",
+        "states 77",
+        "depth 9",
+    ];
+    assert_eq!(lines(&filled), expected);
+    assert_eq!(form(&["goal n1 committed 1"]).goal_text, "n1 committed 1");
+    let goals = ["goal leaders 2", "goal n1 committed 1"];
+    assert_eq!(lines(&form(&goals))[..2], goals);
+    let usual = SearchForm::new(&raft());
+    assert_eq!(lines(&SearchForm { goal: EXPECT.to_owned(), ..usual.clone() })[0], "goal ");
+    assert_eq!(form(&["property invariants", "states 1000000"]), usual);
+    let plan = filled.plan(&raft(), false, 1);
+    assert_eq!((plan.off, plan.is_seeded, plan.has_details), (vec!["equal"], true, true));
+    assert!(
+        !form(&["goal leaders 2", "budget cuts=1", "states 1000000"])
+            .plan(&raft(), false, 1)
+            .has_details
+    );
+}
+
+#[test]
+fn the_fields_of_the_page_are_read() {
+    let fields = "goal=expect\0goalText=leader n1\n\n leaders 2 \0budget=timers,2\0budget=cuts,0\0\
+                  offers=get x\0silent=heartbeat\0off=dead\0asksLeaders=true\0isTimely=false\0\
+                  waitMs=5\0search=depth\0seed=3\0states=9\0depth=";
+    let plan = SearchForm::from_fields(Fields(fields)).plan(&raft(), false, 2);
+    let request: Vec<&str> =
+        plan.levels[0].request.lines().filter(|it| !it.starts_with("reduce ")).collect();
+    let expected = "goal leader n1; goal leaders 2; search depth; offer get x; silent heartbeat; no dead; \
+                    ask-leaders; wait 5; states 9; budget timers=2";
+    assert_eq!((plan.levels.len(), request.join("; ")), (1, expected.to_owned()));
+}
+
+#[test]
+fn budgets_rise_by_their_total_and_cover_the_smaller_ones() {
+    let plan = form(&["budget timers=2,crashes=1"]).plan(&raft(), false, 4);
+    let expected =
+        ["", "crashes=1", "timers=1", "timers=1,crashes=1", "timers=2", "timers=2,crashes=1"];
+    assert_eq!(budgets(&plan), expected);
+    assert_eq!(plan.levels[4].covers, [0, 2, 4]);
+    let many = form(&["budget operations=3,timers=2,crashes=2"]).plan(&raft(), false, 4);
+    let together = ["operations=1,timers=1,crashes=1", "operations=2,timers=2,crashes=2"];
+    assert_eq!((&budgets(&many)[..2], many.levels.len()), (&together[..], 3));
+}
+
+#[test]
+fn each_worker_of_a_random_search_has_its_own_seed() {
+    let plan = form(&["search random", "seed 4294967295"]).plan(&raft(), false, 2);
+    assert_eq!(
+        plan.levels.iter().map(|level| level.seed).collect::<Vec<_>>(),
+        [Some(u32::MAX), Some(0)]
+    );
+    assert!(plan.levels[1].request.contains("\nseed 0\nbudget "));
+}
+
+#[test]
+fn a_search_from_the_start_keeps_the_rules_that_are_off_now() {
+    let source = "protocol raft\nnodes 3\nrun 100\nrule vote-once-per-term off\n";
+    let mut timeline = Timeline::open(text::parse(source).unwrap()).unwrap();
+    timeline.seek(BranchId(0), u64::MAX);
+    let start = start_of(&timeline, Some("commit-only-own-term"));
+    let expected =
+        "protocol raft\nnodes 3\npace by-hand\nwithout vote-once-per-term commit-only-own-term\n";
+    assert_eq!(start, text::parse(expected).unwrap());
+    let known = known_counterexamples(&start).unwrap();
+    let figure_8 = known.iter().find(|known| known.entry.rule == "commit-only-own-term").unwrap();
+    assert_eq!(figure_8.header.iter().filter(|line| line.starts_with("without ")).count(), 1);
+    assert!(figure_8.header.last().unwrap().ends_with(" commit-only-own-term"));
+    assert_eq!(SearchForm::from_start(&start), SearchForm::new(&explore::options(&start)));
+}

@@ -1,0 +1,218 @@
+//! The title and the notes that a person writes into a run.
+//!
+//! They are kept beside the timeline, so that writing changes no branch. [`Session::about`] and
+//! [`Session::notes`] show them, and every text and link of the run contains them.
+
+use stdx::worded;
+
+use super::{Session, SessionError};
+use crate::scenario::bounds::WORDS_BYTES_MAX;
+use crate::scenario::{Language, Scenario, Words};
+use crate::timeline::{BranchId, Moment, Note};
+
+/// Tells the reader of a shared run that the notes before it were written for another run.
+const DEPARTURE: [&str; 2] =
+    ["From here on this run goes a way of its own.", "从这里起，这个运行走上了自己的路。"];
+
+#[derive(Default)]
+pub(super) struct Annotations {
+    /// Replaces the scenario's title.
+    pub(super) title: Option<Words>,
+    /// Replaces the scenario's notes; sorted by index. A deleted note stays without words, so that it is on
+    /// the same branches again when the deletion is undone.
+    notes: Option<Vec<(BranchId, Note)>>,
+    /// The moment after each action by which a person changed the run, oldest first.
+    interventions: Vec<Moment>,
+}
+
+impl Session {
+    /// Replaces the title. Both texts may be empty.
+    pub(crate) fn set_title(&mut self, en: &str, zh: &str) -> Result<(), SessionError> {
+        self.annotations.title = Some(words([en, zh])?);
+        Ok(())
+    }
+
+    /// Replaces what a branch shows as its note at a moment. Two empty texts delete it.
+    pub(crate) fn set_note(&mut self, at: Moment, en: &str, zh: &str) -> Result<(), SessionError> {
+        let note = Note { index: at.index, words: words([en, zh])? };
+        let timeline = &self.timeline;
+        let mut branch = BranchId(at.branch.0.min(timeline.branches().len() as u32 - 1));
+        let notes = self.annotations.notes.get_or_insert_with(|| {
+            timeline.notes(BranchId(0)).into_iter().map(|note| (BranchId(0), note)).collect()
+        });
+        let shown_on = branch;
+        notes.retain(|(owner, old)| {
+            let moment = Moment { branch: *owner, index: old.index };
+            let is_replaced = old.index == at.index && timeline.passes(shown_on, moment);
+            if is_replaced {
+                branch = *owner;
+            }
+            !is_replaced
+        });
+        notes.insert(notes.partition_point(|(_, old)| old.index <= at.index), (branch, note));
+        Ok(())
+    }
+
+    /// Names the actions by which a person changed the run, by the moment after each, oldest first. Texts and
+    /// links then say where the run leaves its notes.
+    pub(crate) fn set_interventions(&mut self, moments: Vec<Moment>) {
+        self.annotations.interventions = moments;
+    }
+
+    /// The notes along a branch.
+    pub(super) fn notes_of(&self, branch: BranchId) -> Vec<Note> {
+        let Some(notes) = &self.annotations.notes else { return self.timeline.notes(branch) };
+        let mut shown = Vec::new();
+        for (owner, note) in notes {
+            let moment = Moment { branch: *owner, index: note.index };
+            if !note.words.is_empty() && self.timeline.passes(branch, moment) {
+                shown.push(note.clone());
+            }
+        }
+        shown
+    }
+
+    /// The run up to a moment as a scenario, with its annotations.
+    pub(super) fn export(&self, until: Moment) -> Scenario {
+        let Annotations { title, notes: edited, interventions } = &self.annotations;
+        let mut notes = self.notes_of(until.branch);
+        let is_exported =
+            |at: &&Moment| at.index <= until.index && self.timeline.passes(until.branch, **at);
+        let first = interventions.iter().find(is_exported);
+        let has_departure = first.is_some_and(|first| add_departure(&mut notes, first.index));
+        let mut scenario = match edited.is_some() || has_departure {
+            true => self.timeline.export_with_notes(until, &notes),
+            false => self.timeline.export(until),
+        };
+        if let Some(title) = title {
+            scenario.title.clone_from(title);
+        }
+        scenario
+    }
+}
+
+/// Adds [`DEPARTURE`] before the action that leads to `index`, if it ends some narration.
+fn add_departure(notes: &mut Vec<Note>, index: u64) -> bool {
+    let before = notes.partition_point(|note| note.index < index);
+    let is_departure =
+        |note: &Note| note.words.get(&Language::En).is_some_and(|en| en == DEPARTURE[0]);
+    let is_needed = notes[..before].last().is_some_and(|last| !is_departure(last));
+    if is_needed {
+        notes
+            .insert(before, Note { index: index - 1, words: words(DEPARTURE).unwrap_or_default() });
+    }
+    is_needed
+}
+
+/// The texts that are not blank, each made to fit on one line of a scenario.
+fn words(texts: [&str; 2]) -> Result<Words, SessionError> {
+    let mut words = Words::new();
+    for (language, text) in Language::ALL.into_iter().zip(texts) {
+        let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+        if line.len() > WORDS_BYTES_MAX {
+            return Err(SessionError::text(worded!("at most {0} bytes of words", WORDS_BYTES_MAX)));
+        }
+        if !line.is_empty() {
+            words.insert(language, line);
+        }
+    }
+    Ok(words)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::action::ActionKind;
+    use crate::model::ids::NodeId;
+    use crate::scenario::presets;
+
+    const RUN: &str =
+        "protocol raft\ntitle Old\nnodes 3\n\nnote First\nrun 400\nnote Second\nrun 100\n";
+
+    fn at(branch: u32, index: u64) -> Moment {
+        Moment { branch: BranchId(branch), index }
+    }
+
+    fn notes(session: &Session) -> Vec<(u64, String)> {
+        session.notes().into_iter().map(|note| (note.index, note.en.unwrap_or_default())).collect()
+    }
+
+    fn end(session: &Session) -> (u64, u64) {
+        let Moment { branch, index } = session.branch_end();
+        (index, session.timeline.world_at(branch, index).fingerprint())
+    }
+
+    /// Crashes a node after so many actions of the first branch.
+    fn intervene(session: &mut Session, index: u64) {
+        session.timeline.seek(BranchId(0), index);
+        session.timeline.act_now(ActionKind::Crash(NodeId(0))).unwrap();
+        session.set_interventions(vec![session.timeline.cursor()]);
+    }
+
+    #[test]
+    fn a_note_at_any_moment_of_any_built_in_scenario_travels_with_the_same_run() {
+        for preset in presets::all() {
+            let mut session = Session::from_text(preset.text).unwrap();
+            let length = session.branch_end().index;
+            for index in [0, length / 7, length / 3, length / 2, length.saturating_sub(1), length] {
+                session.set_note(at(0, index), &format!("At {index}"), "这里").unwrap();
+            }
+            let copy = Session::from_text(&session.text()).unwrap();
+            assert_eq!(end(&copy), end(&session), "{}", preset.id);
+            assert_eq!(copy.notes(), session.notes(), "{}", preset.id);
+            assert_eq!(copy.expectations().len(), session.expectations().len(), "{}", preset.id);
+        }
+    }
+
+    #[test]
+    fn a_link_has_the_title_and_the_notes_up_to_its_end() {
+        let mut session = Session::from_text(RUN).unwrap();
+        session.set_title(" My\n election ", "").unwrap();
+        session.set_note(at(0, 0), "", " ").unwrap();
+        session.set_note(at(0, 3), "Three", "").unwrap();
+        session.timeline.seek(BranchId(0), 4);
+        assert_eq!(session.note().unwrap().en.unwrap(), "Three");
+        let whole = Session::from_link(&session.link(true).unwrap()).unwrap();
+        assert_eq!(whole.about().title.en.unwrap(), "My election");
+        assert_eq!((whole.about().title, whole.divergence()), (session.about().title, None));
+        assert_eq!((notes(&whole), end(&whole)), (notes(&session), end(&session)));
+        let part = Session::from_link(&session.link(false).unwrap()).unwrap();
+        assert_eq!(notes(&part), [(3, "Three".to_owned())]);
+    }
+
+    #[test]
+    fn a_note_stays_on_the_branches_that_showed_it() {
+        let mut session = Session::from_text(RUN).unwrap();
+        intervene(&mut session, 3);
+        session.set_note(at(1, 2), "Only here", "").unwrap();
+        session.set_note(at(1, 0), "", "").unwrap();
+        session.set_note(at(1, 0), "Everywhere", "").unwrap();
+        assert_eq!(notes(&session), [(0, "Everywhere".to_owned()), (2, "Only here".to_owned())]);
+        session.timeline.seek(BranchId(0), 0);
+        let texts: Vec<String> = notes(&session).into_iter().map(|(_, text)| text).collect();
+        assert_eq!(texts, ["Everywhere", "Second"]);
+    }
+
+    #[test]
+    fn readers_are_told_once_where_a_changed_run_leaves_its_notes() {
+        let mut session = Session::from_text(RUN).unwrap();
+        intervene(&mut session, 3);
+        assert_eq!(notes(&session), [(0, "First".to_owned())]);
+        let mut copy = Session::from_text(&session.text()).unwrap();
+        assert_eq!(notes(&copy), [(0, "First".to_owned()), (3, DEPARTURE[0].to_owned())]);
+        copy.timeline.seek(BranchId(0), 4);
+        copy.timeline.act_now(ActionKind::Restart(NodeId(0))).unwrap();
+        copy.set_interventions(vec![copy.timeline.cursor()]);
+        assert_eq!(copy.text().matches(DEPARTURE[0]).count(), 1);
+        session.timeline.seek(BranchId(0), 0);
+        assert_eq!(session.text(), RUN, "the first branch is unchanged");
+    }
+
+    #[test]
+    fn words_that_no_scenario_could_hold_are_refused() {
+        let mut session = Session::from_text(RUN).unwrap();
+        let error = session.set_note(at(0, 0), &"a".repeat(WORDS_BYTES_MAX + 1), "").unwrap_err();
+        assert_eq!(error.message, "at most 2000 bytes of words");
+        assert_eq!(session.text(), RUN);
+    }
+}

@@ -1,0 +1,208 @@
+//! What a run starts from, as the fields of forms: the settings panel, and the form for a new run.
+//!
+//! Values become lines of a scenario's header, so the scenario's parser checks them and words the errors.
+
+use serde::Serialize;
+
+use super::{Session, SessionError};
+use crate::page::fields::Fields;
+use crate::scenario::{Language, Pace};
+use crate::world::workload::{REST_MS, WORKLOADS};
+
+/// The network and the workload of a run, each value as its field shows it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Setup {
+    /// The shortest delay of a message, in milliseconds.
+    delay_low: String,
+    /// The longest.
+    delay_high: String,
+    /// The percentage of messages that are lost.
+    loss: String,
+    /// The percentage of messages that arrive twice.
+    duplicate: String,
+    /// True if no message overtakes another on its link.
+    ordered: bool,
+    /// The workload's id; empty if there is none.
+    workload: String,
+    /// The shortest rest of a client between two operations, in milliseconds.
+    rest_low: String,
+    /// The longest.
+    rest_high: String,
+}
+
+impl Setup {
+    fn network_line(&self) -> String {
+        let percent = |text: &str| match text.trim() {
+            "" => "0".to_owned(),
+            text => text.replace(',', "."),
+        };
+        format!(
+            "network delay {}..{} loss {}% duplicate {}%{}",
+            self.delay_low,
+            self.delay_high,
+            percent(&self.loss),
+            percent(&self.duplicate),
+            if self.ordered { " ordered" } else { "" }
+        )
+    }
+
+    fn workload_line(&self) -> String {
+        match self.workload.as_str() {
+            "" => "workload none".to_owned(),
+            id => format!("workload {id} every {}..{}", self.rest_low, self.rest_high),
+        }
+    }
+}
+
+/// Sets one end of a range. The other end follows if the two would cross.
+fn move_end(low: &mut String, high: &mut String, is_low: bool, value: &str) {
+    let (moved, other) = if is_low { (low, high) } else { (high, low) };
+    if let (Ok(number), Ok(bound)) = (value.parse::<u64>(), other.parse::<u64>())
+        && (number > bound) == is_low
+    {
+        *other = value.to_owned();
+    }
+    *moved = value.to_owned();
+}
+
+impl Session {
+    /// The network and the workload.
+    pub(crate) fn setup(&self) -> Setup {
+        let config = &self.timeline.scenario().config;
+        let percent = |permille: u32| match permille % 10 {
+            0 => (permille / 10).to_string(),
+            tenth => format!("{}.{tenth}", permille / 10),
+        };
+        let rest = config.workload.map_or(REST_MS, |it| (it.rest_min_ms, it.rest_max_ms));
+        let workload = config.workload.map_or("", |it| WORKLOADS[usize::from(it.workload)].id);
+        Setup {
+            delay_low: config.network.delay_min_ms.to_string(),
+            delay_high: config.network.delay_max_ms.to_string(),
+            loss: percent(config.network.loss_permille),
+            duplicate: percent(config.network.duplicate_permille),
+            ordered: config.network.ordered,
+            workload: workload.to_owned(),
+            rest_low: rest.0.to_string(),
+            rest_high: rest.1.to_string(),
+        }
+    }
+
+    /// The scenario's text with one field changed: one of [`Setup`], `nodes`, `clients`, `seed`, or
+    /// `setting.` and the id of a protocol's setting.
+    ///
+    /// # Errors
+    /// As [`Session::changed`].
+    pub(crate) fn with_setup(&self, field: &str, value: &str) -> Result<String, SessionError> {
+        let mut setup = self.setup();
+        match field {
+            "delayLow" | "delayHigh" => {
+                move_end(&mut setup.delay_low, &mut setup.delay_high, field == "delayLow", value);
+            }
+            "restLow" | "restHigh" => {
+                move_end(&mut setup.rest_low, &mut setup.rest_high, field == "restLow", value);
+            }
+            "loss" => setup.loss = value.to_owned(),
+            "duplicate" => setup.duplicate = value.to_owned(),
+            "ordered" => setup.ordered = value == "true",
+            "workload" => setup.workload = value.to_owned(),
+            _ => return self.changed(&format!("{} {value}", field.replace("setting.", "set "))),
+        }
+        let is_workload = matches!(field, "workload" | "restLow" | "restHigh");
+        self.changed(&if is_workload { setup.workload_line() } else { setup.network_line() })
+    }
+
+    /// The scenario of the form for a new run. Fields that are absent keep the protocol's defaults.
+    ///
+    /// `start` names a built-in source. Without it, a protocol defined by source code keeps the present
+    /// run's. `network` is a network's conditions, or `by-hand`.
+    pub(crate) fn new_run(&self, form: Fields<'_>) -> String {
+        let (protocol, start) = (form.get("protocol"), form.get("start"));
+        let mut lines = vec![format!("protocol {protocol} {start}").trim_end().to_owned()];
+        let language = if form.get("language") == "zh" { Language::Zh } else { Language::En };
+        lines.extend(
+            form.all("title").iter().map(|title| format!("title{} {title}", language.suffix())),
+        );
+        for name in ["nodes", "clients", "seed"] {
+            lines.extend(form.all(name).iter().map(|value| format!("{name} {value}")));
+        }
+        match form.get("network") {
+            "" => {}
+            pace if pace == Pace::ByHand.word() => lines.push(format!("pace {pace}")),
+            conditions => lines.push(format!("network {conditions}")),
+        }
+        let workload = form.get("workload").to_owned();
+        if !workload.is_empty() {
+            lines.push(Setup { workload, ..self.setup() }.workload_line());
+        }
+        lines.extend(form.pairs("settings").map(|(id, value)| format!("set {id} {value}")));
+        let off = form.all("rulesOff");
+        if !off.is_empty() {
+            lines.push(format!("without {}", off.join(" ")));
+        }
+        let is_present = start.is_empty() && protocol == self.world().sheet().id;
+        let source = self.program().filter(|_| is_present);
+        lines.push(source.map_or(String::new(), |source| format!("\nprogram\n{source}")));
+        lines.join("\n")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const RUN: &str =
+        "protocol raft\nnetwork delay 10..30 loss 0.5%\nworkload queue every 50..70\n";
+
+    #[test]
+    fn a_field_changes_its_value_and_keeps_the_others() {
+        let session = Session::from_text(RUN).unwrap();
+        assert_eq!((session.setup().loss, session.setup().rest_high), ("0.5".into(), "70".into()));
+        for (field, value, line) in [
+            ("delayLow", "20", "network delay 20..30 loss 0.5%"),
+            ("delayLow", "40", "network delay 40..40 loss 0.5%"),
+            ("delayHigh", "5", "network delay 5..5 loss 0.5%"),
+            ("duplicate", " 2,5 ", "network loss 0.5% duplicate 2.5%"),
+            ("ordered", "true", "network loss 0.5% ordered"),
+            ("restHigh", "90", "workload queue every 50..90"),
+            ("restLow", "80", "workload queue every 80..80"),
+            ("workload", "database", "workload database every 50..70"),
+            ("nodes", "3", "nodes 3"),
+            ("setting.reads", "lease", "set reads lease"),
+        ] {
+            let text = session.with_setup(field, value).unwrap();
+            assert!(text.lines().any(|found| found == line), "{field} {value}: {text}");
+        }
+        assert!(!session.with_setup("workload", "").unwrap().contains("workload"));
+        assert!(!session.with_setup("loss", "").unwrap().contains("network"));
+    }
+
+    #[test]
+    fn a_wrong_value_is_named_with_what_was_expected() {
+        let error = Session::from_text(RUN).unwrap().with_setup("loss", "many").unwrap_err();
+        assert!(error.message.ends_with("such as 5% or 0.5%, found “many%”"), "{error}");
+    }
+
+    #[test]
+    fn a_new_run_has_what_its_form_says() {
+        let session = Session::from_text(RUN).unwrap();
+        let form = "protocol=raft\0language=zh\0title=新\0nodes=3\0seed=7\0network=by-hand\0\
+                    workload=database\0settings=reads,lease\0rulesOff=vote-once-per-term";
+        let expected = "protocol raft\ntitle.zh 新\nnodes 3\nseed 7\npace by-hand\n\
+                        workload database every 50..70\nset reads lease\nwithout vote-once-per-term\n";
+        assert_eq!(session.new_run(Fields(form)), expected);
+    }
+
+    #[test]
+    fn a_new_run_keeps_the_present_source_unless_it_names_another() {
+        let session = Session::from_text("protocol written election\n").unwrap();
+        let kept = Session::from_text(&session.new_run(Fields("protocol=written"))).unwrap();
+        assert_eq!(kept.program(), session.program());
+        assert_eq!(
+            session.new_run(Fields("protocol=written\0start=pbft")),
+            "protocol written pbft\n"
+        );
+        assert_eq!(session.new_run(Fields("protocol=raft")), "protocol raft\n");
+    }
+}

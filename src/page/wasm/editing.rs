@@ -1,0 +1,81 @@
+//! Bindings for editing a run and exporting it: title, notes, setup, Mermaid and JSON.
+
+use wasm_bindgen::prelude::*;
+
+use super::{Playground, plain, thrown};
+use crate::page::fields::Fields;
+use crate::timeline::{BranchId, Moment};
+
+fn moment(branch: u32, index: u32) -> Moment {
+    Moment { branch: BranchId(branch), index: index.into() }
+}
+
+#[wasm_bindgen]
+impl Playground {
+    /// Replaces the title, in English and in Chinese; either may be empty. Texts and links contain it.
+    #[wasm_bindgen(js_name = setTitle)]
+    pub fn set_title(&mut self, en: &str, zh: &str) -> Result<(), JsValue> {
+        self.session.set_title(en, zh).map_err(thrown)
+    }
+
+    /// Replaces the note at a moment; two empty texts delete it. Texts and links contain it.
+    #[wasm_bindgen(js_name = setNote)]
+    pub fn set_note(&mut self, branch: u32, index: u32, en: &str, zh: &str) -> Result<(), JsValue> {
+        self.session.set_note(moment(branch, index), en, zh).map_err(thrown)
+    }
+
+    /// Names the actions by which a person changed the run: branch and index of the moment after each, oldest
+    /// first. Texts and links then say where the run leaves its notes.
+    #[wasm_bindgen(js_name = setInterventions)]
+    pub fn set_interventions(&mut self, moments: &[u32]) {
+        let (pairs, _) = moments.as_chunks();
+        self.session.set_interventions(
+            pairs.iter().map(|[branch, index]| moment(*branch, *index)).collect(),
+        );
+    }
+
+    /// The network and the workload, as the fields of a form.
+    #[wasm_bindgen(unchecked_return_type = "Setup")]
+    pub fn setup(&self) -> Result<JsValue, JsValue> {
+        plain(&self.session.setup())
+    }
+
+    /// The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, or `setting.`
+    /// and the id of a protocol's setting.
+    #[wasm_bindgen(js_name = withSetup)]
+    pub fn with_setup(&self, field: &str, value: &str) -> Result<String, JsValue> {
+        self.session.with_setup(field, value).map_err(thrown)
+    }
+
+    /// The scenario that the page's form for a new run describes.
+    #[wasm_bindgen(js_name = newRun)]
+    pub fn new_run(&self, fields: &str) -> String {
+        self.session.new_run(Fields(fields))
+    }
+
+    /// The English notes of the Mermaid diagram, for a caller that translates them.
+    #[wasm_bindgen(js_name = mermaidNotes, unchecked_return_type = "string[]")]
+    pub fn mermaid_notes(&self) -> Result<JsValue, JsValue> {
+        let (timeline, mut notes) = (self.session.timeline(), Vec::new());
+        timeline.mermaid(timeline.cursor().branch, &mut |note| {
+            notes.push(note.clone());
+            note
+        });
+        plain(&notes)
+    }
+
+    /// The present branch as a Mermaid sequence diagram. `notes` replaces those of `mermaidNotes`, with NUL
+    /// between them.
+    pub fn mermaid(&self, notes: Option<String>) -> String {
+        let timeline = self.session.timeline();
+        let mut notes = notes.iter().flat_map(|notes| notes.split('\0'));
+        let translate = &mut |english| notes.next().map_or(english, str::to_owned);
+        timeline.mermaid(timeline.cursor().branch, translate).join("\n") + "\n"
+    }
+
+    /// The present branch in the format `consensus-playground/run`, with its link if it has one.
+    #[wasm_bindgen(unchecked_return_type = "object")]
+    pub fn json(&self, link: Option<String>) -> Result<JsValue, JsValue> {
+        plain(&self.session.json(link))
+    }
+}
