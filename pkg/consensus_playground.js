@@ -74,6 +74,23 @@ export class Explorer {
         return Explorer.__wrap(ret[0]);
     }
     /**
+     * What the finished search means for a task's goal, or for a property that must always hold.
+     * @param {boolean} is_goal
+     * @returns {"met" | "failed" | "undecided"}
+     */
+    grade(is_goal) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.explorer_grade(this.__wbg_ptr, is_goal);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * True if the protocol makes random choices, of which the search tries one outcome each.
      * @returns {boolean}
      */
@@ -234,6 +251,31 @@ export class Judging {
             throw takeFromExternrefTable0(ret[1]);
         }
         return Judging.__wrap(ret[0]);
+    }
+    /**
+     * The same picture as HTML: the clients' names and an SVG, with classes and without styles.
+     * @param {string} model
+     * @returns {string}
+     */
+    pictureMarkup(model) {
+        let deferred2_0;
+        let deferred2_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            const ptr0 = passStringToWasm0(model, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            const len0 = WASM_VECTOR_LEN;
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.judging_pictureMarkup(this.__wbg_ptr, ptr0, len0);
+            deferred2_0 = ret[0];
+            deferred2_1 = ret[1];
+            return getStringFromWasm0(ret[0], ret[1]);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
+        }
     }
     /**
      * The history drawn, with the verdict of that model.
@@ -770,6 +812,41 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * The present branch in the format `consensus-playground/run`, with its link if it has one.
+     * @param {string | null} [link]
+     * @returns {object}
+     */
+    json(link) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        var ptr0 = isLikeNone(link) ? 0 : passStringToWasm0(link, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        var len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_json(this.__wbg_ptr, ptr0, len0);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The known counterexamples of the protocol, each with its filled form.
+     * @returns {KnownCounterexample[]}
+     */
+    knownCounterexamples() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_knownCounterexamples(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * A message in flight in words.
      * @param {number} id
      * @returns {LabelView | null}
@@ -797,6 +874,23 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_last(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The leaders of the present branch up to a step. Call it again until the answer is complete.
+     * @param {number} until
+     * @returns {LeaderSpans}
+     */
+    leaderSpans(until) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_leaderSpans(this.__wbg_ptr, until);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -848,6 +942,48 @@ export class Playground {
             deferred2_0 = ptr1;
             deferred2_1 = len1;
             return getStringFromWasm0(ptr1, len1);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
+        }
+    }
+    /**
+     * The English notes of the Mermaid diagram, for a caller that translates them.
+     * @returns {string[]}
+     */
+    mermaidNotes() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_mermaidNotes(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The present branch as a Mermaid sequence diagram. `notes` replaces those of `mermaidNotes`, with NUL
+     * between them.
+     * @param {string | null} [notes]
+     * @returns {string}
+     */
+    mermaid(notes) {
+        let deferred2_0;
+        let deferred2_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            var ptr0 = isLikeNone(notes) ? 0 : passStringToWasm0(notes, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            var len0 = WASM_VECTOR_LEN;
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_mermaid(this.__wbg_ptr, ptr0, len0);
+            deferred2_0 = ret[0];
+            deferred2_1 = ret[1];
+            return getStringFromWasm0(ret[0], ret[1]);
         } finally {
             __wbg_call_guard();
             wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
@@ -913,6 +1049,31 @@ export class Playground {
             throw takeFromExternrefTable0(ret[1]);
         }
         return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The scenario that the page's form for a new run describes.
+     * @param {string} fields
+     * @returns {string}
+     */
+    newRun(fields) {
+        let deferred2_0;
+        let deferred2_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            const ptr0 = passStringToWasm0(fields, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            const len0 = WASM_VECTOR_LEN;
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_newRun(this.__wbg_ptr, ptr0, len0);
+            deferred2_0 = ret[0];
+            deferred2_1 = ret[1];
+            return getStringFromWasm0(ret[0], ret[1]);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
+        }
     }
     /**
      * When the next action would happen, in milliseconds.
@@ -1189,6 +1350,23 @@ export class Playground {
         return ret;
     }
     /**
+     * The defaults of the page's search form, for a search from `searchStart` or from the present moment.
+     * @param {boolean} from_start
+     * @returns {SearchForm}
+     */
+    searchForm(from_start) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_searchForm(this.__wbg_ptr, from_start);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The options of a search: budgets by kind of surprise, operations on offer, reductions.
      * @returns {SearchOptions}
      */
@@ -1203,6 +1381,54 @@ export class Playground {
             throw takeFromExternrefTable0(ret[1]);
         }
         return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The searches that the fields of a `SearchForm` ask for, on so many workers.
+     * @param {string} fields
+     * @param {boolean} is_known
+     * @param {number} workers
+     * @returns {SearchPlan}
+     */
+    searchPlan(fields, is_known, workers) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const val2 = +is_known;
+        const val3 = +workers;
+        const ptr0 = passStringToWasm0(fields, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_searchPlan(this.__wbg_ptr, ptr0, len0, val2, val3);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The text for a search from the start of the run, with the rules off that are off now, and `rule` too.
+     * @param {string | null} [rule]
+     * @returns {string}
+     */
+    searchStart(rule) {
+        let deferred2_0;
+        let deferred2_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            var ptr0 = isLikeNone(rule) ? 0 : passStringToWasm0(rule, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            var len0 = WASM_VECTOR_LEN;
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_searchStart(this.__wbg_ptr, ptr0, len0);
+            deferred2_0 = ret[0];
+            deferred2_1 = ret[1];
+            return getStringFromWasm0(ret[0], ret[1]);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
+        }
     }
     /**
      * The text from which a search begins: the run up to this moment.
@@ -1239,6 +1465,51 @@ export class Playground {
         wasm.playground_seek(this.__wbg_ptr, branch, index);
     }
     /**
+     * Names the actions by which a person changed the run: branch and index of the moment after each, oldest
+     * first. Texts and links then say where the run leaves its notes.
+     * @param {Uint32Array | number[]} moments
+     */
+    setInterventions(moments) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const ptr0 = passArray32ToWasm0(moments, wasm.__wbindgen_malloc);
+        const len0 = WASM_VECTOR_LEN;
+        __wbg_call_guard();
+        wasm.playground_setInterventions(this.__wbg_ptr, ptr0, len0);
+    }
+    /**
+     * Replaces the note at a moment; two empty texts delete it. Texts and links contain it.
+     * @param {number} branch
+     * @param {number} index
+     * @param {string} en
+     * @param {string} zh
+     */
+    setNote(branch, index, en, zh) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const val3 = +branch;
+        const val4 = +index;
+        let ptr0, len0, ptr1, len1;
+        try {
+            ptr0 = passStringToWasm0(en, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len0 = WASM_VECTOR_LEN;
+            ptr1 = passStringToWasm0(zh, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len1 = WASM_VECTOR_LEN;
+        } catch (e) {
+            if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+            if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+            throw e;
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_setNote(this.__wbg_ptr, val3, val4, ptr0, len0, ptr1, len1);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
+    }
+    /**
      * Tells where the page's clock stands between two actions.
      * @param {number} ms
      */
@@ -1261,6 +1532,49 @@ export class Playground {
         const len0 = WASM_VECTOR_LEN;
         __wbg_call_guard();
         wasm.playground_setPace(this.__wbg_ptr, ptr0, len0);
+    }
+    /**
+     * Replaces the title, in English and in Chinese; either may be empty. Texts and links contain it.
+     * @param {string} en
+     * @param {string} zh
+     */
+    setTitle(en, zh) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ptr0, len0, ptr1, len1;
+        try {
+            ptr0 = passStringToWasm0(en, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len0 = WASM_VECTOR_LEN;
+            ptr1 = passStringToWasm0(zh, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len1 = WASM_VECTOR_LEN;
+        } catch (e) {
+            if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+            if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+            throw e;
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_setTitle(this.__wbg_ptr, ptr0, len0, ptr1, len1);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
+    }
+    /**
+     * The network and the workload, as the fields of a form.
+     * @returns {Setup}
+     */
+    setup() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_setup(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * The protocol's description.
@@ -1365,6 +1679,48 @@ export class Playground {
         var v1 = getArrayJsValueFromWasm0(ret[0], ret[1]);
         wasm.__wbindgen_free(ret[0], ret[1] * 4, 4);
         return v1;
+    }
+    /**
+     * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, or `setting.`
+     * and the id of a protocol's setting.
+     * @param {string} field
+     * @param {string} value
+     * @returns {string}
+     */
+    withSetup(field, value) {
+        let deferred4_0;
+        let deferred4_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            let ptr0, len0, ptr1, len1;
+            try {
+                ptr0 = passStringToWasm0(field, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+                len0 = WASM_VECTOR_LEN;
+                ptr1 = passStringToWasm0(value, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+                len1 = WASM_VECTOR_LEN;
+            } catch (e) {
+                if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+                if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+                throw e;
+            }
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_withSetup(this.__wbg_ptr, ptr0, len0, ptr1, len1);
+            var ptr3 = ret[0];
+            var len3 = ret[1];
+            if (ret[3]) {
+                ptr3 = 0; len3 = 0;
+                throw takeFromExternrefTable0(ret[2]);
+            }
+            deferred4_0 = ptr3;
+            deferred4_1 = len3;
+            return getStringFromWasm0(ptr3, len3);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred4_0, deferred4_1, 1);
+        }
     }
 }
 if (Symbol.dispose) Playground.prototype[Symbol.dispose] = Playground.prototype.free;
@@ -1552,6 +1908,23 @@ export function hintRequest(start, solution, goals) {
 }
 
 /**
+ * The files that make the history of a folder, among paths with NUL between them; null if there is none.
+ * @param {string} paths
+ * @returns {HistoryFiles | null}
+ */
+export function historyIn(paths) {
+    const ptr0 = passStringToWasm0(paths, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+    const len0 = WASM_VECTOR_LEN;
+    let ret;
+    __wbg_call_guard();
+    ret = wasm.historyIn(ptr0, len0);
+    if (ret[2]) {
+        throw takeFromExternrefTable0(ret[1]);
+    }
+    return takeFromExternrefTable0(ret[0]);
+}
+
+/**
  * Judges a history that others recorded, as `consensus-playground history` does. The words are those
  * of its options; format and object are guessed where they are absent.
  *
@@ -1694,6 +2067,40 @@ export function reasonsOf(start, found, count) {
         throw takeFromExternrefTable0(ret[1]);
     }
     return takeFromExternrefTable0(ret[0]);
+}
+
+/**
+ * The request of the search that decides the requirement at `index` of a task.
+ *
+ * # Errors
+ * The mistake in the text, with its line; or there is no such requirement.
+ * @param {string} source
+ * @param {number} index
+ * @returns {string}
+ */
+export function requirementRequest(source, index) {
+    let deferred4_0;
+    let deferred4_1;
+    try {
+        const val2 = +index;
+        const ptr0 = passStringToWasm0(source, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.requirementRequest(ptr0, len0, val2);
+        var ptr3 = ret[0];
+        var len3 = ret[1];
+        if (ret[3]) {
+            ptr3 = 0; len3 = 0;
+            throw takeFromExternrefTable0(ret[2]);
+        }
+        deferred4_0 = ptr3;
+        deferred4_1 = len3;
+        return getStringFromWasm0(ptr3, len3);
+    } finally {
+        __wbg_call_guard();
+        wasm.__wbindgen_free(deferred4_0, deferred4_1, 1);
+    }
 }
 
 /**
@@ -2075,6 +2482,13 @@ function handleError(f, args) {
 
 function isLikeNone(x) {
     return x === undefined || x === null;
+}
+
+function passArray32ToWasm0(arg, malloc) {
+    const ptr = malloc(arg.length * 4, 4) >>> 0;
+    getUint32ArrayMemory0().set(arg, ptr / 4);
+    WASM_VECTOR_LEN = arg.length;
+    return ptr;
 }
 
 function passStringToWasm0(arg, malloc, realloc) {

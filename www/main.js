@@ -1,6 +1,7 @@
 // Boot and wiring: loads the core, makes the parts of the page, opens what the address asks for.
 
-import { engine, fetchMore, fetchProtocol, start } from "./core/engine.js";
+import { fetchMore, fetchProtocol, start } from "./core/engine.js";
+import { engine } from "./core/playground.js";
 import { applyLanguage, attachTranslator, fetchWords } from "./i18n/i18n.js";
 import { takeDrops } from "./lib/drop.js";
 import { applyTheme, watchSystemTheme } from "./lib/theme.js";
@@ -82,7 +83,7 @@ async function boot() {
   createKeys(app, controls, overlays, more);
   createStrip(part("time"), app, overlays);
   // Whoever is sent a run that was changed is told so.
-  app.on("undo", () => overlays.module?.tellerOf(app));
+  app.on("undo", () => app.run.playground.setInterventions(app.undo.steps));
   document.addEventListener("visibilitychange", () => document.hidden && app.savedRuns.save());
   announceFirstBranch();
   loadOverlaysAtFirstSign();

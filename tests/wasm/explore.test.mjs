@@ -3,8 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { askedBy, linesOf, usual } from "../../www/core/search/request.js";
-import { budgetLine } from "../../www/core/search/budgets.js";
+import { fieldsOf } from "../../www/core/fields.js";
 import {
   Explorer,
   Playground,
@@ -104,19 +103,21 @@ test("what is known to find a run goes into the form's fields and out of them ag
   let runs = 0;
   for (const protocol of protocols) {
     const playground = Playground.fromText(`protocol ${protocol}\n`);
+    const known = playground.knownCounterexamples();
     const hunts = playground.hunts();
+    assert.deepEqual(
+      known.map(({ entry }) => entry),
+      hunts,
+    );
     assert.deepEqual(new Set(hunts.map(({ rule }) => rule)), new Set(playground.sheet().rules.map(({ id }) => id)));
-    for (const run of hunts) {
+    for (const { entry: run, form } of known) {
       const { rule } = run;
       runs++;
       const opened = Playground.fromText(run.text);
-      const options = opened.searchOptions();
       assert.deepEqual(opened.about().rulesOff.includes(rule), true);
-      const asked = askedBy(run.request, options);
-      const lines = [...linesOf(asked, options), `budget ${budgetLine(asked.budget)}`];
-      assert.deepEqual(askedBy(lines, options), asked);
+      const [{ request }] = opened.searchPlan(fieldsOf(form), true, 1).levels;
       // The core reads the form's lines as it reads the table's.
-      const [one, other] = [run.request, lines].map((request) => Explorer.fromText(run.text, request.join("\n")));
+      const [one, other] = [run.request.join("\n"), request].map((lines) => Explorer.fromText(run.text, lines));
       for (const explorer of [one, other]) explorer.advance(200);
       assert.deepEqual(one.view(), other.view(), `${protocol} without ${rule}`);
       for (const each of [one, other, opened]) each.free();
@@ -124,26 +125,4 @@ test("what is known to find a run goes into the form's fields and out of them ag
     playground.free();
   }
   assert.ok(runs > 120, `${runs} runs`);
-});
-
-test("a request that the form has no field for is refused, not forgotten", () => {
-  const options = Playground.fromText(RAFT).searchOptions();
-  assert.throws(() => askedBy(["speed 9"], options), /no field for “speed 9”/);
-  const asked = askedBy(
-    ["goal leaders 2", "seed 7", "search swarm", "wait 250", "no equal", "depth 9", "states 77"],
-    options,
-  );
-  assert.deepEqual(
-    linesOf(asked, options).filter((line) => !line.startsWith("offer ")),
-    ["goal leaders 2", "search swarm", "seed 7", "no equal", "wait 250", "states 77", "depth 9"],
-  );
-  assert.equal(askedBy(["goal n1 committed 1"], options).goalText, "n1 committed 1");
-  // Goals add up; where none is said the core says so.
-  const goals = ["goal leaders 2", "goal n1 committed 1"];
-  assert.deepEqual(linesOf(askedBy(goals, options), options).slice(0, 2), goals);
-  assert.deepEqual(linesOf({ ...usual(options), goal: "expect" }, options)[0], "goal ");
-  assert.deepEqual(askedBy(["property invariants", `states ${usual(options).states}`], options), {
-    ...usual(options),
-    states: usual(options).states,
-  });
 });

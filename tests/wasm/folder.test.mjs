@@ -1,7 +1,7 @@
 // The history in a folder that is dropped onto the page: the file that the command line takes, too.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import "../../pkg/node.js";
 import { historyIn } from "../../www/features/history/folder.js";
 
 /** A folder as browsers hand it over, from what is in it: texts are files. */
@@ -47,14 +47,4 @@ test("the right file of a test's folder is taken", async () => {
     assert.equal(await found?.text(), text);
   }
   assert.equal(await historyIn(folder("store", { "results.edn": "{}", n1: {} })), null);
-});
-
-test("page and command line know the same files", () => {
-  const names = (path) => {
-    const source = readFileSync(new URL(path, import.meta.url), "utf8");
-    return source.match(/WHOLE[^=]*=\s*\[([^\]]*)\]/)[1].match(/[\w.]+(?=")/g);
-  };
-  const page = names("../../www/features/history/folder.js");
-  assert.ok(page.length >= 5);
-  assert.deepEqual(page, names("../../crates/consistency/src/history_files/folder.rs"));
 });

@@ -12,7 +12,6 @@ import { sentenceOf } from "../../www/features/share/picture.js";
 import { film, stretch } from "../../www/features/share/replay.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { escapeText, writeSvg } from "../../www/features/share/svg.js";
-import { ACTIONS, runJson } from "../../www/features/share/run-json.js";
 import { coloursOf, goToMoment, measure, openPlayground, picture } from "../../xtask/picture.mjs";
 import { sample } from "./sample.mjs";
 
@@ -76,13 +75,17 @@ test("every scenario has a picture, in both themes and languages", async () => {
   }
 });
 
+/** The actions of version 1 of the format. */
+const ACTIONS = `wait deliver drop duplicate delay fire crash restart pause resume lose-disk hold-disk sync-disk cut
+  partition heal heal-all clock-rate clock-jump rule invoke retry give-up command corrupt lie`.split(/\s+/);
+
 test("JSON calls every action what its sentence calls it", () => {
   // A sentence may call an action by the thing that it happens to, or shorter.
   const sentences = { wait: "time", "heal-all": "heal", fire: "timeout", "clock-jump": "clock", "clock-rate": "clock" };
   const seen = new Set();
   for (const id of ids) {
     const playground = openPlayground(id);
-    const run = runJson(playground, playground.link(true));
+    const run = playground.json(playground.link(true));
     assert.equal(run.actions.length, playground.cursor().length);
     for (const { action, text, from, to, node, client } of run.actions) {
       assert.ok(

@@ -26,10 +26,12 @@ Object.assign(globalThis, {
 });
 globalThis.navigator ??= { languages: [] };
 
-const { engine, fetchMore, start } = await import("../../www/core/engine.js");
+const { fetchMore, start } = await import("../../www/core/engine.js");
+const { engine } = await import("../../www/core/playground.js");
 const { retry } = await import("../../www/core/errors.js");
+const { annotate } = await import("../../www/run/annotations.js");
 const { App } = await import("../../www/run/app.js");
-const { changeLine, takeBack } = await import("../../www/run/change-setup.js");
+const { changeSetup, takeBack } = await import("../../www/run/change-setup.js");
 const { RATE } = await import("../../www/run/playback.js");
 await start();
 await fetchMore();
@@ -117,8 +119,8 @@ test("a changed setup line replaces the run, and can be taken back", async () =>
   const { nodes } = run.about;
   const details = [];
   app.on("open", ({ replaces }) => details.push(replaces));
-  assert.match(await changeLine(app, "nodes many"), /many/);
-  assert.equal(await changeLine(app, "nodes 7"), null);
+  assert.match(await changeSetup(app, "nodes", "many"), /many/);
+  assert.equal(await changeSetup(app, "nodes", "7"), null);
   assert.deepEqual([run.about.nodes, run.scenarioId, run.isModified], [7, null, false]);
   await takeBack(app);
   assert.deepEqual([run.about.nodes, run.scenarioId, run.frame.cursor.index], [nodes, "raft/leader-election", 3]);
@@ -259,4 +261,21 @@ test("a recording plays on the same clock, and the diagram reads its messages, f
   run.playback.play();
   animate(600_000);
   assert.deepEqual([run.playback.playing, run.index], [false, 8]);
+});
+
+test("a written note is moved and undone, also after the run was rebuilt", async () => {
+  const { app, run, playback, undo } = newApp();
+  await run.openText(`${TIMED}title Old\n\nnote First\nstep 3\n`);
+  const notes = () => run.playground.notes().map(({ index, en }) => `${index} ${en}`);
+  playback.seek(0, 3);
+  await annotate(app, { en: "New" }, { index: 3, en: "Moved" }, run.frame.note);
+  assert.deepEqual([run.about.title.en, notes()], ["New", ["3 Moved"]]);
+  await assert.rejects(annotate(app, {}, { index: 3, en: "a".repeat(2001) }, run.frame.note), { kind: "text" });
+  const { playground } = run;
+  run.act(CRASH);
+  await undo.pop();
+  assert.notEqual(run.playground, playground);
+  assert.deepEqual([run.about.title.en, notes()], ["New", ["3 Moved"]]);
+  await undo.pop();
+  assert.deepEqual([run.about.title.en, notes(), undo.count], ["Old", ["0 First"], 0]);
 });

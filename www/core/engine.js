@@ -1,34 +1,12 @@
-// The core as it is loaded: one module for everything that is shown at first, one for each protocol's own
-// code and one for the rest, fetched when they are asked for. Whoever calls something that may lie there
-// wraps it in `loaded`.
+// Loads the core: one module for all that is shown at first, one for each protocol, and parts for the rest. Protocols
+// and parts are fetched on demand, so a call that may need one goes through `callCoreAsync`.
 
-import init, {
-  Playground,
-  coreExports,
-  judgeLoaded,
-  lastPanic,
-  panicOnPurpose,
-  protocolLoaded,
-  wordingOf,
-} from "../../pkg/consensus_playground.js";
+import init, { coreExports, judgeLoaded, protocolLoaded, wordingOf } from "../../pkg/consensus_playground.js";
 import { compiled, textOf } from "../lib/files.js";
 
-/** @typedef {import("./errors.js").Engine} Engine */
 /** @typedef {import("./types.js").ScenarioEntry} ScenarioEntry */
 
-// Named one by one, so that the bundle leaves out what the page does not use. Tests of the page panic on
-// purpose.
-export const engine = /** @type {Engine} */ (
-  /** @type {unknown} */ ({
-    Playground,
-    coreExports,
-    judgeLoaded,
-    lastPanic,
-    panicOnPurpose,
-    protocolLoaded,
-  })
-);
-
+let isStarted = false;
 /** @type {Map<string, Promise<WebAssembly.Module>>} */
 const fetching = new Map();
 /** @type {Map<string, WebAssembly.Module>} */
@@ -37,31 +15,12 @@ const modules = new Map();
 /** Loads the core; tells what it exports. */
 export async function start() {
   const exports = await init({ module_or_path: compiled("pkg/consensus_playground_bg.wasm") });
-  engine.wordingOf = wordingOf;
+  isStarted = true;
   return exports;
 }
 
-// Whatever a playground is asked for finds the code that has been fetched, also after a panic; and where its
-// page is not in English, words for people are said in the page's language (words.js).
-for (const methods of [Playground, Playground.prototype]) {
-  for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(methods))) {
-    if (typeof value !== "function" || ["constructor", "free"].includes(name)) continue;
-    Object.defineProperty(methods, name, {
-      /** @param {...unknown} values */
-      value(...values) {
-        const answer = now(() => value.apply(this, values));
-        return this.translator ? this.translator.translateResult(name, answer) : answer;
-      },
-    });
-  }
-}
-
-// One that a panic has left behind lies in memory that is another's now: any other method says so first.
-const { free } = Playground.prototype;
-Playground.prototype.free = function () {
-  this.nextMs();
-  free.call(this);
-};
+/** The template and the values of a text of the core; none before the core runs. @param {string} english */
+export const templateOf = (english) => (isStarted ? wordingOf(english) : []);
 
 /**
  * Begins to fetch a protocol's code, so that it is there when it is asked for.
@@ -111,16 +70,9 @@ function fetchModule(name) {
  * @param {WebAssembly.Module} module
  */
 function install(name, module) {
-  new WebAssembly.Instance(module, { core: engine.coreExports() });
-  const [kind, id] = split(name);
-  if (kind === "protocol") engine.protocolLoaded(id);
-  if (id === "judge") engine.judgeLoaded();
-}
-
-/** @param {string} name */
-function split(name) {
-  const at = name.indexOf("_");
-  return [name.slice(0, at), name.slice(at + 1)];
+  new WebAssembly.Instance(module, { core: coreExports() });
+  if (name.startsWith("protocol_")) protocolLoaded(name.slice("protocol_".length));
+  if (name === "part_judge") judgeLoaded();
 }
 
 /**
@@ -133,15 +85,15 @@ function missing(error) {
 }
 
 /**
- * Does something with the core, and again when the code that it needs has come.
+ * Calls the core. If the call needs a module, fetches it and calls again.
  * @template T
  * @param {() => T} make
  * @returns {Promise<T>}
  */
-export async function loaded(make) {
+export async function callCoreAsync(make) {
   for (;;) {
     try {
-      return now(make);
+      return callCore(make);
     } catch (error) {
       const name = missing(error);
       if (name === null) throw error;
@@ -151,12 +103,12 @@ export async function loaded(make) {
 }
 
 /**
- * Like `loaded`, but at once, with code that has been fetched before.
+ * Like `callCoreAsync`, but at once: it throws if a module that it needs has not been fetched.
  * @template T
  * @param {() => T} make
  * @returns {T}
  */
-export function now(make) {
+export function callCore(make) {
   for (;;) {
     try {
       return make();

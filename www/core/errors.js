@@ -6,12 +6,7 @@ import { lookUp } from "../i18n/i18n.js";
 /** @typedef {import("./types.js").CoreError} CoreError */
 /** @typedef {{language: import("../i18n/i18n.js").Language, t: import("../locale/keys.js").Translate, say: (text: string) => string}} Translating */
 
-/**
- * The exports of the wasm module.
- * @typedef {{Playground: typeof import("../../pkg/consensus_playground.js").Playground, coreExports: () => WebAssembly.Imports[string],
- *   protocolLoaded: (id: string) => void, judgeLoaded: () => void, lastPanic: () => string | undefined,
- *   wordingOf?: (english: string) => string[]}} Engine `wordingOf` is there once the core runs
- */
+/** @typedef {typeof import("./playground.js").engine} Engine */
 
 /**
  * True if an exception is one of the core's own, said in words, rather than an internal error.

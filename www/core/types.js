@@ -51,11 +51,7 @@
  * @typedef {{type: string, [key: string]: any}} Action
  */
 
-/**
- * A run in the core. What the source has and the committed package not yet is taken as it comes.
- * @typedef {import("../../pkg/consensus_playground.js").Playground & {translator?: import("../i18n/messages.js").Translator | null}
- *   & {[newer: string]: any}} Playground
- */
+/** @typedef {import("./playground.js").Playground} Playground */
 
 /** @typedef {{playground: Playground, sheet: Sheet, about: About, frame: Frame}} Run */
 

@@ -4,7 +4,6 @@
 import { fill, h, icon } from "../lib/dom.js";
 import { colourOfPeriod, readColours } from "../lib/theme.js";
 import { CLIENT_BASE } from "../core/types.js";
-import { Reigns } from "./leader-spans.js";
 import { A, B, CODE, Code, Rows, SENT } from "./rows.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
@@ -14,6 +13,8 @@ import { A, B, CODE, Code, Rows, SENT } from "./rows.js";
 const PAD = 14;
 /** The bars of who led, and the room below the lines for marks. */
 const BAR = { y: 2.5, height: 15 };
+/** The time of one frame that goes into finding the leaders of a long run. */
+const LEADERS_MS = 4;
 const TOP = 22;
 const BOTTOM = 13;
 /** Whoever presses so near to what broke means that moment. */
@@ -64,7 +65,6 @@ class Strip {
     this.host = host;
     this.rows = new Rows(app.run.playground);
     this.colours = readColours();
-    this.reigns = new Reigns(app, () => this.ask());
     this.canvas = h("canvas", { "aria-hidden": "true" });
     this.ways = h("div", { class: "strip-ways", role: "group" });
     this.slider = h("div", { class: "strip-slider", role: "slider", tabindex: "0", "aria-valuemin": "0" }, this.canvas);
@@ -244,7 +244,7 @@ class Strip {
     if (cut < future.width)
       context.drawImage(future, cut, 0, future.width - cut, future.height, cut, 0, future.width - cut, future.height);
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    this.#drawReigns(context, x, index, length);
+    this.#drawLeaders(context, x, index, length);
     this.#drawMarks(context, x, bottom, length);
     context.fillStyle = this.colours.ink;
     context.fillRect(now - 1.25, 0, 2.5, bottom + BOTTOM);
@@ -307,12 +307,17 @@ class Strip {
    * @param {number} present
    * @param {number} length
    */
-  #drawReigns(context, x, present, length) {
+  #drawLeaders(context, x, present, length) {
     const { app, colours } = this;
     context.font = "12px system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'Noto Sans CJK SC', sans-serif";
     context.textBaseline = "middle";
     context.lineWidth = 0.8;
-    for (const { node, role, period, from, to } of this.reigns.upTo(length)) {
+    const deadline = performance.now() + LEADERS_MS;
+    let leaders;
+    do leaders = app.run.playground.leaderSpans(length);
+    while (!leaders.isComplete && performance.now() < deadline);
+    if (!leaders.isComplete) this.ask();
+    for (const { node, role, period, from, to } of leaders.spans) {
       const left = x(from);
       const width = Math.max(3, x(to) - left);
       context.globalAlpha = from > present ? 0.55 : 1;

@@ -3,7 +3,8 @@
 // something in it goes on in a run of their own; the one that is shown can be had again.
 
 import { prefersReducedMotion } from "../lib/theme.js";
-import { engine, fetchMore, loaded } from "../core/engine.js";
+import { callCoreAsync, fetchMore } from "../core/engine.js";
+import { engine } from "../core/playground.js";
 import { isLost } from "../core/errors.js";
 import { RunPage } from "../run/run-page.js";
 
@@ -103,7 +104,9 @@ export class Embedded extends RunPage {
   /** A link to the present moment. */
   async momentLink() {
     await fetchMore();
-    return this.run.playground ? String(await loaded(() => this.run.playground.link(true))).replace(/^#/, "") : null;
+    return this.run.playground
+      ? String(await callCoreAsync(() => this.run.playground.link(true))).replace(/^#/, "")
+      : null;
   }
 
   /** @param {import("./attributes.js").EmbedOptions} options */

@@ -5,7 +5,7 @@ import { prefersReducedMotion } from "../lib/theme.js";
 import { nodeName } from "../stage/names.js";
 import { isCoreError, isLost } from "../core/errors.js";
 import { fill, h, icon } from "../lib/dom.js";
-import { loaded, isMoreThere } from "../core/engine.js";
+import { callCoreAsync, isMoreThere } from "../core/engine.js";
 import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
 import { SITE } from "../lib/root.js";
 import { Stage } from "../stage/stage.js";
@@ -170,7 +170,9 @@ export class Player {
   async #showProgram() {
     const app = this.#app;
     try {
-      const text = await loaded(() => (this.options.program && !app.closed && app.run.playground?.program()) || "");
+      const text = await callCoreAsync(
+        () => (this.options.program && !app.closed && app.run.playground?.program()) || "",
+      );
       this.program.textContent = text;
       this.program.hidden = text === "";
     } catch (error) {

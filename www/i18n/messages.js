@@ -61,6 +61,9 @@ export const FOR_PEOPLE = {
   expectations: ["why"],
   bounds: [""],
   can: ["message"],
+  leaderSpans: ["spans.role"],
+  mermaidNotes: [""],
+  json: ["violated.why", "actions.timer", "actions.text"],
 };
 
 /** Outcomes of operations that are words of the core, not values of clients. */
@@ -188,7 +191,8 @@ export class Translator {
       for (const field of view?.data ?? []) if (field.name.includes(" ")) field.name = this.say(field.name);
     }
     if (method === "clients") for (const { last } of answer) if (last) last.outcome = this.#outcome(last.outcome);
-    if (method === "operations") for (const operation of answer) operation.outcome = this.#outcome(operation.outcome);
+    for (const operation of method === "operations" ? answer : method === "json" ? answer.operations : [])
+      operation.outcome = this.#outcome(operation.outcome);
     if (method === "label" && ["Request", "Reply"].includes(answer.kind)) {
       const { short, fields, ...rest } = answer;
       return {

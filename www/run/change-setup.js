@@ -1,4 +1,4 @@
-// Changes one line of a scenario's header, such as a setting or the number of nodes, and opens the result. The former
+// Changes one field of a run's setup, such as a setting or the number of nodes, and opens the result. The former
 // run can be brought back.
 
 import { isCoreError } from "../core/errors.js";
@@ -12,25 +12,27 @@ const formerRuns = new WeakMap();
 const FORMER_MAX = 20;
 
 /**
- * Opens the scenario with that line. Playback and the selection stay as they are.
+ * Opens the scenario with that value. Playback and the selection stay as they are.
  * @param {RunPage} page
- * @param {string} line such as `set write-quorum 2`
- * @param {boolean} [plays] whether to play a paused run, if the change shows only then
+ * @param {string} field as `Playground.withSetup` names it, such as `setting.write-quorum`
+ * @param {string} value
  * @returns {Promise<string | null>} why it is impossible; then nothing has changed
  */
-export async function changeLine(page, line, plays = false) {
+export async function changeSetup(page, field, value) {
   const { run } = page;
+  // A workload shows only while the run plays.
+  const plays = ["workload", "restLow", "restHigh"].includes(field);
   // Opening anything else ends what can be taken back.
   if (!formerRuns.has(page)) page.on("open", ({ replaces }) => replaces || formerRuns.set(page, []));
   const runs = formerRuns.get(page) ?? [];
   formerRuns.set(page, runs);
   try {
-    const text = run.playground.changed(line);
+    const text = run.playground.withSetup(field, value);
     // The present run is saved first, as what it is.
     page.emit("closing");
     run.saveRecoveryPoint(true);
     const { recoveryLink: link, recoveryText, scenarioId, isModified } = run;
-    // One line is not worth a place among the saved runs.
+    // One value is not worth a place among the saved runs.
     await reopen(page, () => run.openText(text, { isModified: false, replaces: true }), plays);
     formerRuns.set(page, [...runs, { link, text: recoveryText, scenarioId, isModified }].slice(-FORMER_MAX));
     page.undo.push(() => takeBack(page), isModified);
@@ -39,7 +41,7 @@ export async function changeLine(page, line, plays = false) {
     page.fail(error);
     return "";
   }
-  page.emit("line", line);
+  page.emit("line", field);
   return null;
 }
 

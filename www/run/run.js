@@ -1,6 +1,6 @@
 // The run that a user works with: opening it, acting in it, and rebuilding it after a panic of the core.
 
-import { fetchMore, fetchProtocol, isMoreThere, loaded, now, scenarioText } from "../core/engine.js";
+import { callCore, callCoreAsync, fetchMore, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
 import { isCoreError, reasonWords, withRetry } from "../core/errors.js";
 import { attachTranslator } from "../i18n/i18n.js";
 import { Simulation } from "./simulation.js";
@@ -123,7 +123,7 @@ export class Run extends Simulation {
     const ticket = ++this.#ticket;
     let playground;
     try {
-      playground = await loaded(make);
+      playground = await callCoreAsync(make);
       await attachTranslator(page, playground, playground.about().protocol);
     } catch (error) {
       if (ticket !== this.#ticket) return false;
@@ -285,7 +285,7 @@ export class Run extends Simulation {
     const { index } = this.frame.cursor;
     const { Playground } = this.page.engine;
     /** @type {Playground} */
-    const playground = now(() =>
+    const playground = callCore(() =>
       this.recoveryLink ? Playground.fromLink(this.recoveryLink) : Playground.fromText(this.recoveryText),
     );
     playground.translator = this.playground.translator;

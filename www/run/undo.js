@@ -17,7 +17,7 @@ const ENTRIES_MAX = 200;
  * @param {{branch: number, index: number, branches: number}} cursor
  * @returns {Map<number, number>}
  */
-export function ancestry(playground, { branch, index, branches }) {
+function ancestry(playground, { branch, index, branches }) {
   const reached = new Map([[branch, index]]);
   if (branches < 2) return reached;
   /** @type {{id: number, parent: number | null, at: number}[]} */
@@ -90,23 +90,23 @@ export class UndoStack {
     return true;
   }
 
-  /** The user's first action on the present branch. @returns {UserAction | null} */
-  get first() {
-    return this.#upTo(this.page.run.frame.cursor.length)[0] ?? null;
+  /** Branch and index of the step after each of the user's actions, oldest first. */
+  get steps() {
+    const actions = this.#actions().filter(({ index }) => index < Infinity);
+    return Uint32Array.from(actions.flatMap(({ branch, index }) => [branch, index]));
   }
 
   /** The user's last action before the present step. @returns {UserAction | null} */
   get last() {
-    return this.#upTo(this.page.run.frame.cursor.index, this.#restored).at(-1) ?? null;
+    const { playground, frame } = this.page.run;
+    const actions = [this.#restored ?? [], this.#actions()].flat();
+    if (actions.length === 0) return null;
+    const reached = ancestry(playground, frame.cursor);
+    return actions.filter((one) => one.index <= (reached.get(one.branch) ?? -1)).at(-1) ?? null;
   }
 
-  /** @param {number} index @param {UserAction | null} [earlier] */
-  #upTo(index, earlier) {
-    const { playground, frame } = this.page.run;
-    const actions = [earlier, ...this.#entries.map(({ userAction }) => userAction)].flatMap((one) => one ?? []);
-    if (actions.length === 0) return actions;
-    const reached = ancestry(playground, { ...frame.cursor, index });
-    return actions.filter((one) => one.index <= (reached.get(one.branch) ?? -1));
+  #actions() {
+    return this.#entries.flatMap(({ userAction }) => userAction ?? []);
   }
 
   /** Takes up the action that was saved with a run. @param {UserAction | null | undefined} userAction */

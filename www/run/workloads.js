@@ -3,7 +3,6 @@
 
 import { addWords, lookUp } from "../i18n/i18n.js";
 import english from "../locale/en.workloads.js";
-import { readWorkload } from "./setting-lines.js";
 
 /** @typedef {import("./run-page.js").RunPage} RunPage */
 
@@ -25,9 +24,9 @@ export function workloadChoices(app, about = app.run.about) {
 /**
  * The meaning of the present choice.
  * @param {RunPage} app
+ * @param {string} id
  */
-export function workloadText(app) {
-  const { id } = readWorkload(app.run.about.workload);
+export function workloadText(app, id) {
   if (id !== "" && app.run.about.clients === 0) return app.t("workload.noClients");
   if (id !== "" && app.run.byHand) return app.t("workload.byHand");
   return app.run.about.workloads.find((workload) => workload.id === id)?.text ?? app.t("workload.none.text");

@@ -1,7 +1,7 @@
 // The stage's two forms: a client's request, and the nodes that a partition cuts off.
 
-import { changeLine } from "../run/change-setup.js";
-import { readWorkload, workloadLine } from "../run/setting-lines.js";
+import { callCoreAsync } from "../core/engine.js";
+import { changeSetup } from "../run/change-setup.js";
 import { workloadChoices } from "../run/workloads.js";
 import { button, buttons, onSubmit, options, withValue } from "../ui/components.js";
 import { html, render } from "../ui/html.js";
@@ -24,7 +24,8 @@ export function openClientForm(app, client, anchor) {
   const title = app.t("client.title", { name });
   const head = [popTitle(title), note(clientSentence(app, client))];
   const form = new OperationForm(app, client, "client");
-  let workloadProblem = "";
+  const hasWorkloads = app.run.about.workloads.length > 0 && app.panels;
+  let [workload, workloadProblem] = ["", ""];
 
   function submit() {
     const action = form.action();
@@ -36,9 +37,8 @@ export function openClientForm(app, client, anchor) {
 
   /** A workload is part of the setup, so choosing one restarts the run. */
   function workloadSwitch() {
-    const workload = readWorkload(app.run.about.workload);
     const choose = async (/** @type {string} */ id) => {
-      const reason = await changeLine(app, workloadLine({ ...workload, id }), true);
+      const reason = await changeSetup(app, "workload", id);
       if (reason === null) return closePopover();
       workloadProblem = reason;
       update();
@@ -46,7 +46,7 @@ export function openClientForm(app, client, anchor) {
     return html`
       <div class="form workload-switch">
         <label for="client-workload">${app.t("client.byThemselves")}</label>
-        <select id="client-workload" @change=${withValue(choose)}>${options(workloadChoices(app), workload.id)}</select>
+        <select id="client-workload" @change=${withValue(choose)}>${options(workloadChoices(app), workload)}</select>
         ${note(app.t("client.startsAnew"))}${problemLine(workloadProblem)}
       </div>`;
   }
@@ -68,7 +68,7 @@ export function openClientForm(app, client, anchor) {
           open && [button(app.t("client.retry"), act("retry")), button(app.t("client.giveUp"), act("give-up"))],
         )}
       </form>
-      ${app.run.about.workloads.length > 0 && app.panels && workloadSwitch()}`;
+      ${hasWorkloads && workloadSwitch()}`;
   }
 
   function update() {
@@ -76,6 +76,11 @@ export function openClientForm(app, client, anchor) {
   }
 
   const panel = openPanel(anchor, { title, className: "pop-form" }, view());
+  if (hasWorkloads) {
+    callCoreAsync(() => (workload = app.run.playground.setup().workload)).then(update, (error) =>
+      app.reportError(error),
+    );
+  }
   return panel;
 }
 

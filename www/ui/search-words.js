@@ -29,10 +29,10 @@ export function copyField(app, field, words, options) {
 /**
  * A budget in the page's words.
  * @param {App} app
- * @param {Record<string, number>} budget
+ * @param {[string, number][]} budget
  */
 export function budgetWords(app, budget) {
-  const parts = Object.entries(budget).filter(([, number]) => number > 0);
+  const parts = budget.filter(([, number]) => number > 0);
   if (parts.length === 0) return app.t("explore.noSurprise");
   return parts.map(([kind, number]) => `${kindWords(app, kind)} × ${number}`).join(app.t("page.and"));
 }

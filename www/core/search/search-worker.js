@@ -2,8 +2,15 @@
 // and told of a few times a second. Bundled alone; the page starts it by its address.
 // Surveys of many seeds run here, too.
 
-import { Explorer, hintRequest, reasonsOf, surveyOf, transcriptOf } from "../../../pkg/consensus_playground.js";
-import { loaded, start } from "../engine.js";
+import {
+  Explorer,
+  hintRequest,
+  reasonsOf,
+  requirementRequest,
+  surveyOf,
+  transcriptOf,
+} from "../../../pkg/consensus_playground.js";
+import { callCoreAsync, start } from "../engine.js";
 import { withWordings } from "../worker-templates.js";
 
 /** The length of a slice: short enough that pausing feels like pausing. */
@@ -14,7 +21,8 @@ const TELL_EVERY_MS = 200;
 /** @typedef {import("./search.js").Story} Story */
 /**
  * @typedef {{kind: "explore", text: string, request: string} | {kind: "survey", text: string, seeds: number}
- *   | {kind: "hint", text: string, challenge: import("../../../src/page/types.js").Challenge}} Job
+ *   | {kind: "hint", text: string, challenge: import("../../../src/page/types.js").Challenge}
+ *   | {kind: "grade", text: string, source: string, index: number, isGoal: boolean}} Job
  */
 /** @typedef {Job | {kind: "pause"} | {kind: "go"} | {kind: "caption", caption: Caption}} Order */
 
@@ -55,20 +63,18 @@ function reason(error) {
 async function work(job) {
   const { memory } = await start();
   if (job.kind === "survey") {
-    scope.postMessage({ kind: "done", survey: await loaded(() => surveyOf(job.text, job.seeds)) });
+    scope.postMessage({ kind: "done", survey: await callCoreAsync(() => surveyOf(job.text, job.seeds)) });
   } else if (job.kind === "hint") {
-    const { challenge } = job;
-    await explore(
-      job.text,
-      await loaded(() => hintRequest(challenge.start, challenge.solution, challenge.goal)),
-      memory,
-    );
-  } else await explore(job.text, job.request, memory);
+    const { start, solution, goal } = job.challenge;
+    await explore(job, await callCoreAsync(() => hintRequest(start, solution, goal)), memory);
+  } else if (job.kind === "grade") {
+    await explore(job, await callCoreAsync(() => requirementRequest(job.source, job.index)), memory);
+  } else await explore(job, job.request, memory);
 }
 
-/** @param {string} text @param {string} request @param {WebAssembly.Memory} memory */
-async function explore(text, request, memory) {
-  const explorer = await loaded(() => Explorer.fromText(text, request));
+/** @param {{text: string, isGoal?: boolean}} job @param {string} request @param {WebAssembly.Memory} memory */
+async function explore({ text, isGoal }, request, memory) {
+  const explorer = await callCoreAsync(() => Explorer.fromText(text, request));
   let word = "running";
   let states = 64;
   let searchedMs = 0,
@@ -100,7 +106,9 @@ async function explore(text, request, memory) {
     await yieldToBrowser();
   }
   tell();
-  scope.postMessage(withWordings({ kind: "done", story: word === "found" ? await told(explorer, text) : null }));
+  const story = word === "found" ? await told(explorer, text) : null;
+  const grade = isGoal === undefined ? undefined : explorer.grade(isGoal);
+  scope.postMessage(withWordings({ kind: "done", story, grade }));
 }
 
 /**
@@ -111,10 +119,10 @@ async function explore(text, request, memory) {
  */
 async function told(explorer, text) {
   const { language, title, note } = await captioned;
-  const story = await loaded(() => explorer.story(language, title, note));
+  const story = await callCoreAsync(() => explorer.story(language, title, note));
   if (!story) return null;
-  const transcript = await loaded(() => transcriptOf(story.text)).catch(() => undefined);
-  const reasons = await loaded(() => reasonsOf(text, story.text, story.lines.length)).catch(() => undefined);
+  const transcript = await callCoreAsync(() => transcriptOf(story.text)).catch(() => undefined);
+  const reasons = await callCoreAsync(() => reasonsOf(text, story.text, story.lines.length)).catch(() => undefined);
   return { ...story, transcript, reasons };
 }
 

@@ -1,7 +1,7 @@
 // The course's chapters, read by the core.
 
 import { courseChapter } from "../../../pkg/consensus_playground.js";
-import { fetchPart, loaded } from "../../core/engine.js";
+import { callCoreAsync, fetchPart } from "../../core/engine.js";
 import { textOf } from "../../lib/files.js";
 
 /** @typedef {import("../../../src/page/types.js").Words} Words */
@@ -32,7 +32,7 @@ async function read() {
       .split("\n")
       .map((name) => text(`${name}.txt`)),
   );
-  return Promise.all(texts.map((source) => loaded(() => courseChapter(source))));
+  return Promise.all(texts.map((source) => callCoreAsync(() => courseChapter(source))));
 }
 
 /** @param {string} name */

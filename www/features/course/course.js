@@ -7,7 +7,7 @@ import { chapters } from "./chapters.js";
 import { Guide } from "./guide.js";
 import { icon } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
-import { loaded } from "../../core/engine.js";
+import { callCoreAsync } from "../../core/engine.js";
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.course.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
@@ -65,7 +65,9 @@ async function open(app, item, step) {
   quiz?.close();
   const { exercise } = item.task;
   if (!exercise) return guideOf(app).open(item, step);
-  const { scenario } = await loaded(() => assignmentOf(assignmentOf(exercise.program).handout ?? exercise.program));
+  const { scenario } = await callCoreAsync(() =>
+    assignmentOf(assignmentOf(exercise.program).handout ?? exercise.program),
+  );
   if (guide?.item) guide.close();
   if (!(await app.run.openText(scenario, { isModified: false }))) return;
   app.playback.pause();

@@ -4,7 +4,7 @@
 
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { isCoreError } from "../../core/errors.js";
-import { loaded } from "../../core/engine.js";
+import { callCoreAsync } from "../../core/engine.js";
 import { Emitter } from "../../lib/events.js";
 import { RATE } from "../../run/playback.js";
 import { BEAT_MS, SPEEDS } from "../../run/run-playback.js";
@@ -116,7 +116,7 @@ export class Guide extends Emitter {
       this.#begun = this.#looked = app.run.frame.cursor.length;
       app.playback.seek(0, this.#begun);
       // The goal's module is fetched now, so that it is there after every action.
-      await loaded(() => app.run.playground.reached(challenge?.goal ?? "", this.#begun));
+      await callCoreAsync(() => app.run.playground.reached(challenge?.goal ?? "", this.#begun));
     }
     this.emit("change");
   }
@@ -331,7 +331,7 @@ export class Guide extends Emitter {
     else if (question) {
       const { index } = app.run.frame.cursor;
       // The engine says which choice is right: nobody has written it down.
-      const right = question.choices.map(({ when }) => loaded(() => app.run.playground.reached(when, index)));
+      const right = question.choices.map(({ when }) => callCoreAsync(() => app.run.playground.reached(when, index)));
       Promise.all(right).then(
         (found) => {
           prediction.right = found.indexOf(index);

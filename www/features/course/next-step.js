@@ -1,7 +1,7 @@
 // The hint that names the next step of a challenge. The explorer searches from the present step, and again
 // after each action while the hint is open.
 
-import { loaded } from "../../core/engine.js";
+import { callCoreAsync } from "../../core/engine.js";
 import { runJob } from "../../core/search/job.js";
 import { html } from "../../ui/html.js";
 import { eventWords } from "../../ui/search-steps.js";
@@ -30,7 +30,7 @@ export function createNextStep(app, guide, show) {
 
   /** @param {import("./chapters.js").Challenge} challenge @param {AbortSignal} signal */
   async function search(challenge, signal) {
-    const text = await loaded(() => app.run.playground.searchText());
+    const text = await callCoreAsync(() => app.run.playground.searchText());
     const found = await runJob({ kind: "hint", text, challenge }, signal);
     if (!found) return;
     result = found;

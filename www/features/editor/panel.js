@@ -2,7 +2,7 @@
 // an error, the last valid run stays and the error is shown below its line.
 
 import { protocolText } from "../../../pkg/consensus_playground.js";
-import { now } from "../../core/engine.js";
+import { callCore } from "../../core/engine.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
 import { termTable } from "../../core/search-terms.js";
 import { h } from "../../lib/dom.js";
@@ -72,7 +72,7 @@ export function create(host, app) {
       return;
     }
     try {
-      const answer = now(() => protocolText(text));
+      const answer = callCore(() => protocolText(text));
       if (answer.problem) {
         const found = { ...answer.problem, message: app.say(answer.problem.message) };
         markModified();
@@ -134,7 +134,7 @@ export function create(host, app) {
         if (source === undefined) return void loadExamples().catch((error) => app.reportError(error));
         examples = null;
         show();
-        code.names = now(() => protocolText(source)).names;
+        code.names = callCore(() => protocolText(source)).names;
         const text = draftOf(app.savedRuns.name) ?? source;
         code.setText(source);
         code.setText(text);

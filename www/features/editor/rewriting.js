@@ -1,7 +1,7 @@
 // The run that is shown, with another text for its protocol. It is always made from the run as it was before the text
 // was touched: a word that is half written may make most of it impossible, and the next letter brings it back.
 
-import { fetchMore, fetchProtocol, loaded, now } from "../../core/engine.js";
+import { callCore, callCoreAsync, fetchMore, fetchProtocol } from "../../core/engine.js";
 import { keepDraft } from "./drafts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -34,7 +34,7 @@ export class Rewriting {
     const { app } = this;
     await Promise.all([fetchMore(), fetchProtocol(app.run.about.protocol)]);
     // Put into the core, too, where nobody waits for it.
-    await loaded(() => app.run.playground.program());
+    await callCoreAsync(() => app.run.playground.program());
   }
 
   /**
@@ -51,7 +51,7 @@ export class Rewriting {
     const before = /** @type {Playground} */ (this.#before);
     before.seek(0, this.#index);
     /** @type {Playground} */
-    const playground = now(() => before.rewritten(text));
+    const playground = callCore(() => before.rewritten(text));
     playground.translator = app.run.playground.translator;
     this.#show(playground);
     const shown = app.run.frame.cursor;
@@ -73,7 +73,7 @@ export class Rewriting {
     const { app } = this;
     const { playground, scenarioId, isModified } = app.run;
     this.close();
-    this.#before = now(() => app.engine.Playground.fromText(playground.text()));
+    this.#before = callCore(() => app.engine.Playground.fromText(playground.text()));
     // It stays as it is, with all its branches, for whoever takes the change back.
     app.run.retain();
     const { last } = app.undo;

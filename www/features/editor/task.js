@@ -1,5 +1,8 @@
 // The verdict on a task, below its text. A teacher whose solution passes gets the link for students here.
 
+import { assignmentOf } from "../../../pkg/consensus_playground.js";
+import { callCoreAsync } from "../../core/engine.js";
+import { runJob } from "../../core/search/job.js";
 import { isCoreError } from "../../core/errors.js";
 import { keepDone } from "../../run/course-progress.js";
 import { h } from "../../lib/dom.js";
@@ -9,19 +12,37 @@ import { narrate } from "../../ui/search-steps.js";
 import { budgetWords, copyField } from "../../ui/search-words.js";
 import { pageAddress } from "../../lib/root.js";
 import { isTask } from "./gaps.js";
-import { grades, readTask } from "./grading.js";
 
 /** @import { Key } from "../../locale/keys.js" */
 
-/** @typedef {import("./grading.js").Assignment} Assignment */
+/** @typedef {import("../../../src/page/types.js").Assignment} Assignment */
+/** @typedef {import("../../core/search/job.js").Result} Result */
 /**
- * @typedef {{task?: Assignment, results: import("./grading.js").Graded[], problem?: () => string, link?: string,
+ * @typedef {{task?: Assignment, results: Result[], problem?: () => string, link?: string,
  *   isTrivial?: boolean}} Grading `isTrivial` if the task passes with empty gaps
  */
 
 /** Searches begin after this pause in typing. */
 const PAUSE_MS = 400;
 const ICONS = { met: "check", failed: "cross", undecided: "help", running: "timer" };
+
+const readTask = (/** @type {string} */ source) => callCoreAsync(() => assignmentOf(source));
+
+/**
+ * Has a worker grade each requirement in turn, until it is aborted.
+ * @param {string} source
+ * @param {Assignment} task
+ * @param {AbortSignal} signal
+ * @returns {AsyncGenerator<Result>}
+ */
+async function* grades(source, { scenario, requirements }, signal) {
+  for (const [index, { isGoal }] of requirements.entries()) {
+    const result = await runJob({ kind: "grade", text: scenario, source, index, isGoal }, signal);
+    if (!result) return;
+    // A worker that fails returns no grade.
+    yield { ...result, grade: result.grade ?? "undecided" };
+  }
+}
 
 /** @param {Grading} grading */
 function verdictOf({ task, results }) {
@@ -47,13 +68,13 @@ export function createTask(app) {
     try {
       const task = (own.task = await readTask(text));
       show();
-      for await (const result of grades(task, signal)) {
+      for await (const result of grades(text, task, signal)) {
         own.results.push(result);
         show();
       }
       if (verdictOf(own) !== "met") return;
       mistake = "task.handoutMistake";
-      if (task.handout) Object.assign(own, await handOut(await readTask(task.handout), signal));
+      if (task.handout) Object.assign(own, await handOut(task.handout, signal));
       else if (task.id) keepDone(task.id);
     } catch (error) {
       if (!isCoreError(error)) return app.fail(error);
@@ -62,9 +83,10 @@ export function createTask(app) {
     show();
   }
 
-  /** @param {Assignment} empty @param {AbortSignal} signal */
-  async function handOut(empty, signal) {
-    for await (const { grade } of grades(empty, signal)) {
+  /** @param {string} handout @param {AbortSignal} signal */
+  async function handOut(handout, signal) {
+    const empty = await readTask(handout);
+    for await (const { grade } of grades(handout, empty, signal)) {
       if (grade === "met") continue;
       const run = app.engine.Playground.fromText(empty.scenario);
       try {
@@ -102,7 +124,7 @@ export function createTask(app) {
     const verdict = problem || isTrivial ? "failed" : source === null ? "waiting" : verdictOf(grading);
     const words = problem?.() ?? app.t(isTrivial ? "task.trivial" : address ? "task.ready" : `task.${verdict}`);
     const field = html`<input type="text" readonly .value=${address} aria-label=${app.t("task.link")}>`;
-    const budget = budgetWords(app, Object.fromEntries(task?.budget ?? []));
+    const budget = budgetWords(app, task?.budget ?? []);
     const view = html`
       ${task && html`<p>${app.words(task.about)}</p>`}
       <p role="status" class="task-verdict ${verdict}">${words}</p>

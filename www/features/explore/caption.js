@@ -9,13 +9,13 @@ import { plain } from "../../ui/parts.js";
 
 /**
  * @param {App} app
- * @param {{lines: string[], from: import("../../core/search/search.js").From}} asked
+ * @param {import("../../core/search/search.js").Request} request
  * @param {import("../../core/search/search.js").View} view
  * @returns {Caption}
  */
-export function captionOf(app, { lines, from: { sheet } }, { property, why }) {
+export function captionOf(app, { form, from: { sheet } }, { property, why }) {
   const invariant = sheet.invariants.find(({ id }) => id === property);
-  const goal = goalWords(app, lines);
+  const goal = goalWords(app, form);
   return {
     language: app.language,
     title: invariant

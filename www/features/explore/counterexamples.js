@@ -1,7 +1,6 @@
 // The known counterexamples: for each rule of the protocol, the search that finds a violation without it, and a button
 // that opens the empty scenario, fills in the form and searches.
 
-import { askedBy, valuesOf } from "../../core/search/request.js";
 import { translate } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
 import { button, buttons, heading, joined, options, quiet, withValue } from "../../ui/components.js";
@@ -11,12 +10,12 @@ import { budgetWords } from "../../ui/search-words.js";
 import { propertyWords, subjectOf } from "./parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../../src/page/types.js").Hunt} Counterexample */
+/** @typedef {import("../../../src/page/types.js").KnownCounterexample} Counterexample */
 
 /**
  * @param {App} app
  * @param {object} explorer
- * @param {(lines: string[]) => void} explorer.searchFor fills in the form and searches from the present step
+ * @param {(form: Counterexample["form"]) => void} explorer.searchFor fills in the form and searches from the present step
  * @param {(rule: string) => void} explorer.searchWithout searches from the start, if no counterexample is known
  * @param {() => void} explorer.clear removes the last search
  */
@@ -53,7 +52,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       <div>
         <p>${text}</p>
         ${quiet(html`<b>${app.t("rules.without")}</b>${without}`)}
-        ${guard([known, rule, app.language], () => known.filter((one) => one.rule === rule).map((one) => describe(app, one)))}
+        ${guard([known, rule, app.language], () => known.filter((one) => one.entry.rule === rule).map((one) => describe(app, one)))}
         ${buttons(button(app.t("explore.hunt.go"), search, { look: "strong", name: "search" }))}
       </div>`;
     render(view, root);
@@ -63,7 +62,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
   async function search() {
     const hadWork = app.run.isModified;
     isChosen = true;
-    const counterexample = known.find((one) => one.rule === rule);
+    const counterexample = known.find((one) => one.entry.rule === rule);
     if (!counterexample) return searchWithout(rule);
     clear();
     try {
@@ -73,7 +72,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       return app.reportError(error);
     }
     if (hadWork) app.savedRuns.offerLatest();
-    searchFor(counterexample.request);
+    searchFor(counterexample.form);
   }
 
   return {
@@ -82,7 +81,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
     update(wanted, startsNow) {
       // Counterexamples are known for built-in sources only, so an edit makes it another subject.
       const present = subjectOf(app) + (app.run.playground.program() ?? "");
-      if (subject !== present) [subject, known, isChosen] = [present, app.run.playground.hunts(), false];
+      if (subject !== present) [subject, known, isChosen] = [present, app.run.playground.knownCounterexamples(), false];
       if (wanted) [rule, isChosen] = [wanted, true];
       else if (!isChosen) rule = (app.run.frame.rules.find(({ on }) => !on) ?? app.run.sheet.rules[0])?.id ?? "";
       root.hidden = rule === "";
@@ -96,40 +95,33 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
 }
 
 /** The scenario that a counterexample starts from, with a title. @param {App} app @param {Counterexample} counterexample */
-function scenarioOf(app, { rule, text }) {
+function scenarioOf(app, { entry: { rule, text } }) {
   const name = plain(rule, app.run.sheet);
   const title = (/** @type {"en" | "zh"} */ language) => translate(language, "explore.hunt.title", { rule: name });
   const isChinese = app.language === "zh";
   const without = app.run.sheet.rules.find(({ id }) => id === rule)?.without ?? "";
-  const [protocol, ...rest] = text.split("\n").filter((line) => !/^(title|about)[ .]/.test(line));
   return [
-    protocol,
+    text,
     `title ${title("en")}`,
     ...(isChinese ? [`title.zh ${title("zh")}`] : []),
     ...(without ? [`about${isChinese ? ".zh" : ""} ${without}`] : []),
-    ...rest,
   ].join("\n");
 }
 
 /** @param {App} app @param {Counterexample} counterexample */
-function describe(app, { text, request, property, length, isLarger }) {
+function describe(app, { entry: { property, length, isLarger }, form, header, goals, offers }) {
   const { sheet, playground } = app.run;
   const offered = playground.searchOptions();
-  const { budget, silent, search, asksLeaders, isTimely, waitMs } = askedBy(request, offered);
-  const offers = valuesOf("offer", request);
+  const { budget, silent, search, asksLeaders, isTimely, waitMs } = form;
   const isShortest = search === offered.searches[0];
-  const timers = sheet.timers.filter((_, index) => silent.has(offered.timers[index])).map(({ name }) => name);
+  const timers = sheet.timers.filter((_, index) => silent.includes(offered.timers[index])).map(({ name }) => name);
   const extras = [
-    silent.size > 0 && app.t("explore.hunt.silent", { names: timers.join(app.t("page.and")) }),
+    silent.length > 0 && app.t("explore.hunt.silent", { names: timers.join(app.t("page.and")) }),
     isTimely && app.t("explore.hunt.timely"),
     asksLeaders && app.t("explore.hunt.askLeaders"),
-    waitMs !== offered.waitMs && app.t("explore.hunt.wait", { ms: waitMs }),
+    Number(waitMs) !== offered.waitMs && app.t("explore.hunt.wait", { ms: waitMs }),
     !isShortest && app.t(`explore.search.${search}`),
   ].filter(Boolean);
-  // The setup without its first line, the protocol; the rules that are off share one line.
-  const lines = text.trim().split("\n").slice(1);
-  const off = lines.filter((line) => line.startsWith("without ")).map((line) => line.slice("without ".length));
-  const setup = [...lines.filter((line) => !line.startsWith("without ")), `without ${off.join(" ")}`];
   const codes = (/** @type {string[]} */ all) =>
     joined(
       all.map((line) => html`<code>${line}</code>`),
@@ -142,8 +134,8 @@ function describe(app, { text, request, property, length, isLarger }) {
   return html`
     <dl class="explore-known">
       ${property && row("breaks", isInvariant ? plain(property, sheet) : propertyWords(app, property))}
-      ${!property && row("reaches", codes(valuesOf("goal", request)))}
-      ${row("from", codes(setup))}
+      ${!property && row("reaches", codes(goals))}
+      ${row("from", codes(header))}
       ${row("within", budgetWords(app, budget))}
       ${offers.length > 0 && row("offers", codes(offers))}
       ${extras.length > 0 && row("also", extras.join(app.t("explore.hunt.and")))}

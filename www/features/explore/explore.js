@@ -29,7 +29,7 @@ export function create(host, app) {
   let announced = { state: "", atMs: 0 };
   const form = createForm(app, (request) => start(request, form.root));
   const known = createCounterexamples(app, {
-    searchFor: (lines) => form.searchFor(lines, (request) => start(request, known.root)),
+    searchFor: (values) => form.searchFor(values, (request) => start(request, known.root)),
     searchWithout: (rule) => form.searchFromStart((request) => start(request, known.root), rule),
     clear,
   });

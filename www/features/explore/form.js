@@ -1,18 +1,21 @@
 // The form of a search: its goal, its starting point, its budget of events, and its strategy.
 
 import { whyOf } from "../../core/errors.js";
-import { EXPECT, VIOLATION, askedBy, isDrawn, linesOf, usual } from "../../core/search/request.js";
+import { fieldsOf } from "../../core/fields.js";
+import { WORKERS } from "../../core/search/search.js";
 import { h } from "../../lib/dom.js";
 import { buttons, heading, onSubmit, options, quiet, withValue } from "../../ui/components.js";
 import { guard, html, keyed, render } from "../../ui/html.js";
 import { plain } from "../../ui/parts.js";
 import { kindWords } from "../../ui/search-words.js";
-import { beginningOf, propertyWords, subjectOf } from "./parts.js";
+import { propertyWords, subjectOf } from "./parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../ui/html.js").Content} Content */
+/** @typedef {import("../../core/search/search.js").Form} Form */
 /** @typedef {(request: import("../../core/search/search.js").Request) => void} Start */
 
+const GOALS = /** @type {const} */ (["violation", "leaders", "candidates", "expect"]);
 const BUDGET_MAX = 99;
 const WAIT_MAX_MS = 3_600_000;
 const SEED_MAX = 2 ** 32 - 1;
@@ -25,12 +28,15 @@ const USUAL_KINDS = 5;
  */
 export function createForm(app, onStart) {
   const root = h("form", { class: "explore-form", onsubmit: onSubmit(() => submit(onStart, false)) });
-  /** What the protocol offers. @type {import("../../core/search/request.js").Options} */
+  /** What the protocol offers. @type {import("../../../src/page/types.js").SearchOptions} */
   let offered;
-  /** The form's values. @type {import("../../core/search/request.js").Asked} */
+  /** The form's values. @type {Form} */
   let values;
+  let isSeeded = false;
   let subject = "";
   let problem = "";
+
+  const planOf = (isKnown = false) => app.run.playground.searchPlan(fieldsOf(values), isKnown, WORKERS);
 
   /**
    * @param {Start} start
@@ -44,11 +50,9 @@ export function createForm(app, onStart) {
     try {
       start({
         text: beginning ?? app.run.playground.searchText(),
-        lines: linesOf(values, offered),
-        budget: { ...values.budget },
+        form: { ...values },
+        plan: planOf(isKnown),
         from: { sheet: app.run.sheet, title: app.run.about.title, index: beginning ? 0 : app.run.frame.cursor.index },
-        isWhole: isKnown || values.search !== offered.searches[0],
-        seed: isDrawn(values.search) && !isKnown ? values.seed : null,
       });
     } catch (error) {
       problem = whyOf(app, error);
@@ -78,6 +82,7 @@ export function createForm(app, onStart) {
   function select(name, choices) {
     const choose = (/** @type {string} */ value) => {
       values[name] = value;
+      isSeeded = planOf().isSeeded;
       show();
     };
     return html`<select id="explore-${name}" @change=${withValue(choose)}>${options(choices, values[name])}</select>`;
@@ -94,9 +99,11 @@ export function createForm(app, onStart) {
       <input type="checkbox" .checked=${isOn} @change=${withValue((_, { checked }) => set(checked))}> ${words}
     </label>`;
 
-  /** A checkbox that is on while a set lacks a member. @param {string} words @param {Set<string>} set @param {string} member */
-  const exclusion = (words, set, member) =>
-    checkbox(words, !set.has(member), (isOn) => (isOn ? set.delete(member) : set.add(member)));
+  /** A checkbox that is on while a list lacks a member. @param {string} words @param {"silent" | "off"} key @param {string} member */
+  const exclusion = (words, key, member) =>
+    checkbox(words, !values[key].includes(member), (isOn) => {
+      values[key] = isOn ? values[key].filter((other) => other !== member) : [...values[key], member];
+    });
 
   /**
    * @param {string} name
@@ -109,23 +116,20 @@ export function createForm(app, onStart) {
       placeholder=${placeholder} .value=${value}
       @change=${withValue((entered, input) => (input.value = String(set(entered))))}>`;
 
-  /** @param {string} name @param {number} value @param {number} max @param {(value: number) => number} set */
+  /** @param {string} name @param {number | string} value @param {number} max @param {(value: number) => number | string} set */
   const bounded = (name, value, max, set) =>
     numberInput(name, value, (entered) => set(Math.max(0, Math.min(max, Math.floor(Number(entered)) || 0))), {
       min: 0,
       max,
     });
 
-  /** @param {string} entered @param {number} otherwise */
-  const positive = (entered, otherwise) => Math.max(1, Math.floor(Number(entered)) || otherwise);
+  /** @param {string} entered @param {string} otherwise */
+  const positive = (entered, otherwise) => String(Math.max(1, Math.floor(Number(entered)) || Number(otherwise)));
 
   function goalFields() {
     const goals = [
-      { value: VIOLATION, words: app.t("explore.goal.violation") },
-      { value: "leaders", words: app.t("explore.goal.leaders") },
-      { value: "candidates", words: app.t("explore.goal.candidates") },
-      { value: EXPECT, words: app.t("explore.goal.expect") },
-      // The first property is the invariants, which `VIOLATION` stands for.
+      ...GOALS.map((value) => ({ value, words: app.t(`explore.goal.${value}`) })),
+      // The first property is the invariants, which `violation` stands for.
       ...offered.properties.slice(1).map((word) => ({ value: `property ${word}`, words: propertyWords(app, word) })),
     ];
     const expectation = textArea("expect", "goalText", 2, "n1 committed 1");
@@ -136,24 +140,24 @@ export function createForm(app, onStart) {
         app.t("explore.goal.expectText"),
         expectation,
         app.t("explore.goal.expectHint"),
-        values.goal !== EXPECT,
+        values.goal !== "expect",
       ),
     ];
   }
 
   function budgetFields() {
     const { budget } = values;
-    const field = (/** @type {[string, number]} */ [kind]) => html`
+    const field = (/** @type {[string, number]} */ entry) => html`
       <div class="explore-kind">
-        <label for="explore-${kind}">${kindWords(app, kind)}</label>
-        ${bounded(kind, budget[kind] ?? 0, BUDGET_MAX, (count) => (budget[kind] = count))}
+        <label for="explore-${entry[0]}">${kindWords(app, entry[0])}</label>
+        ${bounded(...entry, BUDGET_MAX, (count) => (entry[1] = count))}
       </div>`;
-    const rare = offered.budget.slice(USUAL_KINDS);
-    const usesRare = () => rare.some(([kind, count]) => count > 0 || (budget[kind] ?? 0) !== count);
+    const rare = budget.slice(USUAL_KINDS);
+    const usesRare = () => [...rare, ...offered.budget.slice(USUAL_KINDS)].some(([, count]) => count > 0);
     return html`
       <fieldset class="explore-budget">
         <legend>${app.t("explore.budget")}</legend>
-        <div class="explore-kinds">${offered.budget.slice(0, USUAL_KINDS).map(field)}</div>
+        <div class="explore-kinds">${budget.slice(0, USUAL_KINDS).map(field)}</div>
         <details ?open=${guard([], usesRare)}>
           <summary>${app.t("explore.moreKinds")}</summary>
           <div class="explore-kinds">${rare.map(field)}</div>
@@ -164,22 +168,19 @@ export function createForm(app, onStart) {
 
   function strategyFields() {
     const strategies = offered.searches.map((value) => ({ value, words: app.t(`explore.search.${value}`) }));
-    const timers = app.run.sheet.timers.map(({ name }, index) => exclusion(name, values.silent, offered.timers[index]));
-    const reductions = offered.reductions.map((name) =>
-      exclusion(app.t(`explore.reduction.${name}`), values.off, name),
-    );
-    const seed = bounded("seed", values.seed, SEED_MAX, (seed) => (values.seed = seed));
-    const wait = bounded("wait", values.waitMs, WAIT_MAX_MS, (ms) => (values.waitMs = ms));
-    const setStates = (/** @type {string} */ entered) => (values.states = positive(entered, usual(offered).states));
-    const setDepth = (/** @type {string} */ entered) => (values.depth = entered && String(positive(entered, 1)));
+    const timers = app.run.sheet.timers.map(({ name }, index) => exclusion(name, "silent", offered.timers[index]));
+    const reductions = offered.reductions.map((name) => exclusion(app.t(`explore.reduction.${name}`), "off", name));
+    const seed = bounded("seed", values.seed, SEED_MAX, (seed) => (values.seed = String(seed)));
+    const wait = bounded("wait", values.waitMs, WAIT_MAX_MS, (ms) => (values.waitMs = String(ms)));
+    const setStates = (/** @type {string} */ entered) =>
+      (values.states = positive(entered, app.run.playground.searchForm(false).states));
+    const setDepth = (/** @type {string} */ entered) => (values.depth = entered && positive(entered, "1"));
     const depth = numberInput("depth", values.depth, setDepth, { min: 1, placeholder: app.t("explore.noLimit") });
-    const isUnusual = () =>
-      linesOf({ ...values, goal: VIOLATION }, offered).join() !== linesOf(usual(offered), offered).join();
     return html`
-      <details ?open=${guard([], isUnusual)}>
+      <details ?open=${guard([], () => planOf().hasDetails)}>
         <summary>${app.t("explore.details")}</summary>
         ${row("search", app.t("explore.search"), select("search", strategies), app.t("explore.searchHint"))}
-        ${row("seed", app.t("explore.seed"), seed, app.t("explore.seedHint"), !isDrawn(values.search))}
+        ${row("seed", app.t("explore.seed"), seed, app.t("explore.seedHint"), !isSeeded)}
         ${row("offers", app.t("explore.offers"), textArea("offers", "offers", 4), app.t("explore.offersHint"))}
         ${timers.length > 0 && html`<fieldset><legend>${app.t("explore.timersFire")}</legend>${timers}</fieldset>`}
         ${checkbox(app.t("explore.askLeaders"), values.asksLeaders, (isOn) => (values.asksLeaders = isOn))}
@@ -201,34 +202,29 @@ export function createForm(app, onStart) {
     render(keyed(values, view), root);
   }
 
-  function reset() {
+  /** @param {Form} form */
+  function reset(form) {
     subject = subjectOf(app);
     offered = app.run.playground.searchOptions();
-    values = usual(offered);
+    values = structuredClone(form);
+    isSeeded = planOf().isSeeded;
   }
 
   return {
     root,
-    /** Fills in a request that is known to find a run, and searches. @param {string[]} lines @param {Start} start */
-    searchFor(lines, start) {
-      reset();
-      values = askedBy(lines, offered);
-      submit(start, lines.length > 0);
+    /** Fills in a search that is known to find a run, and starts it. @param {Form} form @param {Start} start */
+    searchFor(form, start) {
+      reset(form);
+      submit(start, true);
     },
     /** Searches for any violation from the start of the run. @param {Start} start @param {string} [rule] to switch off */
     searchFromStart(start, rule) {
-      reset();
-      if (app.run.playground.program() !== undefined) {
-        // A user-defined protocol may do nothing without commands, and a kind that it lacks would only repeat searches.
-        for (const kind of /** @type {const} */ (["operations", "timers"]))
-          if (app.run.sheet[kind].length === 0) values.budget[kind] = 0;
-        if (app.run.sheet.commands.length > 0) values.budget.commands ||= 2;
-      }
-      submit(start, false, beginningOf(app, rule));
+      reset(app.run.playground.searchForm(true));
+      submit(start, false, app.run.playground.searchStart(rule));
     },
     /** The user's values stay as long as the protocol does. */
     update() {
-      if (subject !== subjectOf(app)) reset();
+      if (subject !== subjectOf(app)) reset(app.run.playground.searchForm(false));
       show();
     },
   };

@@ -23,11 +23,11 @@ export function statusWords(app, search) {
 
 /** @param {App} app @param {Search} search */
 export function progressView(app, search) {
-  const { isOpen, rungs } = search;
+  const { isOpen, levels } = search;
   const state = stateWords(app, search);
-  const finished = app.t(rungs[0].seed === null ? "explore.rungs" : "explore.seeds", {
+  const finished = app.t(levels[0].seed === null ? "explore.rungs" : "explore.seeds", {
     done: count(app, search.totals().done),
-    all: count(app, rungs.length),
+    all: count(app, levels.length),
   });
   // One button pauses and continues, so that it keeps the focus.
   const isPaused = search.state === "paused";
@@ -38,7 +38,7 @@ export function progressView(app, search) {
     button(app.t("explore.stop"), () => search.stop(), { name: "stop" }),
   );
   return html`
-    <h2 class="panel-heading" tabindex="-1">${state}${isOpen && rungs.length > 1 && html`<small>${finished}</small>`}</h2>
+    <h2 class="panel-heading" tabindex="-1">${state}${isOpen && levels.length > 1 && html`<small>${finished}</small>`}</h2>
     ${quiet(originWords(app, search))}
     ${isOpen && html`<progress max="1" value=${search.share} aria-label=${state}></progress>${controls}`}
     ${resultView(app, search, statistics(app, search))}`;

@@ -13,7 +13,7 @@ import { PRUNED, goalWords, propertyWords } from "./parts.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/search/search.js").Search} Search */
 /** @typedef {import("../../core/search/search.js").Story} Story */
-/** @typedef {import("../../core/search/search.js").Rung} Rung */
+/** @typedef {import("../../core/search/search.js").Level} Level */
 /** @typedef {import("../../ui/html.js").Template} Template */
 
 /** Strategies whose first result is a shortest run. */
@@ -46,7 +46,7 @@ export function originWords(app, search) {
     protocol: sheetOf(app, search).title,
     title: app.words(search.from.title) || app.t("header.untitled"),
     index: search.from.index,
-    goal: goalWords(app, search.lines),
+    goal: goalWords(app, search.form),
   });
 }
 
@@ -73,7 +73,7 @@ function foundRun(app, search) {
   return html`
     <div class="explore-found${property ? "" : " reached"}">
       <p>
-        <b>${violationWords(app, search) || app.t("explore.reached", { goal: goalWords(app, search.lines) })}</b>
+        <b>${violationWords(app, search) || app.t("explore.reached", { goal: goalWords(app, search.form) })}</b>
         ${invariant && ` ${invariant.text}`}
       </p>
       ${property && html`<p class="why">${app.say(why ?? "")}</p>`}
@@ -136,7 +136,7 @@ export async function play(app, search, isModified = true) {
 /** @param {App} app @param {number | null} seed */
 const seedWords = (app, seed) => (seed === null ? "" : ` ${app.t("explore.ofSeed", { seed })}`);
 
-/** How much of an unfinished budget was searched. @param {App} app @param {Rung} rung */
+/** How much of an unfinished budget was searched. @param {App} app @param {Level} level */
 function partWords(app, { state, view, why }) {
   if (state === "exhausted") return "";
   const limit = view?.progress === STATES_REACHED ? "states" : view?.progress === DEPTH_REACHED ? "depth" : "some";
@@ -148,12 +148,12 @@ function partWords(app, { state, view, why }) {
 
 /** The budgets that were searched completely, and those that were not. @param {App} app @param {Search} search */
 function coverage(app, search) {
-  const item = (/** @type {Rung} */ rung) => html`
-    <li>${budgetWords(app, rung.budget)}${seedWords(app, rung.seed)}<span class="quiet">${partWords(app, rung)}</span></li>`;
+  const item = (/** @type {Level} */ level) => html`
+    <li>${budgetWords(app, level.budget)}${seedWords(app, level.seed)}<span class="quiet">${partWords(app, level)}</span></li>`;
   const covered = search.covered();
-  const unfinished = search.rungs.filter(({ state }) => ["limited", "stopped", "died"].includes(state));
+  const unfinished = search.levels.filter(({ state }) => ["limited", "stopped", "died"].includes(state));
   const unlisted = unfinished.length - UNFINISHED_MAX;
-  const hitsLimit = search.state === "limited" && search.rungs.some(({ view }) => view?.progress === STATES_REACHED);
+  const hitsLimit = search.state === "limited" && search.levels.some(({ view }) => view?.progress === STATES_REACHED);
   const verdict = search.isRandomised ? "explore.coveredRandomised" : "explore.covered";
   return [
     html`<p>${app.t(covered.length > 0 ? verdict : "explore.coveredNothing")}</p>`,
@@ -172,7 +172,7 @@ function coverage(app, search) {
 /** What the search assumed and what it pruned. @param {App} app @param {Search} search */
 function limits(app, search) {
   const { pruned, collisionsMillionths } = search.totals();
-  const off = search.lines.filter((line) => line.startsWith("no ")).map((line) => line.slice(3));
+  const { off } = search.plan;
   const collisions = (collisionsMillionths / 1e6).toLocaleString(app.language, { maximumFractionDigits: 6 });
   const items = [
     app.t("explore.assumes.budget"),

@@ -15,7 +15,7 @@ import { withWordings } from "../../core/worker-templates.js";
  * @typedef {import("../../../crates/consistency/src/types.js").VerdictView} Verdict
  * @typedef {import("../../../crates/consistency/src/types.js").Standing} Standing
  * @typedef {import("../../../crates/consistency/src/types.js").DrawnBar} Bar
- * @typedef {import("../../../crates/consistency/src/types.js").PictureView} Picture
+ * @typedef {import("../../../crates/consistency/src/types.js").PictureView & {markup: string}} Picture
  * @typedef {import("../../../crates/consistency/src/types.js").Models} Models
  * @typedef {{kind: "ready", models: Models} | {kind: "opened", id: number, facts: Facts}
  *   | {kind: "standing", id: number, standing: Standing} | {kind: "done" | "stopped", id: number}
@@ -60,14 +60,9 @@ export function serve(port, sliceMs) {
         if (running === id) running = 0;
       } else if (question.kind === "picture") {
         if (present?.id !== id) return;
-        port.postMessage(
-          withWordings({
-            kind: "picture",
-            id,
-            model: question.model,
-            picture: present.judging.picture(question.model),
-          }),
-        );
+        const [{ judging }, { model }] = [present, question];
+        const picture = { ...judging.picture(model), markup: judging.pictureMarkup(model) };
+        port.postMessage({ kind: "picture", id, model, picture });
       } else {
         asked = running = id;
         await loading;

@@ -1,49 +1,28 @@
-// The history in a folder that a test left: which of its files are one. The command line goes by the same rules
-// (crates/consistency/src/history_files/folder.rs).
+// Reads the history in a dropped folder. The core chooses the files, as it does for the command line.
 
-/** The files that hold a whole history, the best first. */
-const WHOLE = ["history.edn", "history.jsonl", "history.json", "history.txt", "jepsen.log"];
-/** Each client of etcd's robustness tests has a folder of its own, with this file. */
-const PART = "operations.json";
-const DEPTH_MAX = 5;
+import { historyIn as choose } from "../../../pkg/consensus_playground.js";
+import { callCoreAsync } from "../../core/engine.js";
 
-/**
- * The history, as one file; null where there is none. Of several runs the last by its name is taken.
- * @param {FileSystemDirectoryEntry} folder
- * @returns {Promise<File | null>}
- */
+const DEPTH_MAX = 6;
+
+/** The history as one file; null if there is none. @param {FileSystemDirectoryEntry} folder */
 export async function historyIn(folder) {
-  let folders = [folder];
-  for (let depth = 0; depth < DEPTH_MAX; depth++) {
-    /** @type {FileSystemDirectoryEntry[]} */
-    const below = [];
-    for (const one of folders) {
-      const entries = await entriesOf(one);
-      for (const name of WHOLE) {
-        const entry = entries.find((other) => other.isFile && other.name === name);
-        if (entry) return new File([await fileOf(entry)], entry.fullPath.slice(1));
-      }
-      const inner = /** @type {FileSystemDirectoryEntry[]} */ (entries.filter((entry) => entry.isDirectory));
-      const clients = inner.filter(({ name }) => name.startsWith("client-"));
-      const parts = await Promise.all(clients.map(async (client) => partOf(await entriesOf(client))));
-      const files = parts.filter((part) => part !== null);
-      if (files.length)
-        return new File(
-          files.flatMap((file) => [file, "\n"]),
-          `${one.name}/client-*/${PART}`,
-        );
-      below.push(...inner);
-    }
-    // The newest runs come last.
-    folders = below.sort((one, other) => (one.fullPath < other.fullPath ? 1 : -1));
+  /** @type {FileSystemEntry[]} */
+  let level = [folder];
+  /** @type {FileSystemEntry[]} */
+  let files = [];
+  let found = null;
+  // The highest run wins, and the files of its clients lie one level deeper: nothing below that is listed.
+  for (let depth = 0, isLast = false; depth < DEPTH_MAX && !isLast; depth++) {
+    isLast = found !== null;
+    level = (await Promise.all(level.filter((entry) => entry.isDirectory).map(entriesOf))).flat();
+    files = files.concat(level.filter((entry) => entry.isFile));
+    found = await callCoreAsync(() => choose(files.map(({ fullPath }) => fullPath.slice(1)).join("\0")));
   }
-  return null;
-}
-
-/** @param {FileSystemEntry[]} entries */
-async function partOf(entries) {
-  const entry = entries.find((other) => other.isFile && other.name === PART);
-  return entry ? fileOf(entry) : null;
+  if (!found) return null;
+  const { indices, separator, name } = found;
+  const parts = await Promise.all(indices.map(async (index) => [await fileOf(files[index]), separator]));
+  return new File(parts.flat(), name);
 }
 
 /** @param {FileSystemEntry} entry @returns {Promise<File>} */
@@ -51,9 +30,9 @@ function fileOf(entry) {
   return new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject));
 }
 
-/** All entries, which are told in parts. @param {FileSystemDirectoryEntry} folder */
+/** All entries; a browser hands them over in batches. @param {FileSystemEntry} folder */
 async function entriesOf(folder) {
-  const reader = folder.createReader();
+  const reader = /** @type {FileSystemDirectoryEntry} */ (folder).createReader();
   /** @type {FileSystemEntry[]} */
   const all = [];
   for (;;) {

@@ -2,7 +2,7 @@
 // judged again whenever its history has grown, one check at a time.
 
 import { isCoreError, isLost } from "../../core/errors.js";
-import { loaded } from "../../core/engine.js";
+import { callCoreAsync } from "../../core/engine.js";
 import { recall, remember } from "../../lib/storage.js";
 import { Checker } from "./client.js";
 
@@ -97,7 +97,7 @@ export class Record {
     this.#isReading = true;
     const { playground } = this.app.run;
     try {
-      const text = await loaded(() => playground.history());
+      const text = await callCoreAsync(() => playground.history());
       if (playground === this.app.run.playground && !this.file) this.#take(text);
     } catch (error) {
       // Changes of the run do not matter while a file is judged.

@@ -1,7 +1,7 @@
 // The form above the stage in which a run gets its title and a note for the present step, in either language.
 
 import { h } from "../../lib/dom.js";
-import { tellerOf } from "../../run/annotations.js";
+import { annotate } from "../../run/annotations.js";
 import { button, onSubmit, withValue } from "../../ui/components.js";
 import { html, live, render } from "../../ui/html.js";
 
@@ -15,7 +15,6 @@ let closeFormer = null;
 export function openNotesForm(app) {
   closeFormer?.();
   const host = /** @type {HTMLElement} */ (document.getElementById("words"));
-  const teller = tellerOf(app);
   const { index } = app.run.frame.cursor;
   const shown = app.run.frame.note;
   /** The note that is edited; none if a new one is written. */
@@ -28,10 +27,14 @@ export function openNotesForm(app) {
   const form = h("form", { class: "write", onsubmit: onSubmit(() => {}), onkeydown });
 
   /** @param {boolean} isHere whether a note that began earlier begins here from now on */
-  function finish(isHere) {
-    if (isHere || JSON.stringify(drafts) !== before)
-      teller.write({ title: drafts.title, words: drafts.words, old, isHere });
-    close();
+  async function finish(isHere) {
+    const note = { ...drafts.words, index: isHere || !old ? index : old.index };
+    try {
+      if (isHere || JSON.stringify(drafts) !== before) await annotate(app, drafts.title, note, old);
+      close();
+    } catch (error) {
+      app.reportError(error);
+    }
   }
 
   /** @param {Language} wanted */

@@ -1,8 +1,8 @@
-// The draft of a new run, as the lines of a scenario's header; and what the core says of it.
+// The values of the form for a new run, and what the core says of them.
 
-import { loaded } from "../../core/engine.js";
-import { attachTranslator, translate } from "../../i18n/i18n.js";
-import { readWorkload, workloadLine } from "../../run/setting-lines.js";
+import { callCoreAsync } from "../../core/engine.js";
+import { fieldsOf } from "../../core/fields.js";
+import { attachTranslator } from "../../i18n/i18n.js";
 import { workloadChoices } from "../../run/workloads.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -39,26 +39,13 @@ export class Draft {
     this.nodes = about.nodes;
     this.clients = about.clients;
     this.seed = about.seed;
-    this.workload = readWorkload(about.workload).id;
-    this.rest = readWorkload(about.workload);
+    this.workload = app.run.playground.setup().workload;
     this.network = about.pace === BY_HAND ? BY_HAND : about.network;
     /** @type {Record<string, string>} */
     this.settings = Object.fromEntries(about.settings.map(({ id, value }) => [id, value]));
     this.rulesOff = about.rulesOff;
     this.keepsOff = true;
-    this.present = {
-      protocol: about.protocol,
-      network: about.network,
-      rulesOff: about.rulesOff,
-      program: app.run.playground.program(),
-    };
-  }
-
-  /** The first line, and what stands behind all others: the present run's own text. @returns {[string, string]} */
-  #subject() {
-    const { protocol, start, present } = this;
-    const isOwn = start === "" && protocol === present.protocol && present.program !== undefined;
-    return [`protocol ${protocol}${start && ` ${start}`}`, isOwn ? `\nprogram\n${present.program}` : ""];
+    this.present = about;
   }
 
   /**
@@ -68,8 +55,9 @@ export class Draft {
    */
   async choose(protocol, start = "") {
     const isOther = protocol !== this.protocol || start !== this.start;
-    Object.assign(this, { protocol, start });
-    const usual = await this.#ask(this.#subject().join("\n"), protocol, (playground) => ({
+    Object.assign(this, { protocol, start }, isOther && { settings: {} });
+    const empty = this.app.run.playground.newRun(fieldsOf({ protocol, start }));
+    const usual = await this.#ask(empty, protocol, (playground) => ({
       sheet: /** @type {Sheet} */ (playground.sheet()),
       about: /** @type {About} */ (playground.about()),
     }));
@@ -87,7 +75,6 @@ export class Draft {
 
   /** The meaning of these numbers: in short where every quorum is a majority of the nodes, else in the core's words. */
   async meaning() {
-    /** @type {import("../../core/types.js").Formula[]} */
     const formulas = await this.#ask(this.text(), this.protocol, (playground) => playground.formulas());
     const sizes = new Set(formulas.flatMap(({ quorums }) => quorums.map(({ size }) => size)));
     const [size] = sizes;
@@ -125,25 +112,13 @@ export class Draft {
 
   /** The scenario. */
   text() {
-    const { app, nodes, clients, seed, workload, network, settings, about } = this;
-    const title = (/** @type {"en" | "zh"} */ language) =>
-      translate(language, "new.name", { title: this.sheet.title, count: nodes });
-    const usual = new Map(about.settings.map(({ id, value }) => [id, value]));
-    const changed = Object.entries(settings).filter(([id, value]) => usual.get(id) !== value);
-    const isByHand = network === BY_HAND;
-    const [subject, program] = this.#subject();
-    return [
-      subject,
-      `title${app.language === "zh" ? ".zh" : ""} ${title(app.language)}`,
-      `nodes ${nodes}`,
-      `clients ${clients}`,
-      `seed ${seed}`,
-      isByHand ? "pace by-hand" : `network ${network}`,
-      ...(workload === "" ? [] : [workloadLine({ ...this.rest, id: workload })]),
-      ...changed.map(([id, value]) => `set ${id} ${value}`),
-      ...(this.keepsOff && this.rulesOff.length > 0 ? [`without ${this.rulesOff.join(" ")}`] : []),
-      program,
-    ].join("\n");
+    const { app, protocol, start, nodes, clients, seed, workload, network } = this;
+    const { language } = app;
+    const title = app.t("new.name", { title: this.sheet.title, count: nodes });
+    const [settings, rulesOff] = [Object.entries(this.settings), this.keepsOff ? this.rulesOff : []];
+    return app.run.playground.newRun(
+      fieldsOf({ protocol, start, language, title, nodes, clients, seed, network, workload, settings, rulesOff }),
+    );
   }
 
   /**
@@ -151,10 +126,10 @@ export class Draft {
    * @template T
    * @param {string} text
    * @param {string} protocol
-   * @param {(playground: any) => T} question
+   * @param {(playground: import("../../core/types.js").Playground) => T} question
    */
   async #ask(text, protocol, question) {
-    const playground = await loaded(() => this.app.engine.Playground.fromText(text));
+    const playground = await callCoreAsync(() => this.app.engine.Playground.fromText(text));
     await attachTranslator(this.app, playground, protocol);
     try {
       return question(playground);

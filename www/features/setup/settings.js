@@ -2,8 +2,7 @@
 // cluster and the network, with the formulas that they decide.
 
 import { quorumSets } from "../../core/quorums.js";
-import { changeLine, formerCount, takeBack } from "../../run/change-setup.js";
-import { moveEnd, networkLine, readNetwork, readWorkload, workloadLine } from "../../run/setting-lines.js";
+import { changeSetup, formerCount, takeBack } from "../../run/change-setup.js";
 import { workloadChoices, workloadText } from "../../run/workloads.js";
 import { button, heading, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
@@ -12,9 +11,9 @@ import { choiceField, numberField, protocolField, seedField, switchField, textFi
 import { createSurvey } from "./survey.js";
 
 /** @typedef {import("../../run/app.js").App} App */
+/** @typedef {import("../../../src/page/types.js").Setup} Setup */
 
 const DURATION_MAX_MS = 1e9;
-const ENDS = /** @type {const} */ (["low", "high"]);
 
 /** @param {HTMLElement} host @param {App} app */
 export function create(host, app) {
@@ -29,11 +28,11 @@ export function create(host, app) {
   let queue = Promise.resolve();
   let isPending = false;
 
-  /** @param {string} id of the field @param {string} line */
-  async function change(id, line) {
+  /** @param {string} id of the element @param {string} field @param {string} value */
+  async function change(id, field, value) {
     const before = formulas;
     isPending = true;
-    const problem = (await changeLine(app, line, line.startsWith("workload "))) ?? "";
+    const problem = (await changeSetup(app, field, value)) ?? "";
     isPending = false;
     // The formulas may be scrolled out of sight.
     const effect = formulas
@@ -44,15 +43,12 @@ export function create(host, app) {
     show();
   }
 
-  /** The state of a field. @param {string} id @param {string | number} value @param {(value: string) => string} lineOf */
-  const bind = (id, value, lineOf) => ({
+  /** The state of a field. @param {string} id @param {string} field its name in the core @param {string | number} value */
+  const bind = (id, field, value) => ({
     ...(outcome?.id === id && outcome),
     id,
     value: String(value),
-    commit(/** @type {string} */ entered) {
-      const line = lineOf(entered);
-      queue = queue.then(() => change(id, line));
-    },
+    commit: (/** @type {string} */ entered) => void (queue = queue.then(() => change(id, field, entered))),
   });
 
   /** @param {"nodes" | "clients" | "seed" | "low" | "loss" | "duplicate" | "ordered"} name */
@@ -65,23 +61,22 @@ export function create(host, app) {
     if (sheet.settings.length === 0) return quiet(app.t("settings.none"));
     return sheet.settings.map((setting) => {
       const value = about.settings.find(({ id }) => id === setting.id)?.value ?? "";
-      const state = bind(`setting-${setting.id}`, value, (entered) => `set ${setting.id} ${entered}`);
-      return protocolField(steps(), sheet, setting, state);
+      return protocolField(steps(), sheet, setting, bind(`setting-${setting.id}`, `setting.${setting.id}`, value));
     });
   }
 
-  function workloadFields() {
-    const workload = readWorkload(app.run.about.workload);
-    const choice = bind("workload", workload.id, (id) => workloadLine({ ...workload, id }));
-    const rest = ENDS.map((end) => {
-      const state = bind(`workload-${end}`, workload[end], (value) =>
-        workloadLine({ ...workload, ...moveEnd(workload, end, Number(value)) }),
-      );
-      return numberField(steps(), { ...state, label: app.t(`settings.rest-${end}`), unit: "ms" }, 0, DURATION_MAX_MS);
-    });
+  /** @param {ReturnType<typeof bind>} state @param {{label: string, text?: string}} words */
+  const duration = (state, words) => numberField(steps(), { ...state, ...words, unit: "ms" }, 0, DURATION_MAX_MS);
+
+  /** @param {Setup} setup */
+  function workloadFields({ workload, restLow, restHigh }) {
+    const words = { label: app.t("settings.workload"), text: workloadText(app, workload) };
     return [
-      choiceField({ ...choice, label: app.t("settings.workload"), text: workloadText(app) }, workloadChoices(app)),
-      workload.id !== "" && rest,
+      choiceField({ ...bind("workload", "workload", workload), ...words }, workloadChoices(app)),
+      workload !== "" && [
+        duration(bind("workload-low", "restLow", restLow), { label: app.t("settings.rest-low") }),
+        duration(bind("workload-high", "restHigh", restHigh), { label: app.t("settings.rest-high") }),
+      ],
     ];
   }
 
@@ -89,7 +84,7 @@ export function create(host, app) {
     const [low, high] = app.run.sheet.nodes_range;
     const field = (/** @type {"nodes" | "clients" | "seed"} */ name) => ({
       ...labelled(name),
-      ...bind(`start-${name}`, app.run.about[name], (value) => `${name} ${value}`),
+      ...bind(`start-${name}`, name, app.run.about[name]),
     });
     return [
       numberField(steps(), { ...field("nodes"), text: app.t("settings.nodes.text", { low, high }) }, low, high),
@@ -98,24 +93,14 @@ export function create(host, app) {
     ];
   }
 
-  function networkFields() {
-    const network = readNetwork(app.run.about.network);
-    const delays = ENDS.map((end) => {
-      const state = bind(`network-${end}`, network[end], (value) =>
-        networkLine({ ...network, ...moveEnd(network, end, Number(value)) }),
-      );
-      const words = end === "low" ? labelled(end) : { label: app.t("settings.high") };
-      return numberField(steps(), { ...state, ...words, unit: "ms" }, 0, DURATION_MAX_MS);
-    });
-    const rates = /** @type {const} */ (["loss", "duplicate"]).map((name) => {
-      const state = bind(`network-${name}`, network[name], (value) => networkLine({ ...network, [name]: value }));
-      return textField({ ...state, ...labelled(name), unit: "%" });
-    });
-    const ordered = bind("network-ordered", network.ordered ? "true" : "", (value) =>
-      networkLine({ ...network, ordered: value !== "" }),
-    );
-    return [delays, rates, switchField({ ...ordered, ...labelled("ordered") })];
-  }
+  /** @param {Setup} setup */
+  const networkFields = ({ delayLow, delayHigh, loss, duplicate, ordered }) => [
+    duration(bind("network-low", "delayLow", delayLow), labelled("low")),
+    duration(bind("network-high", "delayHigh", delayHigh), { label: app.t("settings.high") }),
+    textField({ ...bind("network-loss", "loss", loss), ...labelled("loss"), unit: "%" }),
+    textField({ ...bind("network-duplicate", "duplicate", duplicate), ...labelled("duplicate"), unit: "%" }),
+    switchField({ ...bind("network-ordered", "ordered", ordered ? "true" : ""), ...labelled("ordered") }),
+  ];
 
   /** @param {number} index */
   function mark(index) {
@@ -133,6 +118,7 @@ export function create(host, app) {
     if (!app.run.playground) return;
     formulas = app.run.playground.formulas();
     if (marked >= 0) mark(marked);
+    const setup = app.run.playground.setup();
     const isChanged = formerCount(app) > 0;
     const view = html`
       <div class="panel settings" @pointerover=${markTarget} @focusin=${markTarget} @pointerleave=${unmark}
@@ -145,9 +131,9 @@ export function create(host, app) {
         </div>
         <div>
           ${heading(app.t("settings.protocol", { title: app.run.sheet.title }))}${protocolFields()}
-          ${heading(app.t("settings.clientsAsk"))}${workloadFields()}
+          ${heading(app.t("settings.clientsAsk"))}${workloadFields(setup)}
           ${heading(app.t("settings.cluster"))}${clusterFields()}
-          ${heading(app.t("settings.network"))}${networkFields()}
+          ${heading(app.t("settings.network"))}${networkFields(setup)}
         </div>
       </div>`;
     render(view, host);

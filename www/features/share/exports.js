@@ -1,13 +1,12 @@
 // Makes of the page's present run what can be saved: pictures of its moment, a film, JSON.
 
 import { h } from "../../lib/dom.js";
-import { engine, loaded } from "../../core/engine.js";
+import { callCoreAsync } from "../../core/engine.js";
+import { Playground } from "../../core/playground.js";
 import { coloursOfPage } from "./colours.js";
 import { drawPicture, momentOf, momentWords, sentenceOf, titleOf } from "./picture.js";
 import { film, stretch } from "./replay.js";
 import { replayPage } from "./replay-page.js";
-import { mermaid } from "./mermaid.js";
-import { runJson } from "./run-json.js";
 import { fileName, makePng } from "../../lib/save.js";
 import { writeSvg } from "./svg.js";
 import { SvgPen } from "./svg-pen.js";
@@ -73,9 +72,9 @@ export function makers(app) {
     png: (theme) => makePng(SIZE.width, SIZE.height, (canvas) => drawPicture(canvas, moment(), style(theme))),
 
     /** @param {string | null} link */
-    json: (link) => `${JSON.stringify(runJson(app.run.playground, link), null, 1)}\n`,
+    json: (link) => `${JSON.stringify(app.run.playground.json(link), null, 1)}\n`,
 
-    mermaid: () => mermaid(runJson(app.run.playground, null)),
+    mermaid: () => app.run.playground.mermaid(app.run.playground.mermaidNotes().join("\0")),
 
     /**
      * Films the run from a copy of it, so that the page may go on.
@@ -112,7 +111,6 @@ export function makers(app) {
  * @param {App} app
  */
 async function copyOf(app) {
-  const { Playground } = engine;
   const { playground } = app.run;
   const { index } = app.run.frame.cursor;
   let make;
@@ -124,7 +122,7 @@ async function copyOf(app) {
     const text = playground.text();
     make = () => Playground.fromText(text);
   }
-  const copy = await loaded(make);
+  const copy = await callCoreAsync(make);
   copy.seek(0, index);
   return copy;
 }

@@ -1,7 +1,8 @@
 // A QR code as SVG: the core says which modules are dark. Always dark on light, in every theme, with the margin
 // that readers need.
 
-import { engine, loaded } from "../../core/engine.js";
+import { callCoreAsync } from "../../core/engine.js";
+import { Playground } from "../../core/playground.js";
 import { writeSvg } from "./svg.js";
 
 const MARGIN = 4;
@@ -15,7 +16,7 @@ export const EASY_SIDE = 65;
  * @returns {Promise<{side: number, modules: Uint8Array} | null>} null where it is too long for any code
  */
 export async function qrCode(text) {
-  const modules = await loaded(() => engine.Playground.qrModules(text));
+  const modules = await callCoreAsync(() => Playground.qrModules(text));
   return modules ? { side: Math.sqrt(modules.length), modules } : null;
 }
 

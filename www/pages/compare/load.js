@@ -1,13 +1,14 @@
 // The doors to the core that the comparison goes through: the core itself, making a playground, and
 // the list of what there is. Each may take a while: code and list may have to be fetched first.
 
-import { engine, fetchMore, loaded, scenarioList, start as startCore } from "../../core/engine.js";
+import { callCoreAsync, fetchMore, scenarioList, start as startCore } from "../../core/engine.js";
+import { engine } from "../../core/playground.js";
 import { addWords, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.compare.js";
 
 /** @typedef {{id: string, title: string}} ProtocolEntry */
 
-export { engine, loaded as opened };
+export { engine };
 
 addWords(english, () => import("../../locale/zh.compare.js"));
 
@@ -39,9 +40,9 @@ export function protocols() {
  * @returns {Promise<T>}
  */
 export async function withDraft(make, use) {
-  const draft = await loaded(make);
+  const draft = await callCoreAsync(make);
   try {
-    return await loaded(() => use(draft));
+    return await callCoreAsync(() => use(draft));
   } finally {
     draft.free();
   }

@@ -1,7 +1,7 @@
 // Makes the two runs of a comparison: the left one, and the same scenario for the protocol on the right.
 
 import { isCoreError } from "../../core/errors.js";
-import { opened } from "./load.js";
+import { callCoreAsync } from "../../core/engine.js";
 import { orderedPartners } from "./partners.js";
 
 /**
@@ -20,7 +20,7 @@ import { orderedPartners } from "./partners.js";
  * @returns {Promise<Pair>}
  */
 export async function makePair(engine, { make, right, settings, whole }, t) {
-  const left = await opened(make);
+  const left = await callCoreAsync(make);
   try {
     if (left.about().pace === "at-random") throw refused("no-common-clock", t("compare.random"));
     /** @type {unknown} */
@@ -58,8 +58,8 @@ function refused(code, message) {
  * @param {Settings} settings
  */
 async function transfer({ Playground }, left, id, settings) {
-  let text = withoutTail(await opened(() => left.forProtocol(id)));
-  let partner = await opened(() => Playground.fromText(text));
+  let text = withoutTail(await callCoreAsync(() => left.forProtocol(id)));
+  let partner = await callCoreAsync(() => Playground.fromText(text));
   const transferred = settingsOf(partner);
   for (const [name, value] of Object.entries(settings)) {
     if (transferred[name] === value) continue;
@@ -68,7 +68,7 @@ async function transfer({ Playground }, left, id, settings) {
     } finally {
       partner.free();
     }
-    partner = await opened(() => Playground.fromText(text));
+    partner = await callCoreAsync(() => Playground.fromText(text));
   }
   return { partner, transferred };
 }

@@ -22,7 +22,6 @@ export * from "../../stage/menus-and-forms.js";
 export { createRunDiagram } from "../../diagram/run-source.js";
 export { openChooser } from "../../features/scenarios/chooser.js";
 export { openNotesForm } from "../../features/scenarios/notes-form.js";
-export { tellerOf } from "../../run/annotations.js";
 export { openPartitionForm } from "../../stage/forms.js";
 export { anchorOf, standBelow } from "../../ui/popover.js";
 export { openCourse, openLesson } from "./course-loader.js";
