@@ -5,7 +5,7 @@
 //
 // The same sources give the same bytes in every folder.
 
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
 import { EMBEDDED, LAZY_STYLES, glue, licensed, replacing, root, shared } from "./replace.mjs";
@@ -49,12 +49,12 @@ const later = {
   },
 };
 
-/** The editor is a file of its own, which stays as it is when the page changes. */
-const EDITOR = "codemirror.js";
+/** Each library is a file of its own, which stays as it is when the page changes, and which `serve --sources` needs. */
+const VENDOR = readdirSync(join(root, "www/vendor")).map((name) => `www/vendor/${name}`);
 const beside = {
   name: "beside",
   setup({ onResolve }) {
-    onResolve({ filter: /\/codemirror\.js$/ }, () => ({ path: `./${EDITOR}`, external: true }));
+    onResolve({ filter: /\/vendor\/[\w-]+\.js$/ }, ({ path }) => ({ path: `./${basename(path)}`, external: true }));
   },
 };
 
@@ -87,18 +87,15 @@ const workers = await build({
   format: "esm",
   plugins: [replace],
 });
-const editor =
-  isEmbed || isPrograms
-    ? { outputFiles: [] }
-    : await build({
-        ...shared,
-        entryPoints: [`www/vendor/${EDITOR}`],
-        entryNames: "[name]",
-        format: "esm",
-      });
+const libraries = await build({
+  ...shared,
+  entryPoints: isEmbed || isPrograms ? [] : VENDOR,
+  entryNames: "[name]",
+  format: "esm",
+});
 const styles = await build({ ...shared, entryPoints: ENTRIES.styles, entryNames: "[name]" });
 
-const files = new Map([scripts, workers, editor, styles].flatMap(licensed));
+const files = new Map([scripts, workers, libraries, styles].flatMap(licensed));
 const { outputs } = scripts.metafile;
 // A page's script whose code has gone into a chunk, since it is what others stand on, is but an import of
 // it: the chunk takes its place. Not so where others import it by the names that it exports.

@@ -89,6 +89,24 @@ test("a wrong scenario text keeps the text and says line and column", async () =
   await page.close();
 });
 
+test("the scenario's editor applies by Ctrl+Enter, lets Tab leave, and undo brings back a replaced draft", async () => {
+  const { page, calm } = await open(browser, server.address, "", { reducedMotion: "reduce" });
+  const panel = await showPanel(page, "scenario");
+  const editor = panel.getByRole("textbox");
+  await editor.fill("protocol raft\ntitle Typed\nnodes 3");
+  await editor.press("Control+Enter");
+  await page.locator(".crumb-title").getByText("Typed", { exact: true }).waitFor();
+  await editor.press("Tab");
+  assert.equal(await panel.locator(".reference summary:focus").count(), 1);
+  await editor.fill("my draft");
+  await panel.getByRole("button", { name: "Take over the present run" }).click();
+  await editor.getByText("title Typed").waitFor();
+  await page.keyboard.press("Control+z");
+  assert.deepEqual(await editor.locator(".cm-line").allTextContents(), ["my draft"]);
+  calm();
+  await page.close();
+});
+
 for (const colorScheme of ["light", "dark"]) {
   for (const lang of ["en", "zh"]) {
     test(`nothing overflows at 390 px, ${colorScheme}, ${lang}`, async () => {

@@ -84,6 +84,20 @@ test("every import leads to an earlier layer, and features import nothing of eac
 
 test("no file imports itself by way of others", () => assert.equal(cycleIn(sources), null));
 
+test("no library is in the first load of the main page or of an embed", () => {
+  const librariesOf = (entry) => {
+    const loaded = new Set([entry]);
+    for (const path of loaded) {
+      const eager = (sources.get(path) ?? "").replace(/\bimport\(/g, "later(");
+      for (const target of importsOf(path, eager, false)) loaded.add(target);
+    }
+    return [...loaded].filter((path) => path.startsWith("vendor/"));
+  };
+  for (const entry of ["main.js", "embed/element.js", "embed/frame.js", "embed/player.js"])
+    assert.deepEqual(librariesOf(entry), [], entry);
+  assert.deepEqual(librariesOf("pages/main/panels.js"), ["vendor/lit-html.js"], "CodeMirror comes with an editor");
+});
+
 test("only an owner assigns the page's state", () => assert.deepEqual(assignments(sources), []));
 
 test("the top of www/ holds at most a dozen files", () => {

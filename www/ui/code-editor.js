@@ -170,7 +170,7 @@ export class CodeEditor {
     this.view.dispatch({
       changes: { from: 0, to: this.view.state.doc.length, insert: text },
       effects: setProblem.of(null),
-      annotations: Transaction.addToHistory.of(canUndo),
+      annotations: [Transaction.addToHistory.of(canUndo), Transaction.userEvent.of("set")],
       filter: false,
     });
     this.#isSetting = false;
