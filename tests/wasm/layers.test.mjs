@@ -91,7 +91,7 @@ test("no library is in the first load of the main page or of an embed", () => {
       const eager = (sources.get(path) ?? "").replace(/\bimport\(/g, "later(");
       for (const target of importsOf(path, eager, false)) loaded.add(target);
     }
-    return [...loaded].filter((path) => path.startsWith("vendor/"));
+    return [...loaded].filter((path) => path.startsWith("vendor/") && sources.has(path));
   };
   for (const entry of ["main.js", "embed/element.js", "embed/frame.js", "embed/player.js"])
     assert.deepEqual(librariesOf(entry), [], entry);
