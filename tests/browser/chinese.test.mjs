@@ -33,7 +33,10 @@ const sentences = (page, root = "body") =>
     };
     const walk = (node) => {
       if (node instanceof Text) return look(node.data);
-      if (!(node instanceof Element) || node.matches("code, pre, textarea, kbd, script, style, noscript, [lang=en]"))
+      if (
+        !(node instanceof Element) ||
+        node.matches("code, pre, textarea, .editor, kbd, script, style, noscript, [lang=en]")
+      )
         return;
       if (!node.checkVisibility() && !node.matches(".unseen, option, optgroup")) return;
       for (const name of ["aria-label", "title", "aria-description", "placeholder"])
