@@ -49,7 +49,7 @@ export function reasonWords(app, { reasons = [] }, place, before = 0) {
 }
 
 /**
- * Tells the reasons above the stage, as long as the found run that was just opened stays open. They are told when it
+ * Shows the reasons above the stage, as long as the found run that was just opened stays open. They are shown when it
  * stands still: playing would wait for each to be read, and take minutes.
  * @param {RunPage} app
  * @param {Story} story

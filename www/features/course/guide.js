@@ -1,4 +1,4 @@
-// Leads through a lesson or watches over a challenge: which sentence is told, how far its movement is,
+// Leads through a lesson or watches over a challenge: which step's text is shown, how far its movement is,
 // what was predicted, whether the goal was reached. It drives the page by what everybody drives it by, so
 // the run can be paused, rewound and taken over at any moment. It draws nothing.
 
@@ -26,8 +26,8 @@ const MOVEMENT_S = 6;
 export class Guide extends Emitter {
   /** The open lesson. @type {Item | null} */
   item = null;
-  /** The step whose sentence is told. */
-  told = 0;
+  /** The step whose text is shown. */
+  step = 0;
   /** True if the run is another one. */
   isAway = false;
   /** True if the person has done something in the run, or gone to a branch where somebody has. */
@@ -42,13 +42,13 @@ export class Guide extends Emitter {
   /** The number of actions that a challenge begins with. */
   #begun = 0;
   #isOpening = false;
-  /** The run that is told. @type {unknown} */
+  /** The lesson's run. @type {unknown} */
   #playground = null;
   /** The step that is played to. @type {number | null} */
   #target = null;
   /** The speed that the person has chosen, while another is used. @type {number | null} */
   #ownSpeed = null;
-  /** The last moment that the lesson has told or the person has looked at. */
+  /** The last step of the run that the user has seen. */
   #seen = 0;
   /** The last moment at which the goal was looked for. */
   #looked = 0;
@@ -72,23 +72,25 @@ export class Guide extends Emitter {
     return this.app.playback.playing && this.#target !== null;
   }
 
-  /** True if a lesson has been told to its end, or a challenge's goal was reached by hand. */
+  /** True if a lesson is at its end, or a challenge's goal was reached by hand. */
   get isDone() {
     if (this.item?.task.challenge) return this.reachedAt !== null && !this.isShown;
-    return this.told === this.steps.length - 1 && !this.ways.on && !this.isMoving && !this.isAway && !this.isTaken;
+    return this.step === this.steps.length - 1 && !this.hasNext && !this.isMoving && !this.isAway && !this.isTaken;
   }
 
   /** The step before which a prediction is asked for now. @returns {number | null} */
-  get asked() {
-    const next = this.told + 1;
-    const isThere = !this.isAway && !this.isTaken && this.app.run.frame.cursor.index === this.steps[this.told]?.at;
+  get questionStep() {
+    const next = this.step + 1;
+    const isThere = !this.isAway && !this.isTaken && this.app.run.frame.cursor.index === this.steps[this.step]?.at;
     return isThere && !this.isMoving && this.steps[next]?.question && this.prediction?.step !== next ? next : null;
   }
 
-  /** True if there is a step before this moment, and one after it. */
-  get ways() {
-    const { index } = this.app.run.frame.cursor;
-    return { back: this.steps.some(({ at }) => at < index), on: this.steps.some(({ at }) => at > index) };
+  get hasPrevious() {
+    return this.steps.some(({ at }) => at < this.app.run.frame.cursor.index);
+  }
+
+  get hasNext() {
+    return this.steps.some(({ at }) => at > this.app.run.frame.cursor.index);
   }
 
   /**
@@ -103,7 +105,7 @@ export class Guide extends Emitter {
     );
     if (!isOpen) return;
     this.item = item;
-    this.told = step;
+    this.step = step;
     this.isShown = false;
     this.reachedAt = null;
     this.#begin();
@@ -144,16 +146,16 @@ export class Guide extends Emitter {
     const { app, item } = this;
     if (!item) return;
     if (this.isAway) {
-      await this.open(item, item.task.lesson ? this.told : 0);
+      await this.open(item, item.task.lesson ? this.step : 0);
       return;
     }
     this.isTaken = false;
-    app.playback.seek(0, item.task.lesson ? this.steps[this.told].at : this.#begun);
+    app.playback.seek(0, item.task.lesson ? this.steps[this.step].at : this.#begun);
   }
 
   /** Leaves the lesson; the run stays. */
   close() {
-    this.#calm();
+    this.#restoreSpeed();
     this.item = null;
     this.app.lesson.leave();
     this.app.emit("title");
@@ -163,10 +165,10 @@ export class Guide extends Emitter {
     this.emit("change");
   }
 
-  /** Tells the next sentence and plays its movement. */
+  /** Shows the next step's text and plays its movement. */
   next() {
     const { app } = this;
-    if (!this.ways.on || this.isTaken || this.isAway) return;
+    if (!this.hasNext || this.isTaken || this.isAway) return;
     if (!prefersReducedMotion() && !this.isMoving) {
       app.playback.play();
       return;
@@ -180,9 +182,9 @@ export class Guide extends Emitter {
   previous() {
     if (this.isTaken || this.isAway) return;
     const { index } = this.app.run.frame.cursor;
-    const place = this.steps.filter(({ at }) => at < index).length - 1;
-    if (place < 0) return;
-    this.app.playback.seek(0, this.steps[place].at);
+    const reached = this.steps.filter(({ at }) => at < index).length - 1;
+    if (reached < 0) return;
+    this.app.playback.seek(0, this.steps[reached].at);
   }
 
   /**
@@ -190,7 +192,7 @@ export class Guide extends Emitter {
    * @param {number} choice
    */
   predict(choice) {
-    const step = this.asked;
+    const step = this.questionStep;
     if (step === null) return;
     this.prediction = { step, chosen: choice, right: null };
     this.next();
@@ -218,15 +220,15 @@ export class Guide extends Emitter {
   }
 
   /** @param {number} step */
-  #tell(step) {
-    this.told = step;
+  #setStep(step) {
+    this.step = step;
     this.app.lesson.setStep(step);
     if (this.prediction && this.prediction.step !== step) this.prediction = null;
   }
 
   #onOpen() {
     if (!this.item || this.#isOpening) return;
-    this.#calm();
+    this.#restoreSpeed();
     this.#target = null;
     this.isAway = true;
     this.app.lesson.reveal();
@@ -237,19 +239,19 @@ export class Guide extends Emitter {
   #onPlay() {
     if (!this.item || this.isAway || this.app.run.playground !== this.#playground) return;
     // Whoever has pressed play, the run is played up to the next step.
-    if (!this.app.playback.playing) this.#calm();
-    else if (this.#target === null && this.ways.on && !this.isTaken) {
+    if (!this.app.playback.playing) this.#restoreSpeed();
+    else if (this.#target === null && this.hasNext && !this.isTaken) {
       this.#target = this.#aim();
       this.#hurry(this.steps[this.#target].at);
     }
     this.emit("change");
   }
 
-  /** The next step. Its sentence is told now, unless that gives an answer away. */
+  /** The next step. Its text is shown now, unless that gives an answer away. */
   #aim() {
     const { index } = this.app.run.frame.cursor;
     const step = this.steps.findIndex(({ at }) => at > index);
-    if (!this.steps[step].question) this.#tell(step);
+    if (!this.steps[step].question) this.#setStep(step);
     else if (this.prediction?.step !== step) this.prediction = { step, chosen: null, right: null };
     return step;
   }
@@ -270,7 +272,7 @@ export class Guide extends Emitter {
     app.playback.setSpeed(needed);
   }
 
-  #calm() {
+  #restoreSpeed() {
     const own = this.#ownSpeed;
     this.#target = null;
     if (own === null) return;
@@ -289,14 +291,14 @@ export class Guide extends Emitter {
     else if (kind === "jump") this.isTaken = branch !== 0;
     if (this.item.task.lesson) app.lesson.reveal(this.isTaken ? Infinity : this.#seen);
     if (this.item.task.challenge) this.#look();
-    else if (kind === "act" || this.isTaken) this.#calm();
+    else if (kind === "act" || this.isTaken) this.#restoreSpeed();
     else if (kind === "play") this.#onMovement(index);
     else {
-      const place = this.steps.filter(({ at }) => at <= index).length - 1;
-      this.#calm();
+      const reached = this.steps.filter(({ at }) => at <= index).length - 1;
+      this.#restoreSpeed();
       // A reader who jumps to the answer gets it, too.
-      if (this.prediction?.step === place) this.#arrive(place);
-      else this.#tell(Math.max(0, place));
+      if (this.prediction?.step === reached) this.#arrive(reached);
+      else this.#setStep(Math.max(0, reached));
     }
     this.emit("change");
   }
@@ -317,11 +319,11 @@ export class Guide extends Emitter {
   #arrive(step) {
     const { app, item, prediction } = this;
     this.#target = null;
-    this.told = step;
+    this.step = step;
     app.lesson.setStep(step);
     if (item && step === this.steps.length - 1) {
       this.#finish(item);
-      // Nothing is left to guess: a promise that broke here may be told as everywhere.
+      // Nothing is left to guess: a violation here is shown as everywhere else.
       this.#seen = Infinity;
       app.lesson.reveal();
       app.changed();

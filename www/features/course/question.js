@@ -28,7 +28,7 @@ export function createQuestion(app, guide, show, onAnswer) {
   }
 
   return () => {
-    const question = guide.asked === null ? null : guide.steps[guide.asked].question;
+    const question = guide.questionStep === null ? null : guide.steps[guide.questionStep].question;
     if (question !== shown) [shown, chosen] = [question, null];
     const choices = question?.choices.map(
       ({ say }, index) => html`

@@ -47,7 +47,7 @@ export function createStrip(host, app, guide, showList, following) {
     const isChallenge = item.task.challenge !== undefined;
     const isGuided = !guide.isAway && !guide.isTaken;
     const later = guide.isDone ? following(item) : null;
-    const { back: hasBack, on: hasNext } = guide.ways;
+    const { hasPrevious, hasNext } = guide;
     const { playing } = app.playback;
     const inLesson = !isChallenge && isGuided;
     const inChallenge = { isShown: isChallenge && !guide.isAway };
@@ -60,7 +60,7 @@ export function createStrip(host, app, guide, showList, following) {
     return [
       control("back", "edge with-icon", [icon("step-back"), app.t("course.back")], () => guide.previous(), {
         isShown: inLesson,
-        disabled: !hasBack,
+        disabled: !hasPrevious,
         title: app.t("course.backHint"),
       }),
       control(
@@ -96,7 +96,7 @@ export function createStrip(host, app, guide, showList, following) {
   }
 
   function show() {
-    const { item, isAway, asked } = guide;
+    const { item, isAway, questionStep } = guide;
     root.hidden = item === null;
     root.setAttribute("aria-label", app.t("course.title"));
     host.classList.toggle("is-told", item !== null && !isAway);
@@ -106,10 +106,10 @@ export function createStrip(host, app, guide, showList, following) {
     const { challenge } = item.task;
     const position = challenge
       ? app.t("course.challenge")
-      : app.t("course.step", { step: guide.told + 1, steps: guide.steps.length });
+      : app.t("course.step", { step: guide.step + 1, steps: guide.steps.length });
     // A lesson's text no longer holds for a run that the user has changed.
     const own = guide.isTaken && !challenge ? app.undo.last : null;
-    const text = own ? actionWords(app, own.action) : app.words(challenge ? item.about : guide.steps[guide.told].say);
+    const text = own ? actionWords(app, own.action) : app.words(challenge ? item.about : guide.steps[guide.step].say);
     const [verdict, mood = ""] = verdictOf(app, guide);
     const view = html`
       <div class="lesson-bar">
@@ -124,7 +124,7 @@ export function createStrip(host, app, guide, showList, following) {
       <div role="status" aria-live="polite">
         <p class="sentence-words lesson-say">${isAway ? app.t("course.away") : text}</p>
         <p class="lesson-verdict ${mood}">${mood && icon(mood === "ok" ? "check" : "cross", 15)}${verdict}</p>
-        <p class="unseen">${asked !== null && app.words(guide.steps[asked].question?.ask)}</p>
+        <p class="unseen">${questionStep !== null && app.words(guide.steps[questionStep].question?.ask)}</p>
       </div>
       <p class="lesson-hint" ?hidden=${!hinted}>${app.words(challenge?.hint)}</p>
       ${nextStepView}${question()}`;
@@ -137,7 +137,7 @@ export function createStrip(host, app, guide, showList, following) {
 }
 
 /** What became of the goal or the prediction. @param {App} app @param {Guide} guide @returns {[words?: string, mood?: "ok" | "bad"]} */
-function verdictOf(app, { item, prediction, isTaken, isAway, isShown, reachedAt, told, steps }) {
+function verdictOf(app, { item, prediction, isTaken, isAway, isShown, reachedAt, step, steps }) {
   const challenge = item?.task.challenge;
   if (isAway) return [];
   if (challenge && reachedAt !== null)
@@ -145,9 +145,9 @@ function verdictOf(app, { item, prediction, isTaken, isAway, isShown, reachedAt,
   if (challenge)
     return [app.t(isShown ? "course.shown" : "course.goal", { goal: challenge.goal.replaceAll("\n", " · ") })];
   if (isTaken) return [app.t("course.taken")];
-  if (prediction?.step !== told || prediction.right === null) return [];
+  if (prediction?.step !== step || prediction.right === null) return [];
   if (prediction.chosen === prediction.right) return [app.t("course.right"), "ok"];
-  const right = app.words(steps[told].question?.choices[prediction.right]?.say);
+  const right = app.words(steps[step].question?.choices[prediction.right]?.say);
   return prediction.chosen === null ? [app.t("course.answer", { right })] : [app.t("course.wrong", { right }), "bad"];
 }
 

@@ -7,10 +7,10 @@ import { keepDraft } from "./drafts.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Playground} Playground */
 
-/** After such a rest what was changed is told to others, too, which takes longer than a letter may. */
+/** After this pause the rest of the page learns of the change, which is too slow for each keystroke. */
 const REST_MS = 600;
 /** Numbers of an action in the diagram that say what it is, and how many it has. */
-const TOLD = 5,
+const IDENTITY = 5,
   ROW = 9;
 
 export class Rewriting {
@@ -20,7 +20,7 @@ export class Rewriting {
   #made = { playground: /** @type {Playground | null} */ (null), moments: "", index: 0 };
   /** The moment that was looked at, which a shorter run may not have. */
   #index = 0;
-  /** The change of the text; it stands where the run goes another way. */
+  /** The change of the text; it stands where the run diverges. */
   #userAction = { action: { type: "text" }, branch: 0, index: Infinity };
   #rest = 0;
 
@@ -40,7 +40,7 @@ export class Rewriting {
   /**
    * Shows the present run with that text, at the moment that is shown.
    * @param {string} text
-   * @returns {string} where it goes another way, in words; empty where it does not
+   * @returns {string} where it diverges, in words; empty where it does not
    */
   rewrite(text) {
     const { app } = this;
@@ -56,8 +56,8 @@ export class Rewriting {
     this.#show(playground);
     const shown = app.run.frame.cursor;
     this.#made = { playground, moments: momentsOf(shown), index: shown.index };
-    const way = playground.divergence() ?? "";
-    this.#userAction.index = way ? turnOf(before, playground) + 1 : Infinity;
+    const divergence = playground.divergence() ?? "";
+    this.#userAction.index = divergence ? turnOf(before, playground) + 1 : Infinity;
     clearTimeout(this.#rest);
     this.#rest = window.setTimeout(() => {
       if (app.run.playground !== playground) return;
@@ -65,7 +65,7 @@ export class Rewriting {
       app.run.markModified();
       app.changed();
     }, REST_MS);
-    return way;
+    return divergence;
   }
 
   /** Keeps the present run, which the next texts are tried on, and which is come back to. */
@@ -121,7 +121,7 @@ export class Rewriting {
 function turnOf(one, other) {
   const [before, after] = [one, other].map((run) => run.diagram(0, 0, run.cursor().length));
   let at = 0;
-  while (at < before.length && (at % ROW >= TOLD || before[at] === after[at])) at++;
+  while (at < before.length && (at % ROW >= IDENTITY || before[at] === after[at])) at++;
   return Math.floor(at / ROW);
 }
 

@@ -1,4 +1,4 @@
-// Judges one history at a time in slices, for whoever is at the other end of a port. Between two slices
+// Checks one history at a time in slices, for whoever is at the other end of a port. Between two slices
 // messages are read, so that a check can be stopped or another one begun.
 
 import init, { Judging, consistencyModels, coreExports, judgeLoaded } from "../../../pkg/consensus_playground.js";
@@ -6,7 +6,7 @@ import { compiled } from "../../lib/files.js";
 import { withWordings } from "../../core/worker-templates.js";
 
 /**
- * The questions: a history to judge, by all models; that this ends; a drawing of the present history.
+ * The questions: a history to check, by all models; that this ends; a drawing of the present history.
  * @typedef {{kind: "judge", id: number, text: string, object: string | null, steps: number, memoryBytes: number}
  *   | {kind: "stop", id: number} | {kind: "picture", id: number, model: string}} Question
  * @typedef {import("../../../crates/consistency/src/types.js").Facts} Facts

@@ -1,4 +1,4 @@
-// Asks the worker to judge, or, where there can be none, the page itself in slices that nobody feels.
+// Asks the worker to check, or, where there can be none, the page itself in slices that nobody feels.
 
 import { historyWorkerModule, historyWorker } from "../../lib/workers.js";
 import { learn } from "../../i18n/i18n.js";
@@ -24,7 +24,7 @@ export class Checker {
   #listener = () => {};
 
   /**
-   * Judges a history; whatever was judged before is over.
+   * Checks a history; whatever was checked before is over.
    * @param {{text: string, object: string | null, steps: number, memoryBytes: number}} question
    * @param {Listener} listener
    */

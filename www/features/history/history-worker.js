@@ -1,4 +1,4 @@
-// Judges histories beside the page: an entry point of its own, with a core of its own. Where workers
+// Checks histories beside the page: an entry point of its own, with a core of its own. Where workers
 // cannot be had the page imports it and has the same done in short slices.
 
 import { serve } from "./checker.js";

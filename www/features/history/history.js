@@ -267,7 +267,9 @@ export function create(host, app) {
     const attributes = { class: "history-dialog drawing", "aria-label": app.t("consistency.picture") };
     const dialog = createDialog(attributes, drawing.parentElement ?? host);
     render([button(app.t("consistency.close"), () => dialog.close()), element], dialog);
-    dialog.addEventListener("close", () => before.after(element));
+    // A newer picture may have taken its place meanwhile.
+    const enlarged = picture;
+    dialog.addEventListener("close", () => picture === enlarged && before.after(element));
     dialog.showModal();
   }
 

@@ -1,5 +1,5 @@
-// The history being judged and its verdicts: the run up to the present moment, or a file. The run is
-// judged again whenever its history has grown, one check at a time.
+// The history being checked and its verdicts: the run up to the present moment, or a file. The run is
+// checked again whenever its history has grown, one check at a time.
 
 import { isCoreError, isLost } from "../../core/errors.js";
 import { callCoreAsync } from "../../core/engine.js";
@@ -37,7 +37,7 @@ function ofRun(verdict, before) {
   return {
     ...verdict,
     at: at === null || at < before ? null : at - before,
-    culprits: culprits.map((told) => ({ ...told, place: told.place - before })),
+    culprits: culprits.map((culprit) => ({ ...culprit, place: culprit.place - before })),
     anomaly: anomaly && { ...anomaly, circle: anomaly.circle.map((one) => ({ ...one, place: one.place - before })) },
     orders: orders.map((order) => ({
       ...order,
@@ -56,7 +56,7 @@ export class Record {
   standing = null;
   /** @type {"idle"|"running"|"done"|"stopped"|"wrong"|"failed"} */
   state = "idle";
-  /** Why nothing can be judged. */
+  /** Why nothing can be checked. */
   why = "";
   /**
    * `offered` names the options that apply; it outlasts a wrong value, so that the value can be corrected.
@@ -70,13 +70,13 @@ export class Record {
 
   /** @type {Map<string, Known>} */
   #known = new Map();
-  /** The newest history while an older one is judged. @type {string | null} */
+  /** The newest history while an older one is checked. @type {string | null} */
   #next = null;
   #beganAt = 0;
   #readAt = 0;
   #timer = 0;
   #isReading = false;
-  /** Counts the files that were opened: the last of them is judged. */
+  /** Counts the files that were opened: the last of them is checked. */
   #opened = 0;
 
   /** @param {App} app @param {() => void} changed */
@@ -100,7 +100,7 @@ export class Record {
       const text = await callCoreAsync(() => playground.history());
       if (playground === this.app.run.playground && !this.file) this.#take(text);
     } catch (error) {
-      // Changes of the run do not matter while a file is judged.
+      // Changes of the run do not matter while a file is checked.
       if (playground !== this.app.run.playground || this.file) return;
       if (!isCoreError(error) && !(error instanceof TypeError)) return this.app.fail(error);
       if (this.state === "running") this.checker.stop();
@@ -230,7 +230,7 @@ export class Record {
     this.checker.stop();
   }
 
-  /** Judges what is shown once more, as after stopping or with other limits. */
+  /** Checks what is shown once more, as after stopping or with other limits. */
   again() {
     this.#known.clear();
     if (this.file) this.#begin(this.file.text, optionsText(this.file.options));
@@ -247,7 +247,7 @@ export class Record {
     this.again();
   }
 
-  /** Judges a file in place of the run, which stays as it is. @param {File} file */
+  /** Checks a file in place of the run, which stays as it is. @param {File} file */
   async open(file) {
     this.app.playback.pause();
     const isTooLarge = file.size > FILE_BYTES_MAX;
@@ -263,7 +263,7 @@ export class Record {
     else this.#begin(text, null);
   }
 
-  /** Judges the file with another value of an option; empty for the usual one. @param {string} name @param {string} value */
+  /** Checks the file with another value of an option; empty for the usual one. @param {string} name @param {string} value */
   set(name, value) {
     if (!this.file) return;
     if (name === "object") Object.assign(this.file, { options: {}, offered: [] });

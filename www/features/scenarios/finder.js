@@ -22,13 +22,13 @@ const SLIPS = [4, 8];
  * @param {ScenarioEntry[]} entries
  * @param {Term[]} terms
  * @param {(name: string) => string} [say] what protocols are called in the page's language
- * @returns {(asked: string) => ScenarioEntry[]}
+ * @returns {(query: string) => ScenarioEntry[]}
  */
 export function finder(entries, terms, say = String) {
   const phrases = terms.flatMap(({ said, shown }) => said.map((phrase) => ({ phrase: wordsOf(phrase), shown })));
   const known = entries.map((entry) => ({ entry, counts: countsOf(entry, say(entry.protocolTitle)) }));
-  return (asked) => {
-    const said = wordsOf(asked);
+  return (query) => {
+    const said = wordsOf(query);
     const words = said.map(likenessTo);
     if (words.length === 0) return entries;
     const name = said.join("-");
@@ -54,30 +54,30 @@ export function finder(entries, terms, say = String) {
 
 /**
  * The similarity of other words to one; runs have most of their words in common.
- * @param {string} asked
+ * @param {string} query
  * @returns {(word: string) => number}
  */
-function likenessTo(asked) {
+function likenessTo(query) {
   /** @type {Map<string, number>} */
   const known = new Map();
   return (word) => {
-    const like = known.get(word) ?? likeness(asked, word);
+    const like = known.get(word) ?? likeness(query, word);
     known.set(word, like);
     return like;
   };
 }
 
 /**
- * The score of a phrase of the table: by all that was asked, or by its beginning.
- * @param {((word: string) => number)[]} asked
+ * The score of a phrase of the table: by the whole query, or by its beginning.
+ * @param {((word: string) => number)[]} query
  * @param {string[]} phrase
  */
-function likenessOf(asked, phrase) {
-  const likes = asked.map((like) => Math.max(...phrase.map(like)));
+function likenessOf(query, phrase) {
+  const likes = query.map((like) => Math.max(...phrase.map(like)));
   if (likes.includes(0)) return 0;
   const average = likes.reduce((sum, like) => sum + like, 0) / likes.length;
   // “read” alone is less than “stale read”.
-  return (average * Math.min(asked.length, phrase.length)) / phrase.length;
+  return (average * Math.min(query.length, phrase.length)) / phrase.length;
 }
 
 /**
@@ -109,34 +109,34 @@ function countsOf({ id, protocolTitle, title, about }, called) {
 /**
  * All words must stand somewhere.
  * @param {Map<string, number>} counts
- * @param {((word: string) => number)[]} asked
+ * @param {((word: string) => number)[]} query
  */
-function worthOf(counts, asked) {
+function worthOf(counts, query) {
   let worth = 0;
-  for (const like of asked) {
+  for (const like of query) {
     let best = 0;
     for (const [word, count] of counts) best = Math.max(best, count * like(word));
     if (best === 0) return 0;
     worth += best;
   }
-  return worth / asked.length;
+  return worth / query.length;
 }
 
 /**
  * From 0, nothing to do with each other, to 1, the same.
- * @param {string} asked
+ * @param {string} query
  * @param {string} word
  */
-function likeness(asked, word) {
-  if (asked === word) return 1;
+function likeness(query, word) {
+  if (query === word) return 1;
   // Chinese has no blanks between words.
-  if (/\p{Script=Han}/u.test(asked)) return word.includes(asked) ? 0.9 : 0;
-  if (word.startsWith(asked)) return 0.9;
-  if (asked.length > 3 && word.includes(asked)) return 0.6;
-  const slips = SLIPS.filter((letters) => asked.length >= letters).length;
+  if (/\p{Script=Han}/u.test(query)) return word.includes(query) ? 0.9 : 0;
+  if (word.startsWith(query)) return 0.9;
+  if (query.length > 3 && word.includes(query)) return 0.6;
+  const slips = SLIPS.filter((letters) => query.length >= letters).length;
   // Unfinished input may be the beginning of a word.
-  const begun = word.slice(0, asked.length + 1);
-  return slips > 0 && Math.min(distance(asked, word, slips), distance(asked, begun, slips)) <= slips ? 0.5 : 0;
+  const begun = word.slice(0, query.length + 1);
+  return slips > 0 && Math.min(distance(query, word, slips), distance(query, begun, slips)) <= slips ? 0.5 : 0;
 }
 
 /**
