@@ -319,7 +319,7 @@ test("a found run can be had with all that changes in it, and what was counted s
   const transcript = await panel(page).getByRole("textbox", { name: "The run with every state change" }).inputValue();
   assert.match(
     transcript,
-    /^# Raft · A run that breaks “durable committed”[^]*1 +0 ms +timeout n1 election\n +n1 candidate term 1[^]*VIOLATED durable-committed[^]*= 3 actions/,
+    /^# Raft · A run that violates “durable committed”[^]*1 +0 ms +timeout n1 election\n +n1 candidate term 1[^]*VIOLATED durable-committed[^]*= 3 actions/,
   );
   // Whoever is sent it reads what it shows, and at its end why.
   const link = await panel(page).getByRole("textbox", { name: "Link to the run" }).inputValue();
@@ -327,7 +327,7 @@ test("a found run can be had with all that changes in it, and what was counted s
   await reader.page.waitForFunction(() => probe.frame.cursor.index === 3, undefined, {
     timeout: 60_000,
   });
-  assert.equal(await runTitle(reader.page).textContent(), "A run that breaks “durable committed”");
+  assert.equal(await runTitle(reader.page).textContent(), "A run that violates “durable committed”");
   assert.match(await reasonShown(reader.page), /^“T1 blank” is committed at place 1, but only 1 of 3 disks hold it\./);
   reader.calm();
   await reader.page.close();
