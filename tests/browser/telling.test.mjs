@@ -83,7 +83,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     await page.getByRole("button", { name: "Save" }).click();
     await said(page, "Three of five.");
     await page.getByRole("button", { name: /^More/ }).click();
-    await page.getByRole("menuitemradio", { name: "中文" }).click();
+    await page.getByRole("menuitem", { name: "中文" }).click();
     await said(page, "五票中的三票。");
     calm();
     await page.close();
