@@ -1,6 +1,6 @@
 // Boot and wiring: loads the core, makes the parts of the page, opens what the address asks for.
 
-import { fetchMore, fetchProtocol, start } from "./core/engine.js";
+import { fetchProtocol, start } from "./core/engine.js";
 import { engine } from "./core/playground.js";
 import { applyLanguage, attachTranslator, fetchWords } from "./i18n/i18n.js";
 import { takeDrops } from "./lib/drop.js";
@@ -68,7 +68,7 @@ async function boot() {
     return;
   }
   // A debugging handle, for the console and for tests; nothing of the page depends on it.
-  Object.assign(globalThis, { consensusPlayground: Object.assign(app, { fetchMore }) });
+  Object.assign(globalThis, { consensusPlayground: app });
 
   await yieldToBrowser();
   const { more } = createHeader(part("header"), app, overlays, showError);

@@ -2,7 +2,7 @@
 // additions: a fetched module is installed when a call needs it, also after a panic, and the result is translated.
 
 import { Playground as Core, lastPanic, panicOnPurpose } from "../../pkg/consensus_playground.js";
-import { callCore, templateOf } from "./engine.js";
+import { callCore, fetchMore, templateOf } from "./engine.js";
 
 export class Playground {
   /** Null on an English page. @type {import("../i18n/messages.js").Translator | null} */
@@ -132,4 +132,4 @@ export class Playground {
 }
 
 /** What a page needs of the core. Tests of the page panic on purpose. */
-export const engine = { Playground, lastPanic, panicOnPurpose, wordingOf: templateOf };
+export const engine = { Playground, fetchMore, lastPanic, panicOnPurpose, wordingOf: templateOf };
