@@ -105,7 +105,7 @@ fn seeking(bench: &mut Bench) {
     bench.criterion.bench_function("seek", |bencher| {
         bencher.iter(|| timeline.seek(BranchId(0), moments.next()));
     });
-    bench.median("seek", "seek in 100,000 actions, native, median", "to random moments");
+    bench.median("seek", "seek in 100,000 actions, native, median", "to random steps");
     let mut moments = Moments(2);
     let moments: Vec<u64> = (0..SEEKS).map(|_| moments.next()).collect();
     let mut best = vec![Duration::MAX; moments.len()];
@@ -117,7 +117,7 @@ fn seeking(bench: &mut Bench) {
         }
     }
     let worst_us = best.iter().max().map_or(f64::NAN, |worst| worst.as_secs_f64() * 1e6);
-    let note = format!("of {SEEKS} moments, each the best of {ROUNDS}");
+    let note = format!("of {SEEKS} steps, each the best of {ROUNDS}");
     bench.line("seek in 100,000 actions, native, worst", worst_us, "µs", &note);
 
     let early = timeline.world_at(BranchId(0), EARLY);

@@ -15,8 +15,8 @@ let etcd = { native: 0, wasm: 0, files: 0 };
 for (const name of native("names").trim().split("\n")) measure(name);
 if (etcd.files > 0) {
   const note = `${etcd.files} files of porcupine's 102, with explanations; its 102 take 1,120 ms`;
-  print("judge all etcd logs here, native", etcd.native, "ms", note);
-  print("judge all etcd logs here, wasm", etcd.wasm, "ms", note);
+  print("check all etcd logs here, native", etcd.native, "ms", note);
+  print("check all etcd logs here, wasm", etcd.wasm, "ms", note);
 }
 
 /**
@@ -47,7 +47,7 @@ function measure(name) {
     const passed = milliseconds(() => {
       holds = benchmarkHistory(text, times);
     });
-    verdict = holds === undefined ? "undecided" : holds ? "holds" : "broken";
+    verdict = holds === undefined ? "undecided" : holds ? "holds" : "violated";
     if (verdict !== expected) throw new Error(`${name}: ${expected} natively, ${verdict} in the module`);
     operations = Number(count);
     natives.push(Number(seconds) * 1000);
@@ -61,7 +61,7 @@ function measure(name) {
     const time = median(all);
     if (name.startsWith("etcd/")) etcd[kind] += time;
     const note = `${operations.toLocaleString("en")} operations in ${time.toPrecision(3)} ms; ${verdict}`;
-    print(`judge ${name}, ${kind}, an operation`, (time * 1e6) / operations, "ns", note);
+    print(`check ${name}, ${kind}, an operation`, (time * 1e6) / operations, "ns", note);
   }
   if (name.startsWith("etcd/")) etcd.files += 1;
 }

@@ -98,7 +98,7 @@ fn time(recorded: &Recorded) -> (&'static str, f64) {
                 judge(&recorded.history, recorded.object, Model::Linearizable, Limits::default());
             verdict = match found.holds() {
                 Some(true) => "holds",
-                Some(false) => "broken",
+                Some(false) => "violated",
                 None => "undecided",
             };
             start.elapsed().as_secs_f64()
@@ -125,7 +125,7 @@ fn main() {
                 let operations = recorded.history.records.len();
                 let (verdict, seconds) = time(&recorded);
                 let line = serde_json::json!({
-                    "name": format!("judge {name}, native, an operation"),
+                    "name": format!("check {name}, native, an operation"),
                     "value": seconds * 1e9 / operations as f64,
                     "unit": "ns",
                     "note": format!("{operations} operations in {:.3} ms; {verdict}", seconds * 1e3),

@@ -78,7 +78,7 @@ function seeking() {
       pictures[place] = Math.min(pictures[place], seek + picture);
     });
   }
-  const note = `of ${SEEKS} moments, each the best of ${SEEK_ROUNDS}`;
+  const note = `of ${SEEKS} steps, each the best of ${SEEK_ROUNDS}`;
   const goal = `${note}; goal: under 16,000, one frame`;
   print("seek in 100,000 actions, wasm, median", median(seeks), "µs", note);
   print("seek in 100,000 actions, wasm, worst", worst(seeks), "µs", goal);

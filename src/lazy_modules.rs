@@ -14,7 +14,7 @@ pub enum Missing {
 }
 
 /// The message where nobody can fetch it.
-pub const NO_JUDGE: &str = "the code that judges histories has not been fetched";
+pub const NO_JUDGE: &str = "the code that checks histories has not been fetched";
 
 /// A bit for each protocol whose code is there.
 static LOADED: AtomicU64 = AtomicU64::new(if cfg!(target_arch = "wasm32") { 0 } else { u64::MAX });

@@ -13,7 +13,8 @@ use super::{BadInput, input};
 
 /// The exit codes of `explore`, printed below its options.
 pub(super) const ENDS: &str = "It ends with 0 if the search was complete and found nothing, 1 if it found \
-    a run, 2 for bad input, and 3 if a limit, Ctrl-C or a lost process stopped it early. \
+    a counterexample or the goal, 2 for bad input, and 3 if a limit, Ctrl-C or a lost process stopped it \
+    early. \
     An internal error is reported and ends it with 101.";
 
 /// The arguments of `explore`.
@@ -38,11 +39,11 @@ pub(super) struct ExploreArguments {
     without: Vec<String>,
     /// Switch this rule of the protocol off and search for its known counterexample, from an empty scenario
     /// and with stored search options.
-    #[arg(long, value_name = "RULE", conflicts_with_all = [
-        "nodes", "clients", "without", "set", "budget", "offer", "silent", "ask_leaders", "timely", "wait",
-        "goal", "property", "search", "seed",
+    #[arg(long, visible_alias = "hunt", value_name = "RULE", conflicts_with_all = [
+        "nodes", "clients", "without", "set", "budget", "allow", "silent", "ask_leaders", "drop_stale",
+        "wait", "goal", "property", "search", "seed",
     ])]
-    pub hunt: Option<String>,
+    pub counterexample: Option<String>,
     /// Settings, such as reads=lease.
     #[arg(long, value_name = "SETTING=VALUE")]
     set: Vec<String>,
@@ -51,18 +52,18 @@ pub(super) struct ExploreArguments {
     budget: Option<String>,
     /// An event that may happen once. A client operation, such as "put x 1", replaces the default
     /// operations. A scenario action, such as "command n1 add-server n4", "crash n1 n2" or "timeout n1
-    /// election", excludes actions of the same kind that are not offered.
-    #[arg(long, value_name = "OPERATION")]
-    offer: Vec<String>,
+    /// election", excludes all other actions of the same kind.
+    #[arg(long, visible_alias = "offer", value_name = "ACTION")]
+    allow: Vec<String>,
     /// A timer that never fires.
     #[arg(long, value_name = "TIMER")]
     silent: Vec<String>,
     /// Send client operations only to leaders.
     #[arg(long)]
     ask_leaders: bool,
-    /// Drop messages from an older term (or ballot, view, epoch) than the receiver's.
-    #[arg(long)]
-    timely: bool,
+    /// Drop stale messages: those from an older term (or ballot, view, epoch) than the receiver's.
+    #[arg(long, visible_alias = "timely")]
+    drop_stale: bool,
     /// The length of a wait, in milliseconds, if the budget allows waits.
     #[arg(long)]
     wait: Option<u32>,
@@ -84,7 +85,7 @@ pub(super) struct ExploreArguments {
     seed: Option<u32>,
     #[command(flatten)]
     pub workers: WorkerArguments,
-    /// A reduction to switch off: dead, idle, equal, clients, prompt, symmetry or values.
+    /// A reduction to switch off: obsolete (alias: dead), idle, equal, clients, prompt, symmetry or values.
     #[arg(long, value_name = "REDUCTION")]
     no: Vec<String>,
     /// A reduction to switch on. All are on by default; `sleep` is accepted and changes nothing.
@@ -131,15 +132,15 @@ impl ExploreArguments {
     pub fn fits(&self, is_model: bool, has_ballots: bool) -> Result<(), BadInput> {
         let of_paxos = [("ballots", self.ballots.is_some()), ("values", self.values.is_some())];
         let of_worlds = [
-            ("hunt", self.hunt.is_some()),
+            ("counterexample", self.counterexample.is_some()),
             ("clients", self.clients.is_some()),
             ("without", !self.without.is_empty()),
             ("set", !self.set.is_empty()),
             ("budget", self.budget.is_some()),
-            ("offer", !self.offer.is_empty()),
+            ("allow", !self.allow.is_empty()),
             ("silent", !self.silent.is_empty()),
             ("ask-leaders", self.ask_leaders),
-            ("timely", self.timely),
+            ("drop-stale", self.drop_stale),
             ("wait", self.wait.is_some()),
             ("goal", !self.goal.is_empty()),
             ("property", !self.property.is_empty()),
@@ -203,7 +204,7 @@ pub(super) struct Asked {
     pub scenario: Scenario,
     /// The events that may happen, the aim and the way.
     pub request: Request,
-    /// The known counterexample for the rule that `--hunt` names.
+    /// The known counterexample for the rule that `--counterexample` names.
     pub hunt: Option<Hunt<'static>>,
 }
 
@@ -225,13 +226,13 @@ pub(super) fn asked(arguments: &ExploreArguments) -> Result<Asked, BadInput> {
     Ok(Asked { scenario, request, hunt })
 }
 
-/// The known counterexample for the rule that `--hunt` names.
+/// The known counterexample for the rule that `--counterexample` names.
 fn hunt_of(arguments: &ExploreArguments) -> Result<Option<Hunt<'static>>, BadInput> {
-    let Some(rule) = &arguments.hunt else { return Ok(None) };
+    let Some(rule) = &arguments.counterexample else { return Ok(None) };
     let Some((_, entry)) = protocols::find(&arguments.what) else {
         let names: Vec<&str> = REGISTRY.iter().map(|entry| entry.sheet().id).collect();
         let (names, what) = (names.join(", "), &arguments.what);
-        return Err(BadInput(format!("--hunt: expected a protocol ({names}), found “{what}”")));
+        return Err(BadInput(format!("--counterexample: expected a protocol ({names}), found “{what}”")));
     };
     let found = explore::hunt(entry.id(), rule).map_err(BadInput)?;
     found.map(Some).ok_or_else(|| no_rule(entry.sheet(), rule))
@@ -302,15 +303,15 @@ fn request_of(
     if arguments.ask_leaders {
         set("ask-leaders", "")?;
     }
-    if arguments.timely {
-        set("timely", "")?;
+    if arguments.drop_stale {
+        set("drop-stale", "")?;
     }
     if let Some(wait) = &arguments.wait {
         set("wait", &wait.to_string())?;
     }
     for (option, values) in [
         ("silent", &arguments.silent),
-        ("offer", &arguments.offer),
+        ("allow", &arguments.allow),
         ("no", &arguments.no),
         ("reduce", &arguments.reduce),
         ("goal", &arguments.goal),

@@ -27,7 +27,7 @@ const MEMORY_REACHED: &str = "memory reached";
 const PROCESS_LOST: &str = "process lost";
 /// The transitions that a search leaves out: their name in the result, and the same in words.
 const LEFT_OUT: [(&str, &str); 6] = [
-    ("dead", "deliveries of dead messages"),
+    ("dead", "deliveries of obsolete messages"),
     ("idle", "steps without effect"),
     ("equal", "equal steps"),
     ("reordered", "other orders of the same"),
@@ -329,7 +329,7 @@ fn print(arguments: &ExploreArguments, value: &Value, lines: &[String], story: O
     }
     if let Some(histories) = value.get("histories") {
         let (judged, open) = (&histories["judged"], &histories["open"]);
-        say!("histories judged: {judged}, of which undecided: {open}");
+        say!("histories checked: {judged}, of which undecided: {open}");
         if let Some(why) = histories["why"].as_str() {
             say!("undecided because {why}");
         }

@@ -99,7 +99,7 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Test a protocol with random faults, then repair them and check that it makes progress.
+    /// Run randomised simulation tests: inject faults, repair them, and check safety and progress.
     #[command(after_help = sweep::ENDS)]
     Sweep(sweep::SweepArguments),
     /// Check recorded client histories against consistency models.
@@ -113,7 +113,7 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Search all runs within a budget, shortest first, for one that violates an invariant.
+    /// Search all runs within a budget, shortest first, for a counterexample to an invariant.
     #[command(after_help = asked::ENDS)]
     Explore(Box<asked::ExploreArguments>),
     /// Run your own programs as the nodes of a distributed system, and check their answers.

@@ -21,8 +21,8 @@ pub(super) const ENDS: &str = "Each seed gives two runs. The first has random fa
     that retry early. Both histories must satisfy the protocol's consistency model. The protocol's \
     settings vary with the seed.\n\n\
     A rule may be necessary even if no seed fails without it, because a sweep tries only random runs. \
-    `explore PROTOCOL --hunt RULE` finds the counterexample. docs/sweeping.md lists the rules that \
-    sweeps miss.\n\n\
+    `explore PROTOCOL --counterexample RULE` finds the run that the rule prevents. \
+    docs/sweeping.md lists the rules that sweeps miss.\n\n\
     It ends with 0 if all held, 1 if a seed failed, 2 for bad input, and 3 if Ctrl-C was pressed before the \
     last seed and none had failed.";
 
@@ -79,7 +79,7 @@ pub(super) fn sweep(arguments: &SweepArguments) -> Result<Ending, BadInput> {
             let names: Vec<&str> = protocols::REGISTRY.iter().map(protocols::Entry::id).collect();
             let names = names.join(", ");
             return Err(format!(
-                "there is no protocol “{protocol}”; expected a text such as election.py, or one of: {names}"
+                "there is no protocol “{protocol}”; expected a source file such as election.py, or one of: {names}"
             )
             .into());
         }
@@ -139,8 +139,7 @@ fn tell(protocol: &str, without: &[String], found: &Found) {
         say!("  replay: consensus-playground run --link '{link}'");
     }
     say!(
-        "{protocol}: {} seeds, {} actions, {} operations answered, {} of {} runs judged by what clients \
-         saw, {} failed",
+        "{protocol}: {} seeds, {} actions, {} operations answered, {} of {} client histories checked, {} failed",
         found.runs,
         found.actions,
         found.answered,
@@ -152,7 +151,7 @@ fn tell(protocol: &str, without: &[String], found: &Found) {
         for rule in without {
             say!(
                 "No seed needed {rule}, but it may still be necessary: `consensus-playground explore \
-                 {protocol} --hunt {rule}` looks for the run that it prevents."
+                 {protocol} --counterexample {rule}` looks for the run that it prevents."
             );
         }
     }

@@ -189,13 +189,13 @@ impl Reader {
         let Some(item) = &mut self.item else { return line.unexpected(expected) };
         match (keyword, &mut item.task) {
             ("scenario", Task::Lesson(lesson)) if lesson.scenario.is_empty() => {
-                lesson.scenario = line.word("the name of a shipped scenario")?.to_owned();
+                lesson.scenario = line.word("the name of a built-in scenario")?.to_owned();
             }
             ("at", Task::Lesson(lesson)) => {
                 let least = lesson.steps.last().map_or(0, |step| step.at + 1);
-                let at = line.number("a moment after the one before", least, ACTIONS_MAX)?;
+                let at = line.number("a step after the one before", least, ACTIONS_MAX)?;
                 if lesson.steps.len() == STEPS_MAX {
-                    return line.error(format!("a lesson has at most {STEPS_MAX} sentences"));
+                    return line.error(format!("a lesson has at most {STEPS_MAX} captions"));
                 }
                 end_step(lesson)?;
                 let question = self.question.take();
@@ -208,13 +208,13 @@ impl Reader {
                 match lesson.steps.last_mut() {
                     Some(step) => step.claims.push(claim),
                     None => {
-                        return line.error("expected `at` and a moment before what is so there");
+                        return line.error("expected `at` and a step before what is so there");
                     }
                 }
             }
             ("ask", Task::Lesson(lesson)) if self.question.is_none() => {
                 if lesson.steps.is_empty() {
-                    return line.error("expected `at` and a moment before the first question");
+                    return line.error("expected `at` and a step before the first question");
                 }
                 end_step(lesson)?;
                 let mut ask = Words::default();
@@ -252,7 +252,7 @@ impl Reader {
                 (self.block, exercise.program_line) = (Some(Block::Program(None)), number);
             }
             ("say" | "expect", Task::Lesson(_)) => {
-                return line.error("expected `at` and a moment before what is said of it");
+                return line.error("expected `at` and a step before what is said of it");
             }
             _ => return line.unexpected(expected),
         }
@@ -280,7 +280,7 @@ impl Reader {
             Task::Lesson(lesson) => {
                 end_step(lesson)?;
                 if let Some(question) = mem::take(&mut self.question) {
-                    let message = ["expected `at` and the moment that answers this question"];
+                    let message = ["expected `at` and the step that answers this question"];
                     return Err(at_line(question.line, &message));
                 }
                 [("scenario", lesson.scenario.is_empty()), ("at", lesson.steps.is_empty())].to_vec()

@@ -68,7 +68,7 @@ fn of_lesson(lesson: &Lesson, complain: &mut dyn FnMut(u32, String)) -> Result<(
     let length = timeline.own_length();
     for step in &lesson.steps {
         if step.at > length {
-            complain(step.line, format!("there is no moment {}: the run has {length}", step.at));
+            complain(step.line, format!("there is no step {}: the run has {length}", step.at));
             continue;
         }
         let world = timeline.world_at(BranchId(0), step.at);

@@ -33,7 +33,7 @@ const BEFORE_NAME: &str = "before the run";
 /// Says why it cannot be judged.
 pub fn from_run(run: &[OperationRecord], past: &Past) -> Result<(History, Object), &'static str> {
     if run.is_empty() {
-        return Err("no client has asked anything");
+        return Err("no client has sent a request");
     }
     let mut history = History::default();
     let mut objects = SortedSet::new();

@@ -11,7 +11,7 @@ use consistency::{Model, Verdict};
 /// Why such a history cannot be judged.
 pub fn judge_promise(world: &World) -> Result<(Model, Verdict), &'static str> {
     if world.config().definition.as_ref().is_some_and(|it| it.promised().is_none()) {
-        return Err("the protocol's text promises clients nothing");
+        return Err("the protocol guarantees its clients no consistency model");
     }
     let promised = world.promises();
     match judge_run(world, promised)? {

@@ -66,6 +66,8 @@ pub const MOST: u8 = 99;
 impl Surprise {
     /// The kind of this word.
     pub fn of_word(word: &str) -> Option<Surprise> {
+        // Budgets are printed with the released name, which stored scenarios have.
+        let word = if word == "byzantine" { "liars" } else { word };
         KINDS.iter().find(|(_, known)| *known == word).map(|(kind, _)| *kind)
     }
 }
@@ -144,7 +146,7 @@ impl Budget {
                 return Err(worded!("a budget such as timers=3, found “{0}”", part));
             };
             let Some(kind) = Surprise::of_word(word) else {
-                return Err(worded!("a kind of surprise ({0}), found “{1}”", kinds(), word));
+                return Err(worded!("a kind of event ({0}), found “{1}”", kinds(), word));
             };
             match number.parse() {
                 Ok(number) if number <= MOST => budget = budget.with(kind, number),

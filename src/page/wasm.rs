@@ -338,7 +338,7 @@ impl Playground {
         plain(&self.session.next())
     }
 
-    /// Plays on until a moment in milliseconds; returns how many actions were applied.
+    /// Plays on until a time in milliseconds; returns how many actions were applied.
     #[wasm_bindgen(js_name = runUntil)]
     pub fn run_until(&mut self, ms: f64) -> f64 {
         self.session.timeline_mut().run_until(count(ms)) as f64

@@ -149,7 +149,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         _liar: NodeId,
         _claim: &str,
     ) -> Result<Self::Message, &'static str> {
-        Err("no lies")
+        Err("no forged messages")
     }
 
     /// The disk as the running node believes it to be.

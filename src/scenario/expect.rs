@@ -75,7 +75,7 @@ pub fn check(sim: &World, expectation: &Expectation) -> Result<(), String> {
         Expectation::Reply(client, expected) => {
             let last = sim.history().records().iter().rev().find(|record| record.client == *client);
             let Some(last) = last else {
-                return Err(worded!("client {0} has asked nothing", client));
+                return Err(worded!("client {0} has sent no request", client));
             };
             same(
                 expected.clone(),

@@ -40,8 +40,11 @@ pub(super) fn header<'a>(
         }
         "seed" => config.seed = line.number("a seed", 0, u64::MAX)?,
         "pace" => {
-            const WORDS: &str = "by-time, by-hand or at-random";
-            let word = line.word(WORDS)?;
+            const WORDS: &str = "by-time, manual or at-random";
+            let word = match line.word(WORDS)? {
+"manual" => Pace::ByHand.word(),
+word => word,
+};
             match Pace::ALL.into_iter().find(|pace| pace.word() == word) {
                 Some(pace) => scenario.pace = pace,
                 None => return line.unexpected(WORDS),
@@ -208,9 +211,9 @@ fn budget(line: &mut Line<'_>) -> Parsed<Budget> {
     let mut budget = Budget::default();
     loop {
         let kinds = || Budget::words().collect::<Vec<_>>().join(", ");
-        let word = line.word("a kind of surprise, such as timers, and how many")?;
+        let word = line.word("a kind of event, such as timers, and how many")?;
         let Some(kind) = Surprise::of_word(word) else {
-            return line.unexpected(&worded!("a kind of surprise ({0})", kinds()));
+            return line.unexpected(&worded!("a kind of event ({0})", kinds()));
         };
         let number = line.number("how many", 1, budget::MOST.into())?;
         budget = budget.with(kind, number as u8);

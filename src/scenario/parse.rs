@@ -22,7 +22,7 @@ const HEADERS: &str = "title, about, nodes, clients, seed, pace, open-at, budget
                        workload, start-clock, set, without or disk";
 const STEPS: &str = "note, expect, run, at, step, settle, wait, deliver, drop, duplicate, delay, \
                      timeout, crash, restart, pause, resume, lose-disk, hold-disk, sync-disk, cut, \
-                     heal, partition, clock, corrupt, lie, rule, invoke, retry, give-up or command";
+                     heal, partition, clock, corrupt, forge, rule, invoke, retry, give-up or command";
 
 /// Reads a scenario.
 ///
@@ -164,11 +164,11 @@ fn step(line: &mut Line<'_>, keyword: &str, steps: &mut Vec<Step>, sheet: &Sheet
         "expect" => Step::Expect(expectation(line, sheet)?),
         "run" => Step::Run(line.number("milliseconds", 1, span)? as u32),
         "at" => {
-            steps.push(Step::At(line.number("a moment in milliseconds", 0, CLOCK_MS_MAX)?));
+            steps.push(Step::At(line.number("a time in milliseconds", 0, CLOCK_MS_MAX)?));
             // `at 412 crash n1` is short for two lines.
             return match line.peek() {
                 None => Ok(true),
-                Some("at") => line.error_here("expected one moment a line"),
+                Some("at") => line.error_here("expected one time a line"),
                 Some(keyword) => {
                     line.word("a step")?;
                     self::step(line, keyword, steps, sheet)
@@ -191,6 +191,7 @@ fn step(line: &mut Line<'_>, keyword: &str, steps: &mut Vec<Step>, sheet: &Sheet
             let by_ms = line.number("milliseconds", 1, span)? as u32;
             Step::Message(MessageVerb::Delay(by_ms), selector)
         }
+        "forge" => return act(line, "lie", steps, sheet),
         _ => return act(line, keyword, steps, sheet),
     };
     steps.push(step);
@@ -323,7 +324,7 @@ fn invocation(line: &mut Line<'_>, sheet: &Sheet) -> Parsed<ActionKind> {
         Ok(operation) if !sheet.operations.contains(&operation.kind()) => {
             let names: Vec<&str> = sheet.operations.iter().map(|kind| kind.name).collect();
             line.error(worded!(
-                "{0} offers no {1}; expected one of: {2}",
+                "{0} supports no {1}; expected one of: {2}",
                 sheet.title,
                 operation.kind().name,
                 names.join(", ")

@@ -83,7 +83,7 @@ pub(super) fn definition(
         return match program {
             Some(program) => {
                 let (id, written) = (entry.id(), protocols::WRITTEN);
-                let message = format!("{id} is built in; a program follows `protocol {written}`");
+                let message = format!("{id} is built in; source code follows `protocol {written}`");
                 Err(program.at_keyword(message))
             }
             None => Ok(None),
@@ -93,12 +93,12 @@ pub(super) fn definition(
         (None, None) => Ok(usual.ok()),
         (None, Some(program)) => program.read(entry),
         (Some(name), None) => {
-            line.word("the name of a text")?;
+            line.word("the name of an example")?;
             let named = entry.define(Source::Named(name)).transpose();
             named.or_else(|fault| line.error(fault.message))
         }
         (Some(name), Some(program)) => Err(program.at_keyword(format!(
-            "the first line names the text “{name}”; expected one of the two"
+            "the first line names the example “{name}”; expected one of the two"
         ))),
     }
 }

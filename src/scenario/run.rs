@@ -34,9 +34,9 @@ impl fmt::Display for StepError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             StepError::Refused(refusal) => refusal.fmt(f),
-            StepError::NoMessage => f.write_str("no such message is in flight at this moment"),
+            StepError::NoMessage => f.write_str("no such message is in flight at this step"),
             StepError::FewerMessages(count) => {
-                f.write_str(&worded!("only {0} such messages are in flight at this moment", count))
+                f.write_str(&worded!("only {0} such messages are in flight at this step", count))
             }
             StepError::NothingLeft => f.write_str("nothing more happens by itself"),
             StepError::NeverSettles => f.write_str(&worded!(

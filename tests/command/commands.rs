@@ -200,7 +200,7 @@ fn a_run_writes_the_history_that_others_can_judge() {
     let judged = ends(1, &["history", file.path()], None);
     assert!(judged.contains(": not linearizable: client ") && judged.contains("JSON lines"));
     let nothing = complains(&["run", "-", "--history", file.path()], b"protocol raft\n");
-    assert!(nothing.contains("no client has asked anything"), "{nothing}");
+    assert!(nothing.contains("no client has sent a request"), "{nothing}");
 }
 
 #[test]
@@ -279,7 +279,7 @@ fn unknown_names_and_flags_are_bad_input() {
     for (arguments, part) in [
         (
             &["sweep", "rift"][..],
-            "there is no protocol “rift”; expected a text such as election.py, or one of: raft",
+            "there is no protocol “rift”; expected a source file such as election.py, or one of: raft",
         ),
         (
             &["sweep", "raft", "--without", "luck"],

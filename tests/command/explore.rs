@@ -23,7 +23,7 @@ fn explore_ends_by_what_it_found() {
     let output = ends(0, &hunt, None);
     assert!(output.starts_with("exhausted: "), "{output}");
     assert!(output.contains("\nlooked for: property invariants; within timers=2\n"), "{output}");
-    assert!(output.contains(" deliveries of dead messages, "), "{output}");
+    assert!(output.contains(" deliveries of obsolete messages, "), "{output}");
     // As many threads as there are count the same.
     let counts = |threads: &[&'static str]| {
         let value = json(&ends(0, &with(&[&["--json"], threads].concat()), None));
@@ -41,7 +41,7 @@ fn explore_ends_by_what_it_found() {
 
 #[test]
 fn explore_finds_the_run_that_a_rule_is_known_to_prevent() {
-    let hunt = ["explore", "primary_backup", "--hunt", "higher-view-only"];
+    let hunt = ["explore", "primary_backup", "--counterexample", "higher-view-only"];
     let output = ends(1, &hunt, None);
     assert!(output.starts_with("found: "), "{output}");
     assert!(output.contains("\nknown: view-monotone after 5 actions\n"), "{output}");
@@ -54,12 +54,12 @@ fn explore_finds_the_run_that_a_rule_is_known_to_prevent() {
     assert!(value["scenario"].as_str().unwrap().contains("\nwithout higher-view-only\n"));
     ends(0, &["run", "-"], value["scenario"].as_str());
     // A walk keeps to the order that the table says.
-    let walk = ["explore", "raft", "--hunt", "only-members-count", "--json"];
+    let walk = ["explore", "raft", "--counterexample", "only-members-count", "--json"];
     let value = json(&ends(1, &walk, None));
     assert_eq!(value["search"], "swarm");
     assert_eq!(value["violated"]["property"], "election-safety");
     // If no invariant says what a rule protects, a goal is reached, and the run says which.
-    let goal = ["explore", "raft", "--hunt", "removed-leader-steps-down"];
+    let goal = ["explore", "raft", "--counterexample", "removed-leader-steps-down"];
     assert!(ends(1, &goal, None).contains("\nknown: goal after 12 actions\n"));
     let value = json(&ends(1, &[&goal[..], &["--json"]].concat(), None));
     assert_eq!((&value["goal"], &value["length"]), (&true.into(), &value["known"]["length"]));
@@ -67,16 +67,16 @@ fn explore_finds_the_run_that_a_rule_is_known_to_prevent() {
     ends(0, &["run", "-"], value["scenario"].as_str());
     for (arguments, words) in [
         (
-            &["raft", "--hunt", "luck"][..],
+            &["raft", "--counterexample", "luck"][..],
             "error: there is no rule “luck”; expected one of: vote-once-per-term, ",
         ),
-        (&["nonsense", "--hunt", "luck"], "error: --hunt: expected a protocol (raft, "),
-        (&["spec_paxos", "--hunt", "luck"], "error: --hunt: expected a protocol"),
+        (&["nonsense", "--counterexample", "luck"], "error: --counterexample: expected a protocol (raft, "),
+        (&["spec_paxos", "--counterexample", "luck"], "error: --counterexample: expected a protocol"),
         (
-            &["raft", "--hunt", "only-members-count", "--threads", "2"],
+            &["raft", "--counterexample", "only-members-count", "--threads", "2"],
             "error: --threads: a swarm search runs on one thread",
         ),
-        (&["raft", "--hunt", "durable-log", "--nodes", "5"], "error: the argument '--hunt <RULE>'"),
+        (&["raft", "--counterexample", "durable-log", "--nodes", "5"], "error: the argument '--counterexample <RULE>'"),
     ] {
         let error = complains(&[&["explore"], arguments].concat(), b"");
         assert!(error.starts_with(words), "{error}");
@@ -86,8 +86,8 @@ fn explore_finds_the_run_that_a_rule_is_known_to_prevent() {
 #[test]
 fn explore_says_which_option_is_wrong_and_what_was_expected() {
     for (option, value, words) in [
-        ("--budget", "wonders=1", "--budget: expected a kind of surprise ("),
-        ("--offer", "dance", "--offer: expected "),
+        ("--budget", "wonders=1", "--budget: expected a kind of event ("),
+        ("--allow", "dance", "--allow: expected "),
         ("--silent", "alarm", "--silent: expected a timer ("),
         ("--goal", "leaders many", "--goal: expected a number, found “many”"),
         (
@@ -142,7 +142,7 @@ fn each_field_that_explore_prints_is_in_the_manual() {
     let outputs = [
         (0, &["spec_two_phase_commit", "--nodes", "5"][..]),
         (0, &["spec_paxos", "--nodes", "3", "--ballots", "2"]),
-        (1, &["primary_backup", "--hunt", "higher-view-only", "--memory"]),
+        (1, &["primary_backup", "--counterexample", "higher-view-only", "--memory"]),
         (1, &["gossip", "--property", "linearizable"]),
         (1, &["raft", "--nodes", "3", "--goal", "leaders 1", "--budget", "timers=1"]),
     ]
@@ -164,7 +164,7 @@ fn each_field_that_explore_prints_is_in_the_manual() {
 
 #[test]
 fn what_is_broken_where_a_search_begins_is_told_and_not_found_again() {
-    let hunt = ["explore", "raft", "--hunt", "vote-once-per-term", "--json"];
+    let hunt = ["explore", "raft", "--counterexample", "vote-once-per-term", "--json"];
     let run = json(&ends(1, &hunt, None));
     let text = run["scenario"].as_str();
     let on = ["explore", "-", "--budget", "timers=0"];

@@ -4,6 +4,7 @@
 mod command;
 mod commands;
 mod explore;
+mod glossary;
 mod histories;
 mod input;
 mod nodes;

@@ -43,7 +43,7 @@ fn a_trace_of_etcd_is_judged() {
     let two = Scratch::new("two.ndjson", (leader(1) + &leader(2)).as_bytes());
     assert!(
         ends(1, &["trace", two.path()], None)
-            .contains("= FAILED Election Safety is broken on line 2")
+            .contains("= FAILED Election Safety is violated on line 2")
     );
 }
 

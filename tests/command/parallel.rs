@@ -113,7 +113,7 @@ fn workers_count_what_one_thread_counts() {
 
 #[test]
 fn workers_find_a_run_as_short_as_one_thread_does() {
-    for result in agree("raft --hunt one-change-at-a-time", 1, &["depth", "length"]) {
+    for result in agree("raft --counterexample one-change-at-a-time", 1, &["depth", "length"]) {
         ends(0, &["run", "-"], result["scenario"].as_str());
     }
 }

@@ -202,7 +202,7 @@ impl Subject {
             play(&mut sim, 1);
             check_dead(&sim, &mut dead).unwrap();
         }
-        assert!(dead > least, "{dead} deliveries of dead messages were tried");
+        assert!(dead > least, "{dead} deliveries of obsolete messages were tried");
         sim
     }
 }

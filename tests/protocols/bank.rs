@@ -211,5 +211,5 @@ pub fn dead_messages_are_dead(subject: Subject, seeds: std::ops::RangeInclusive<
             check_dead(&sim, &mut dead).unwrap();
         }
     }
-    assert!(dead > 20, "{dead} deliveries of dead messages were tried");
+    assert!(dead > 20, "{dead} deliveries of obsolete messages were tried");
 }

@@ -254,7 +254,7 @@ fn delivering_a_dead_message_changes_nothing() {
             check_dead(&sim, &mut dead).unwrap();
         }
     }
-    assert!(dead > 100, "{dead} deliveries of dead messages were tried");
+    assert!(dead > 100, "{dead} deliveries of obsolete messages were tried");
 }
 
 const BY_HAND: &str = "clients 1\npace by-hand\nwithout pre-vote leader-stickiness\n";

@@ -25,6 +25,17 @@ fn verdict(source: &str) -> String {
 }
 
 #[test]
+fn allow_in_a_task_means_what_offer_does() {
+    let with = |line: &str| {
+        let task = original().replace("#: nodes 2\n", &format!("#: nodes 2\n{line}"));
+        verdict(&task.replace(RIGHT, "pass"))
+    };
+    assert_eq!(with("#: allow dance\n").replace("allow:", "offer:"), with("#: offer dance\n"));
+    assert_eq!(with("#: allow crash n1\n"), with("#: offer crash n1\n"));
+    assert!(with("#: allow dance\n").contains("allow: expected "));
+}
+
+#[test]
 fn a_handout_has_no_solution_and_every_answer_has_the_checksum_of_its_task() {
     assert!(!answered("pass").contains(RIGHT));
     let checksum = |source: &str| assignment::read(source).unwrap().checksum;
@@ -86,11 +97,11 @@ fn a_teacher_is_told_the_mistakes_of_a_task() {
         ("commands=3", "wonders=3", "line 32, column 1: expected a kind of surprise"),
         ("#: clients 0", "#: nodes 3", "line 31, column 1: expected “nodes” only once"),
         ("#: clients 0", "#: always pretty", "line 31, column 1: property: expected "),
-        ("highest = 0", "highest = 1", "broken at the start: No total"),
+        ("highest = 0", "highest = 1", "violated at the start: No total"),
         (
             "def add_up",
             "def on_start():\n  x = [][0]\ndef add_up",
-            "broken at the start: n1 failed",
+            "violated at the start: n1 failed",
         ),
     ] {
         let found = verdict(&original().replace(old, new));

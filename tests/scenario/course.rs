@@ -154,7 +154,7 @@ fn what_is_wrong_with_the_text_is_said_with_its_place() {
         (
             "at 3",
             "at 0",
-            "line 22, column 4: expected a moment after the one before, a whole number from 1",
+            "line 22, column 4: expected a step after the one before, a whole number from 1",
         ),
         ("at 3", "then 3", "line 22, column 1: expected title, about, scenario, at, say"),
         (
@@ -175,11 +175,11 @@ fn what_is_wrong_with_the_text_is_said_with_its_place() {
             "",
             "line 14, column 1: expected at least two choices",
         ),
-        ("at 3\n", "", "line 22, column 1: expected `at` and a moment before what is said of it"),
+        ("at 3\n", "", "line 22, column 1: expected `at` and a step before what is said of it"),
         (
             "at 3\nsay n1 leads.\nsay.zh n1 是领导者。\nexpect leader n1\n",
             "",
-            "line 14, column 1: expected `at` and the moment that answers",
+            "line 14, column 1: expected `at` and the step that answers",
         ),
         ("hint.zh 想一想。\n", "", "line 26, column 1: expected `hint.zh` in two, found none"),
         ("goal leader n1\n", "", "line 26, column 1: expected `goal` in two, found none"),
@@ -208,7 +208,7 @@ fn what_is_not_so_is_found_by_replay() {
             "raft/nothing",
             "line 4: one: there is no scenario “raft/nothing”",
         ),
-        ("at 3", "at 300", "line 22: one: there is no moment 300: the run has "),
+        ("at 3", "at 300", "line 22: one: there is no step 300: the run has "),
         ("expect leader n1", "expect leader n2", "line 22: one: expect leader n2: it is n1"),
         ("expect leader none", "expect luck", "line 10: one: expect luck: expected leader NODE"),
         ("if leader n1", "if leader n3", "line 14: one: no choice is right"),

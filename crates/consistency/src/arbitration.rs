@@ -18,7 +18,7 @@
 //! write is enough, so that nothing follows for the arbitration; a cas of which nobody knows the
 //! outcome comes after what it found, and it makes a value known once, so that such pairs have no
 //! circle. The items of a list, and texts that were appended, say in which order they were added:
-//! the arbitration is an order of these pairs, and there is none where they go round in a circle.
+//! the arbitration is an order of these pairs, and there is none where they form a cycle.
 //! Where a value came about in several ways, all are tried, within a bound.
 //!
 //! Transactions of several steps are left out: they see one set of updates for all their keys, which
@@ -313,7 +313,7 @@ impl Arbiter<'_> {
         if tries == 0 || self.is_partial {
             return Arbitrated::GaveUp("what was read may have come about in too many ways");
         }
-        // Readers are left out as long as the others still go round in a circle.
+        // Readers are left out as long as the others still form a cycle.
         let mut culprits = all;
         let mut size = culprits.len().div_ceil(2);
         while size > 0 {
@@ -357,7 +357,7 @@ impl Arbiter<'_> {
         None
     }
 
-    /// All updates in an order that keeps these pairs; `None` where they go round in a circle.
+    /// All updates in an order that keeps these pairs; `None` where they form a cycle.
     fn sorted(&self, mut pairs: Vec<(u32, u32)>) -> Option<Vec<u32>> {
         compact_sort::pairs(&mut pairs);
         pairs.dedup();

@@ -88,7 +88,7 @@ pub(super) struct Compiled {
 
 /// Why a history cannot be read as one of an object.
 const FOREIGN: &str = "an operation is not one of this type of object";
-const UNFIT: &str = "an answer does not belong to what was asked";
+const UNFIT: &str = "an answer does not match its request";
 const STRANGE: &str = "what a key holds at first is not of this type of object";
 
 /// A key, and of a store what it is the key of.

@@ -211,6 +211,6 @@ impl Check<'_> {
             let order = relation::sorted(count, &self.pairs);
             return Committed::Holds(order.iter().map(|op| self.record(*op)).collect());
         };
-        self.violated(&cycle, "each of these transactions depends on the others, in a circle")
+        self.violated(&cycle, "each of these transactions depends on the others, in a cycle")
     }
 }

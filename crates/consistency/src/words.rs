@@ -196,7 +196,7 @@ pub(super) fn sentence(
     }
     let told: Vec<String> = records.iter().map(|record| client(history, record)).collect();
     match (viewer, told.split_last()) {
-        (_, None) => "the causes of these operations go round in a circle.".to_owned(),
+        (_, None) => "the causes of these operations form a cycle.".to_owned(),
         (_, Some((only, []))) => worded!("nothing explains that {0}.", only),
         (None, Some((last, rest))) => {
             worded!("no order explains that {0} and {1}.", wording::listed(rest), last)

@@ -60,7 +60,7 @@ impl Program {
                 return problem(
                     spot,
                     format!(
-                        "expected at most {LIES_MAX} lies of at most {LIE_BYTES_MAX} bytes each"
+                        "expected at most {LIES_MAX} forged messages of at most {LIE_BYTES_MAX} bytes each"
                     ),
                 );
             }

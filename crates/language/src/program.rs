@@ -163,7 +163,7 @@ fn read(source: &str) -> Checked<Program> {
     if source.len() > SOURCE_BYTES_MAX {
         return problem(
             Spot { line: 1, column: 1 },
-            format!("a program has at most {SOURCE_BYTES_MAX} bytes"),
+            format!("a protocol has at most {SOURCE_BYTES_MAX} bytes"),
         );
     }
     // The first field of a node is its number.
@@ -263,7 +263,7 @@ fn read(source: &str) -> Checked<Program> {
     if uses.rules.len() > NAMES_MAX {
         return problem(
             Spot { line: 1, column: 1 },
-            format!("a program has at most {NAMES_MAX} rules"),
+            format!("a protocol has at most {NAMES_MAX} rules"),
         );
     }
     let mut initial =
@@ -521,7 +521,7 @@ impl Handlers {
 
 fn within(count: usize, what: &str, spot: Spot) -> Checked<()> {
     match count > NAMES_MAX {
-        true => problem(spot, format!("a program has at most {NAMES_MAX} {what}")),
+        true => problem(spot, format!("a protocol has at most {NAMES_MAX} {what}")),
         false => Ok(()),
     }
 }

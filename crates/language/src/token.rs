@@ -39,7 +39,7 @@ impl Token {
             Token::Line => "the end of the line".to_owned(),
             Token::Indent => "an indented line".to_owned(),
             Token::Dedent => "the end of the block".to_owned(),
-            Token::End => "the end of the text".to_owned(),
+            Token::End => "the end of the source code".to_owned(),
         }
     }
 }

@@ -118,7 +118,7 @@ pub struct NodesArguments {
     /// Print the address of the page without opening a browser.
     #[arg(long)]
     pub no_open: bool,
-    /// Run in real time: do not offer programs the host's simulated clock.
+    /// Run in real time: do not give programs the host's simulated clock.
     #[arg(long)]
     pub real_time: bool,
     /// Write all events as JSON lines, for the `trace` command.

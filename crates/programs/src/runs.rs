@@ -262,8 +262,8 @@ fn search(
             "holds": (undecided == 0).then_some(true) })
             .to_string()
         }
-        (false, 0) => format!("= held: {count} seeds broke nothing"),
-        _ => format!("= not decided: {undecided} of {count} seeds; the others broke nothing"),
+        (false, 0) => format!("= held: {count} seeds found no violation"),
+        _ => format!("= not decided: {undecided} of {count} seeds; the others found no violation"),
     });
     Ok(ending)
 }

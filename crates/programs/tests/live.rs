@@ -176,7 +176,7 @@ fn a_replay_with_the_hosts_clock_repeats_every_event() {
     }
     assert!(run.replay(0).iter().all(|event| event.kind != Kind::Differs));
     let refused = run.order(json!({ "do": "replay", "events": 1_000_000 })).unwrap_err();
-    assert!(refused.starts_with("expected a moment within the first "), "{refused}");
+    assert!(refused.starts_with("expected an event within the first "), "{refused}");
     assert_eq!(run.end().stop, None);
 }
 

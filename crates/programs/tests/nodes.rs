@@ -90,7 +90,7 @@ until reply c2
 fn correct_programs_hold() {
     holds(
         &played(settings(Workload::Echo, python("echo.py")), ""),
-        "answers repeat what was asked",
+        "answers repeat their requests",
     );
     holds(&played(settings(Workload::Echo, javascript("echo.mjs")), ""), "answers repeat");
     for command in [python("broadcast.py"), javascript("broadcast.mjs")] {

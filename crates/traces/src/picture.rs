@@ -61,7 +61,7 @@ fn words(event: &Event, said: Option<&Event>) -> Option<String> {
         Kind::Edit => format!("  edited to {}: {}", body(event), message()),
         Kind::Hold => "messages between nodes are held".to_owned(),
         Kind::Release => "messages between nodes arrive again".to_owned(),
-        Kind::Call => format!("{node} asks {}: {}", text(&event.to), body(event)),
+        Kind::Call => format!("{node} sends {} a request: {}", text(&event.to), body(event)),
         Kind::Return if event.body.is_none() => format!("{node} gives up: {why}"),
         Kind::Return => format!("{node} is told: {}", body(event)),
         Kind::Cut => sides("cut"),

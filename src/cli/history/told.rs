@@ -70,7 +70,7 @@ pub(super) fn facts(recorded: &Recorded, arguments: &HistoryArguments) -> String
     let failed = recorded.failed as usize;
     let idle = if recorded.is_idle() {
         format!(
-            "Nothing was judged: {} failed, and there were no others. ",
+            "Nothing was checked: {} failed, and there were no others. ",
             many(failed, "operation")
         )
     } else {

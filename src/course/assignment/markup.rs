@@ -8,10 +8,10 @@ use stdx::worded;
 /// Directives that become lines of the scenario's header.
 pub const OF_SCENARIO: [&str; 8] =
     ["task", "task.zh", "title", "title.zh", "nodes", "clients", "network", "set"];
-/// Directives that become options of each search.
-pub const OF_SEARCH: [&str; 3] = ["offer", "silent", "states"];
+/// Directives that become options of each search; `offer` is the released name of `allow`.
+pub const OF_SEARCH: [&str; 4] = ["allow", "offer", "silent", "states"];
 const OTHERS: [&str; 5] = ["budget", "always", "reach", "id", "checksum"];
-const REPEATABLE: [&str; 5] = ["set", "offer", "silent", "always", "reach"];
+const REPEATABLE: [&str; 6] = ["set", "allow", "offer", "silent", "always", "reach"];
 /// The most directives. Each may cost a search, which begins when a link is opened.
 const DIRECTIVES_MAX: usize = 40;
 

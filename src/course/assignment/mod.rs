@@ -117,7 +117,7 @@ fn scenario(markup: &Markup<'_>, source: &str, task_line: u32) -> Parsed<(String
     let timeline = Timeline::open(scenario).or_else(|why| error(task_line, why.to_string()))?;
     // A search reports only the violations that come after its first state.
     match timeline.world().violations().first() {
-        Some(violation) => error(task_line, worded!("broken at the start: {0}", violation.why)),
+        Some(violation) => error(task_line, worded!("violated at the start: {0}", violation.why)),
         None => Ok((whole, timeline)),
     }
 }

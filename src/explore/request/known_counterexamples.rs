@@ -131,7 +131,7 @@ fn read(table: &str) -> Result<Vec<Hunt<'_>>, String> {
             continue;
         }
         let hunt = Hunt::parse(line, is_larger);
-        hunts.push(hunt.map_err(|expected| format!("hunts, line {number}: {expected}"))?);
+        hunts.push(hunt.map_err(|expected| format!("known counterexamples, line {number}: {expected}"))?);
     }
     Ok(hunts)
 }
@@ -157,10 +157,10 @@ mod tests {
     #[test]
     fn an_error_says_which_line_and_what_was_expected() {
         for (table, words) in [
-            ("\npaxos | a", "hunts, line 2: expected six columns, found 2"),
+            ("\npaxos | a", "known counterexamples, line 2: expected six columns, found 2"),
             (
                 "paxos | a | nodes 3 | timely | b | many",
-                "hunts, line 1: expected a number of actions, found “many”",
+                "known counterexamples, line 1: expected a number of actions, found “many”",
             ),
         ] {
             assert_eq!(read(table).unwrap_err(), words);

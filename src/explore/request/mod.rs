@@ -1,14 +1,15 @@
 //! A person's request for an exploration, in words: the command line's options and the page's fields are
 //! the same lines, read by the same code.
 //!
-//! One option a line, its value behind it: `budget timers=3,crashes=1`, `offer put x 1`,
-//! `offer command n1 add-server n4`, `silent election`, `ask-leaders`, `timely`, `wait 1000`,
+//! One option a line, its value behind it: `budget timers=3,crashes=1`, `allow put x 1`,
+//! `allow command n1 add-server n4`, `silent election`, `ask-leaders`, `drop-stale`, `wait 1000`,
 //! `goal leaders 2`, `property linearizable`, `no equal`, `reduce symmetry`, `search deepening`, `seed 7`,
 //! `depth 20`, `states 100000`. What is not said is as [`Plan::usual`], [`Way`] and [`Limits`] have it.
+//! `offer`, `timely` and `no dead` are the released names of `allow`, `drop-stale` and `no obsolete`.
 //!
-//! Each offer happens once. It is either an operation, which some client may call, or an action as a
-//! scenario writes it (`timeout n1 election`, `crash n1 n2`, `command n1 add-server n4`): of its kind of
-//! surprise nothing happens then but what is on offer.
+//! What is allowed happens once. It is either an operation, which some client may call, or an action as a
+//! scenario writes it (`timeout n1 election`, `crash n1 n2`, `command n1 add-server n4`), which excludes
+//! all other events of its kind.
 
 mod known_counterexamples;
 pub(super) mod liveness;
@@ -84,8 +85,8 @@ impl Request {
             "budget" => Budget::parse(value)
                 .map(|budget| plan.budget = budget)
                 .map_err(|expected| worded!("expected {0}", expected)),
-            "offer" if begins_as_act(value) => add_acts(plan, scenario, value),
-            "offer" => {
+            "allow" | "offer" if begins_as_act(value) => add_acts(plan, scenario, value),
+            "allow" | "offer" => {
                 if std::mem::take(&mut self.offers_are_usual) {
                     plan.offers.clear();
                 }
@@ -96,7 +97,7 @@ impl Request {
                 plan.asks_leaders = true;
                 Ok(())
             }
-            "timely" => {
+            "drop-stale" | "timely" => {
                 plan.is_timely = true;
                 Ok(())
             }
@@ -113,7 +114,10 @@ impl Request {
                     *switch = option == "reduce";
                     Ok(())
                 }
-                None => Err(unknown("a reduction", &Reductions::NAMES, value)),
+                None => {
+let names = Reductions::NAMES.map(|name| if name == "dead" { "obsolete" } else { name });
+Err(unknown("a reduction", &names, value))
+}
             },
             "search" => match Strategy::of_word(value) {
                 Some(strategy) => {
@@ -133,11 +137,7 @@ impl Request {
 
 /// The options.
 const OPTIONS: [&str; 14] = [
-    "budget",
-    "offer",
-    "silent",
-    "ask-leaders",
-    "timely",
+    "budget", "allow", "silent", "ask-leaders", "drop-stale",
     "wait",
     "goal",
     "property",
@@ -308,7 +308,7 @@ mod tests {
     #[test]
     fn an_error_says_which_option_and_what_was_expected() {
         for (line, words) in [
-            ("budget wonders=1", "budget: expected a kind of surprise ("),
+            ("budget wonders=1", "budget: expected a kind of event ("),
             ("offer dance", "offer: expected "),
             ("silent alarm", "silent: expected a timer (election"),
             ("wait long", "wait: expected milliseconds, found “long”"),
@@ -316,7 +316,7 @@ mod tests {
             ("goal luck", "goal: "),
             (
                 "no luck",
-                "no: expected a reduction (dead, idle, equal, clients, prompt, symmetry, values), \
+                "no: expected a reduction (obsolete, idle, equal, clients, prompt, symmetry, values), \
                  found “luck”",
             ),
             ("depth -1", "depth: expected a number, found “-1”"),

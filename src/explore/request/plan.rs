@@ -98,7 +98,7 @@ impl Reductions {
     /// The switch of that name.
     pub fn switch(&mut self, name: &str) -> Option<&mut bool> {
         match name {
-            "dead" => Some(&mut self.dead),
+            "obsolete" | "dead" => Some(&mut self.dead),
             "idle" => Some(&mut self.idle),
             "equal" => Some(&mut self.equal),
             "clients" => Some(&mut self.clients),

@@ -79,8 +79,7 @@ static SHEET: Sheet = Sheet {
     id: "abd",
     title: "ABD register",
     source: "Attiya, Bar-Noy & Dolev 1995; many writers: Lynch & Shvartsman 1997",
-    guarantee: "Linearizable reads and writes of a register; a client is answered as long as the node \
-                that it asks first reaches a majority.",
+    guarantee: "Linearizable reads and writes of a register; a client is answered as long as the node that gets its request first reaches a majority.",
     period: "counter",
     nodes_default: 3,
     nodes_range: (2, 9),

@@ -60,7 +60,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "reads-are-current",
         source: "Paxos Made Moderately Complex",
-        text: "An answer reflects everything acknowledged before the question was asked.",
+        text: "An answer reflects everything acknowledged before the request was sent.",
     },
     Invariant {
         id: "exactly-once",
@@ -367,8 +367,7 @@ fn check_reads(cluster: &Cluster<'_, MultiPaxos>, id: NodeId, report: Report<'_>
         report(
             READS_ARE_CURRENT,
             phrase!(
-                "{0} answers client {1} from slot {2}, but slot {3} had been acknowledged before \
-                 the question was asked.",
+                "{0} answers client {1} from slot {2}, but slot {3} had been acknowledged before the request was sent.",
                 id,
                 client,
                 as_of,

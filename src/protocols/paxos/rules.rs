@@ -46,7 +46,7 @@ rules! {
         without "Two proposers propose two values under one ballot, and acceptors cannot tell."
         protects ["one-value-per-ballot", "one-value-chosen", "chosen-is-on-disks"];
     10 ONE_VALUE_PER_BALLOT "one-value-per-ballot" "Paxos Made Simple §2.2, phase 2 (a)"
-        "A proposer proposes one value in a ballot, whatever clients ask meanwhile."
+        "A proposer proposes one value in a ballot, whatever clients request meanwhile."
         without "Two values get accepted in one ballot, and each by a majority."
         protects ["one-value-per-ballot", "one-value-chosen", "chosen-is-on-disks"];
     11 PROPOSE_ONLY_WHAT_WAS_ASKED "propose-only-what-was-asked" "Paxos Made Simple §2.1"

@@ -46,8 +46,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "acknowledged-survives",
         source: "AD; GS",
-        text: "What a client was told is in the history of every later primary, as far as the \
-               synchrony promises.",
+        text: "What a client was told is in the history of every later primary, as far as the synchrony guarantees.",
     },
     Invariant {
         id: "acknowledged-is-on-backups",
@@ -68,8 +67,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "reads-are-current",
         source: "this playground",
-        text: "In synchronous mode a primary's answer lacks nothing that anyone was told before \
-               the question was asked.",
+        text: "In synchronous mode a primary's answer lacks nothing that anyone was told before the request was sent.",
     },
     Invariant {
         id: "backup-reads-are-bounded",
@@ -262,8 +260,7 @@ fn check_answers(
             report(
                 READS_ARE_CURRENT,
                 phrase!(
-                    "{0} answers {1} as of place {2} in view {3}, but place {4} had been told to \
-                     someone before {5} asked.",
+                    "{0} answers {1} as of place {2} in view {3}, but place {4} had been told to someone before {5} sent its request.",
                     id,
                     client,
                     as_of,

@@ -106,7 +106,7 @@ static SHEET: Sheet = Sheet {
     id: "primary_backup",
     title: "Primary-backup",
     source: "Alsberg & Day 1976; Budhiraja, Marzullo, Schneider & Toueg 1993; Guerraoui & Schiper 1997",
-    guarantee: "Linearizable when synchronous and the primary is asked: an answered write is on every \
+    guarantee: "Linearizable when synchronous and requests go to the primary: an answered write is on every \
                 server of the view, be it down to one; a backup's answer may be stale.",
     period: "view",
     nodes_default: 4,

@@ -32,8 +32,7 @@ pub const INVARIANTS: &[Invariant] = &[
         id: "reads-see-completed-puts",
         source: "Gifford 1979",
         text: "A read, a put's own included, that begins after a put was answered finds that put's \
-               version or one that supersedes it. This needs R + W > N. Sloppy quorums do not \
-               promise it, and are not checked.",
+               version or one that supersedes it. This needs R + W > N. Sloppy quorums do not guarantee it, and are not checked.",
     },
     Invariant {
         id: "durable-acknowledged",
@@ -46,7 +45,7 @@ pub const INVARIANTS: &[Invariant] = &[
         id: "siblings-preserved",
         source: "Dynamo §4.4",
         text: "With version vectors, a replica gives a version up only for one whose coordinator \
-               knew of it: no put is overwritten by a concurrent one. Timestamps promise no such \
+               knew of it: no put is overwritten by a concurrent one. Timestamps guarantee no such \
                thing.",
     },
     Invariant {

@@ -72,8 +72,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "reads-are-current",
         source: "Raft §8",
-        text: "An answer comes from no earlier place in the log than was acknowledged before the \
-               question was asked.",
+        text: "An answer comes from no earlier place in the log than was acknowledged before the request was sent.",
     },
     Invariant {
         id: "exactly-once",
@@ -420,7 +419,7 @@ fn check_reads(cluster: &Cluster<'_, Raft>, id: NodeId, report: Report<'_>) {
             READS_ARE_CURRENT,
             phrase!(
                 "{0} answers client {1} from place {2} of the log, but place {3} had been \
-                 acknowledged before the question was asked.",
+                 acknowledged before the request was sent.",
                 id,
                 client,
                 as_of,

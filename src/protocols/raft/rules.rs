@@ -134,7 +134,7 @@ rules! {
         without "It answers from whatever it has, and a client reads what was overwritten long ago."
         protects ["reads-are-current"];
     32 EXECUTE_BEFORE_READING "execute-before-reading" "dissertation §6.4"
-        "A node answers a read only when it has executed all that was committed when the read was asked."
+        "A node answers a read only when it has executed all that was committed when the read was sent."
         without "A follower knows how far the log is committed, and answers from before."
         protects ["reads-are-current"];
 }
@@ -173,7 +173,7 @@ settings! {
     9 HEARTBEATS "heartbeats" 0 SettingRange::Choice(&["with-entries", "empty"]),
         "What heartbeats carry: the entries that a follower lacks, or none, as in the paper.";
     10 READS_AT "reads-at" 0 SettingRange::Choice(&["leader", "any-node"]),
-        "Who answers reads: the leader, or any node that is asked, followers and learners too.";
+        "Who answers reads: the leader, or any node that gets one, followers and learners too.";
 }
 
 #[cfg(test)]

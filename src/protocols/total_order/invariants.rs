@@ -67,7 +67,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "reads-are-current",
         source: "Schneider, agreement and order",
-        text: "An answer reflects everything acknowledged before the question was asked.",
+        text: "An answer reflects everything acknowledged before the request was sent.",
     },
     Invariant {
         id: "exactly-once",
@@ -357,7 +357,7 @@ fn check_reads(cluster: &Cluster<'_, TotalOrder>, id: NodeId, report: Report<'_>
             READS_ARE_CURRENT,
             phrase!(
                 "{0} answers client {1} as of number {2}, but number {3} had been acknowledged \
-                 before the question was asked.",
+                 before the request was sent.",
                 id,
                 client,
                 as_of,

@@ -101,12 +101,12 @@ static SHEET: Sheet = Sheet {
     commands: &[
         CommandKind {
             name: "commit",
-            text: "An operator commits by hand the oldest transaction that this shard and that node take \
+            text: "An operator manually commits the oldest transaction that this shard and that node take \
                    part in, and that this shard is in doubt about.",
         },
         CommandKind {
             name: "abort",
-            text: "An operator aborts by hand the oldest transaction that this shard and that node take part \
+            text: "An operator manually aborts the oldest transaction that this shard and that node take part \
                    in, and that this shard is in doubt about.",
         },
     ],

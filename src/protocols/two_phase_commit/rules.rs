@@ -43,7 +43,7 @@ rules! {
         protects ["ids-unique", "atomic-commitment", "commit-needs-every-yes"];
     9 ONE_TRANSACTION_PER_REQUEST "one-transaction-per-request" "this playground; compare Raft §8"
         "A request that was answered is answered alike when it is repeated, not carried out again."
-        without "The answer is lost, the client asks again, and the money moves twice."
+        without "The answer is lost, the client retries, and the money moves twice."
         protects ["exactly-once"];
     10 COOPERATIVE_TERMINATION "cooperative-termination" "BHG §7.4"
         "A participant in doubt also asks the others; one that has not voted aborts at once."

@@ -348,7 +348,7 @@ impl Protocol for Written {
         let code = code_of(empty).ok_or_else(|| "a protocol that can be read".to_owned())?;
         let state = code.program.disk_with(&words.join(" "));
         let state = state.map_err(|problem| {
-            format!("values as in the text's “disk(…)”, such as `term = 3`: {}", problem.text)
+            format!("values as in the protocol's “disk(…)”, such as `term = 3`: {}", problem.text)
         })?;
         Ok(Disk { code: Some(code), state: Some(Arc::new(state)), is_liar: false })
     }

@@ -62,7 +62,7 @@ pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
                 let near = perhaps(name, names);
                 let names = names.join(", ");
                 let message = near.after(worded!(
-                    "there is no text “{0}”; expected one of: {1}",
+                    "there is no example “{0}”; expected one of: {1}",
                     name,
                     names
                 ));

@@ -26,7 +26,7 @@ const NO_FAILURE: Invariant =
 /// The sheet before any text has been read.
 pub static EMPTY: Sheet = Sheet {
     id: ID,
-    title: "Protocols written as text",
+    title: "User-defined protocols",
     source: "",
     guarantee: "",
     period: "",
@@ -50,8 +50,8 @@ pub fn of(
 ) -> &'static Sheet {
     let about = program.about.as_deref().map(one_line).unwrap_or_default();
     let guarantee = match promised {
-        Some(model) => format!("{} as long as all rules hold, says its text.", model.info().title),
-        None => "It promises nothing to clients, so its invariants are all that is checked.".into(),
+        Some(model) => format!("{} as long as all rules hold, says its source code.", model.info().title),
+        None => "It guarantees nothing to clients, so its invariants are all that is checked.".into(),
     };
     let lists = Lists {
         messages: program.messages.iter().map(|kind| message(kind, source)).collect(),

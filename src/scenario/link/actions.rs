@@ -104,13 +104,13 @@ pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) ->
             }
             Input::client => inputs.client = client(reader)?,
             Input::asked => {
-                let node = reader.number("the node asked", u64::from(NODES_MAX))?;
+                let node = reader.number("the request's receiver", u64::from(NODES_MAX))?;
                 inputs.asked = node.checked_sub(1).map(|node| NodeId(node as u16));
             }
             Input::operation => inputs.operation = read_operation(reader, operation)?,
             Input::command => inputs.command = reader.place("the command", sheet.commands)?,
             Input::argument => inputs.argument = node(reader)?,
-            Input::claim => inputs.claim = reader.text("the lie", WORDS_BYTES_MAX)?.into(),
+            Input::claim => inputs.claim = reader.text("the forged message", WORDS_BYTES_MAX)?.into(),
         }
     }
     Ok(form.action(inputs))

@@ -270,7 +270,7 @@ pub(super) fn read(bytes: &[u8]) -> Read<Link> {
         });
     }
     if has(BUDGET) {
-        let count = reader.count("the number of kinds of surprise", Budget::words().count())?;
+        let count = reader.count("the number of kinds of event", Budget::words().count())?;
         scenario.budget = Some(Budget::of_numbers(reader.bytes("the budget", count)?));
     }
     if has(RULES_OFF_AT) {
@@ -293,9 +293,9 @@ fn read_definition(reader: &mut Reader<'_>, protocol: u8) -> Read<Option<Definit
         return Ok(None);
     }
     let version = reader.number32("the version of the protocol's language", u32::MAX)?;
-    let text = reader.lines("the protocol's text", TEXT_BYTES_MAX)?;
+    let text = reader.lines("the protocol's source code", TEXT_BYTES_MAX)?;
     let read = entry.define(Source::Text(text, version)).transpose();
-    read.map_err(|fault| format!("the protocol's text, {fault}"))
+    read.map_err(|fault| format!("the protocol's source code, {fault}"))
 }
 
 fn write_words(out: &mut Writer, words: &Words) {

@@ -147,11 +147,11 @@ fn read_step(reader: &mut Reader<'_>, sheet: &Sheet, last_at_ms: &mut u64) -> Re
         RUN => Step::Run(reader.number32("its span", SPAN_MS_MAX)?),
         AT_LATER => {
             let room_ms = CLOCK_MS_MAX - *last_at_ms;
-            *last_at_ms += reader.number("the time since the last moment", room_ms)?;
+            *last_at_ms += reader.number("the time since the last step", room_ms)?;
             Step::At(*last_at_ms)
         }
         AT_EARLIER => {
-            *last_at_ms = reader.number("its moment", CLOCK_MS_MAX)?;
+            *last_at_ms = reader.number("its time", CLOCK_MS_MAX)?;
             Step::At(*last_at_ms)
         }
         STEPS => Step::Steps(reader.number32("its count", STEP_ACTIONS_MAX)?),

@@ -169,7 +169,7 @@ impl Line<'_> {
 
     fn record(&self, client: u32) -> Result<Record, FileError> {
         let Some(call) = self.number("call")? else {
-            return Err(self.wrong("the moment of the call as call", "an operation without it"));
+            return Err(self.wrong("the time of the call as call", "an operation without it"));
         };
         let returned = self.number("return")?;
         if returned.is_some_and(|returned| returned < call) {

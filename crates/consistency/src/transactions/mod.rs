@@ -279,7 +279,7 @@ impl<'a> Transactions<'a> {
                         Ok(graph.circle(ANTI, reads, (&inner, split), &mut sure).map(circle))
                     }
                     Err(()) => {
-                        Err("there are too many dependencies to look for a circle of this kind")
+                        Err("there are too many dependencies to look for a cycle of this kind")
                     }
                 };
             }
@@ -301,7 +301,7 @@ impl<'a> Transactions<'a> {
         match graph.comes_back(all.kinds, updates, &leavers, &mut sure) {
             Ok(None) => Ok(None),
             Ok(Some(reader)) => Ok(graph.around(reader, updates).map(circle)),
-            Err(()) => Err("there are too many dependencies to look for a circle of this kind"),
+            Err(()) => Err("there are too many dependencies to look for a cycle of this kind"),
         }
     }
 

@@ -73,7 +73,7 @@ impl Transactions<'_> {
         // Another order may have a milder circle, so only what was proved of all orders is excluded.
         finding.excludes.retain(|level| level.base == base || level.base >= Base::RepeatableRead);
         finding.explanation =
-            worded!("{0} Every other order of these writes has a circle too.", finding.explanation);
+            worded!("{0} Every other order of these writes has a cycle too.", finding.explanation);
         Some(finding)
     }
 

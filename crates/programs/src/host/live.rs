@@ -262,7 +262,7 @@ impl Host<'_> {
             Deed::Pace => {
                 let pace = order.times.filter(|times| (0.0..=PACE_MAX).contains(times));
                 let pace = pace
-                    .ok_or_else(|| Stop::Input(format!("expected a pace from 0 to {PACE_MAX}")))?;
+                    .ok_or_else(|| Stop::Input(format!("expected a speed from 0 to {PACE_MAX}")))?;
                 if !matches!(self.clock, Clock::Host(_)) {
                     let why = "these programs have clocks of their own, which nobody can slow down";
                     return Err(Stop::Input(why.to_owned()));

@@ -125,7 +125,7 @@ impl Host<'_> {
         let most = self.events.min(self.replayable);
         let events = events
             .filter(|events| *events <= most)
-            .ok_or_else(|| format!("expected a moment within the first {most} events"))?;
+            .ok_or_else(|| format!("expected an event within the first {most} events"))?;
         let mut before = self.journal.take().unwrap_or_default();
         let mut end = before.partition_point(|entry| entry.events < events);
         if matches!(self.clock, Clock::Host(_)) {

@@ -210,7 +210,7 @@ impl Workload {
     /// That no consistency model speaks of this workload.
     pub fn history(self, operations: &[Operation]) -> Result<String, String> {
         judged::written(self, operations).ok_or_else(|| {
-            format!("--history: {} has no history that `history` judges", self.name())
+            format!("--history: {} has no history that `history` checks", self.name())
         })
     }
 

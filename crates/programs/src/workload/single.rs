@@ -14,14 +14,14 @@ pub(super) fn echo(operations: &[Operation]) -> Verdict {
         .map(|(one, answer)| {
             let (asked, told) = (one.request["echo"].to_string(), answer.field("echo").to_string());
             format!(
-                "{} asked {} to echo {} and was told {}.",
+                "{} sent {} a request to echo {} and got {}.",
                 one.client,
                 one.node,
                 shortened(&asked),
                 shortened(&told)
             )
         });
-    Verdict::of(wrong.collect(), format!("all {} answers repeat what was asked", answered.count()))
+    Verdict::of(wrong.collect(), format!("all {} answers repeat their requests", answered.count()))
 }
 
 /// No id is given twice.

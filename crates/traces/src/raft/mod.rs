@@ -93,26 +93,26 @@ impl Violation {
         let (key, template) = match self.property {
             Property::ElectionSafety => (
                 "election-safety",
-                "Election Safety is broken on line {line}: nodes {other} and {node} both lead term {term}.",
+                "Election Safety is violated on line {line}: nodes {other} and {node} both lead term {term}.",
             ),
             Property::LeaderAppendOnly => (
                 "leader-append-only",
-                "Leader Append-Only is broken on line {line}: node {node} leads term {term}, and has removed \
+                "Leader Append-Only is violated on line {line}: node {node} leads term {term}, and has removed \
                  or replaced its entry {index}.",
             ),
             Property::LogMatching => (
                 "log-matching",
-                "Log Matching is broken on line {line}: node {node} shares an entry with the leader of term \
+                "Log Matching is violated on line {line}: node {node} shares an entry with the leader of term \
                  {term}, but their logs differ before it, at entry {index}.",
             ),
             Property::LeaderCompleteness => (
                 "leader-completeness",
-                "Leader Completeness is broken on line {line}: node {node} leads term {term} without entry \
+                "Leader Completeness is violated on line {line}: node {node} leads term {term} without entry \
                  {index}, which was committed in an earlier term.",
             ),
             Property::StateMachineSafety => (
                 "state-machine-safety",
-                "State Machine Safety is broken on line {line}: node {node} commits an entry at index \
+                "State Machine Safety is violated on line {line}: node {node} commits an entry at index \
                  {index}, where a different one was committed.",
             ),
         };
@@ -276,7 +276,7 @@ impl Checker {
         let (leaders, known) = (self.leaders.len(), self.committed.count());
         Event { holds: Some(true), ..Event::new(0.0, Kind::Verdict) }.saying(
             "figure-3",
-            "This trace breaks none of the five properties of Raft's figure 3. Terms with a leader: \
+            "This trace violates none of the five properties of Raft's figure 3. Terms with a leader: \
              {leaders}. Committed entries: {committed}, of which {known} could be compared by their terms.",
             &[("leaders", &leaders), ("committed", &committed), ("known", &known)],
         )

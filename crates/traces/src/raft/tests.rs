@@ -210,6 +210,6 @@ fn a_mistake_against_each_property_is_found_and_named() {
         });
         let found = violations.find(|found| found.property == property).expect(words);
         let text = found.verdict(7).text.unwrap();
-        assert!(text.starts_with(&format!("{words} is broken on line 7")) && !text.contains('{'));
+        assert!(text.starts_with(&format!("{words} is violated on line 7")) && !text.contains('{'));
     }
 }

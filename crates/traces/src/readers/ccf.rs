@@ -105,7 +105,7 @@ pub(super) fn read(text: &str) -> Result<Trace, String> {
     }
     let verdict = Event { holds: Some(true), ..Event::new(0.0, Kind::Verdict) }.saying(
         "elections",
-        "No term has two leaders (elections won: {count}). The logs of CCF are not judged.",
+        "No term has two leaders (elections won: {count}). The logs of CCF are not checked.",
         &[("count", &leaders.len())],
     );
     Ok(merged.with_verdict(verdict, None))

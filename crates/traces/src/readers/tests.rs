@@ -42,7 +42,7 @@ fn etcd_messages_are_matched_though_clocks_differ() {
     assert_eq!(lines[..2], ["arrives: 1 -> 2 MsgVote", lost]);
     assert!(lines[2].contains("breaks none of the five properties"), "{lines:?}");
     text += &etcd(5.0, "BecomeLeader", "3", "StateLeader", None);
-    let broken = "= Election Safety is broken on line 6: nodes 1 and 3 both lead term 2.";
+    let broken = "= Election Safety is violated on line 6: nodes 1 and 3 both lead term 2.";
     assert_eq!(told(&text, None)[2], broken);
     let error = read(&text.replace("\"log\":0,", ""), None).unwrap_err();
     assert!(error.starts_with("line 2: expected an event of etcd/raft: missing field `log`"));
@@ -80,7 +80,7 @@ fn ccf_is_read_with_old_and_new_names() {
     ];
     for step in [&old as &dyn Fn(&str, &str) -> Value, &new] {
         let lines = steps.map(|(function, id)| json!({ "msg": step(function, id) }).to_string());
-        let broken = "= Election Safety is broken on line 4: nodes 0 and 1 both lead term 3.";
+        let broken = "= Election Safety is violated on line 4: nodes 0 and 1 both lead term 3.";
         assert_eq!(told(&lines.join("\n"), None), ["arrives: 0 -> 1 request_vote", broken]);
         assert!(told(&lines[..3].join("\n"), None)[1].starts_with("= No term has two leaders"));
     }

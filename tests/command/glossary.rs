@@ -1,0 +1,193 @@
+//! What users read uses the field's terms, and the names of earlier versions stay valid beside them.
+
+use std::fs;
+use std::path::Path;
+
+use crate::command::{complains, ends, json};
+
+/// Retired words, and what to write instead. A word that ends in `*` stands for all that begin like it.
+const RETIRED: &[(&str, &str)] = &[
+    ("surprise*", "event, or fault"),
+    ("promis*", "guarantee or invariant; a promise is Paxos's message"),
+    ("circle*", "cycle"),
+    ("judg*", "check"),
+    ("hunt*", "known counterexample"),
+    ("liar*", "Byzantine node"),
+    ("lying", "Byzantine"),
+    ("protocol's text", "source code"),
+    ("protocol text", "source code"),
+    ("written protocol*", "user-defined protocol"),
+    ("dead message*", "obsolete message"),
+    ("on offer", "allowed"),
+    ("timely", "drop stale messages"),
+    ("client asks", "sends a request"),
+    ("clients ask", "send requests"),
+    ("by hand", "manual"),
+    ("defect*", "internal error"),
+    ("current moment", "step, or time"),
+    ("present moment", "step, or time"),
+    ("this moment", "step, or time"),
+    ("shipped", "built-in"),
+    ("preset*", "built-in"),
+];
+
+/// A retired word is right in a text whose path or content has one of these.
+const EXCEPTIONS: &[(&str, &[&str])] = &[
+    // Paxos's message, also where Paxos Commit sends it.
+    ("promis*", &["paxos", "acceptor", "ballot", "a promise is on the disk"]),
+    // A gloss beside the term. The role `liar` and the examples' comments are part of scenarios and links.
+    ("liar*", &["byzantine", "among liars", "a liar is in both"]),
+    ("lying", &["a lying commander", "a lying leader gets", "a lying leader replaces"]),
+    // The library for parallel searches, and the adjective in its usual meaning.
+    ("timely", &["dataflow", "timely's", "leaves out timely", "timely, reliable"]),
+];
+
+fn has(text: &str, word: &str) -> bool {
+    let (stem, is_prefix) = word.strip_suffix('*').map_or((word, false), |stem| (stem, true));
+    let is_letter = |c: char| c.is_ascii_alphanumeric() || "-_/".contains(c);
+    text.match_indices(stem).any(|(at, _)| {
+        !text[..at].ends_with(is_letter)
+            && (is_prefix || !text[at + stem.len()..].starts_with(is_letter))
+    })
+}
+
+/// The retired words of a text. Code in backticks and `{placeholders}` are names, not words.
+fn retired_in(place: &str, text: &str) -> Vec<String> {
+    let prose: String = text.split('`').step_by(2).collect();
+    let prose: String = prose.split(['{', '}']).step_by(2).collect();
+    let prose = prose.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase();
+    let context = format!("{place} {}", text.to_lowercase());
+    let is_excepted = |word: &str| {
+        let contexts = EXCEPTIONS.iter().filter(|(excepted, _)| *excepted == word);
+        contexts.flat_map(|(_, contexts)| *contexts).any(|known| context.contains(known))
+    };
+    (RETIRED.iter())
+        .filter(|(word, _)| has(&prose, word) && !is_excepted(word))
+        .map(|(word, term)| format!("{place}: for “{word}” write {term}: {}", text.trim()))
+        .collect()
+}
+
+/// Fails on a retired word in the texts that `texts_of` finds in the files below these paths.
+fn check_files(paths: &[&str], ending: &str, texts_of: fn(&str) -> Vec<&str>) {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let mut pending: Vec<_> = paths.iter().map(|path| root.join(path)).collect();
+    let (mut wrong, mut count) = (Vec::new(), 0);
+    while let Some(path) = pending.pop() {
+        let place = path.strip_prefix(root).unwrap().to_string_lossy().into_owned();
+        assert!(path.exists(), "there is no {place}");
+        if path.is_dir() {
+            pending.extend(fs::read_dir(&path).unwrap().map(|entry| entry.unwrap().path()));
+        } else if place.ends_with(ending) {
+            for text in texts_of(&fs::read_to_string(&path).unwrap()) {
+                count += 1;
+                wrong.extend(retired_in(&place, text));
+            }
+        }
+    }
+    assert!(count > 100, "only {count} texts in {paths:?}");
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+/// The string literals of several words in Rust, JavaScript or JSON. A single word is a key or a name.
+fn phrases(source: &str) -> Vec<&str> {
+    let code = source.split("#[cfg(test)]\nmod tests").next().unwrap_or(source);
+    (code.lines())
+        .filter(|line| !line.trim_start().starts_with("//") && !line.contains("<circle"))
+        .flat_map(|line| line.split('"').skip(1).step_by(2))
+        .filter(|literal| literal.trim().contains(' '))
+        .collect()
+}
+
+#[test]
+fn the_lint_finds_a_retired_word_and_passes_names_and_exceptions() {
+    assert_eq!(retired_in("", "Surprises, at most: a broken promise").len(), 2);
+    assert_eq!(retired_in("", "a written\n  protocol").len(), 1);
+    assert_eq!(retired_in("", "`--hunt` {judged}: an acceptor promises, manually"), [""; 0]);
+}
+
+#[test]
+fn the_page_uses_no_retired_word() {
+    // The last literal of a line is the value, also where that is one word.
+    check_files(&["www/locale"], ".js", |source| {
+        let entries = source.lines().filter(|line| line.ends_with("\","));
+        entries.filter_map(|line| line.rsplit('"').nth(1)).collect()
+    });
+}
+
+#[test]
+fn messages_use_no_retired_word() {
+    check_files(&["src", "crates"], ".rs", phrases);
+}
+
+#[test]
+fn scenarios_and_lessons_use_no_retired_word() {
+    check_files(&["scenarios", "course"], ".txt", |text| {
+        let keywords = ["title ", "about ", "note ", "say ", "ask ", "choice ", "hint "];
+        text.lines().filter(|line| keywords.iter().any(|word| line.starts_with(word))).collect()
+    });
+}
+
+#[test]
+fn the_manual_uses_no_retired_word() {
+    let paths = ["README.md", "CHANGELOG.md", "docs", "crates", "xtask/npm", "benches/README.md"];
+    check_files(&paths, ".md", |text| {
+        let prose = text.split("```").step_by(2).flat_map(|part| part.split("\n\n"));
+        prose.flat_map(|block| block.split("\n|")).flat_map(|block| block.split("\n- ")).collect()
+    });
+}
+
+#[test]
+fn the_help_uses_no_retired_word() {
+    let help = ends(0, &["--help"], None);
+    let listed = help.split("Commands:\n").nth(1).unwrap().lines();
+    let commands: Vec<&str> = listed.map_while(|line| line.split_whitespace().next()).collect();
+    assert!(commands.contains(&"explore"), "{commands:?}");
+    let mut wrong = retired_in("--help", &help);
+    for command in commands {
+        let help = ends(0, &["help", command], None);
+        wrong.extend(help.lines().flat_map(|line| retired_in(command, line)));
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+/// The states and steps that a search counts.
+fn counts(code: i32, arguments: &[&str], input: Option<&str>) -> [serde_json::Value; 4] {
+    let result = json(&ends(code, &[&["explore", "--json"], arguments].concat(), input));
+    ["distinct", "generated", "pruned", "budget"].map(|name| result[name].clone())
+}
+
+#[test]
+fn a_released_option_searches_as_its_new_name_does() {
+    let raft = ["raft", "--nodes", "3", "--clients", "0", "--budget", "timers=2"];
+    let raft = [&raft[..], &["--without", "pre-vote", "--silent", "heartbeat"]].concat();
+    let with = |more: &[&str]| counts(0, &[&raft[..], more].concat(), None);
+    let usual = with(&[]);
+    for (new, released) in [
+        (&["--allow", "timeout n1 election"][..], &["--offer", "timeout n1 election"][..]),
+        (&["--drop-stale"], &["--timely"]),
+        (&["--no", "obsolete"], &["--no", "dead"]),
+    ] {
+        let counted = with(new);
+        assert_eq!(counted, with(released), "{new:?}");
+        assert_ne!(counted, usual, "{new:?} changes nothing here");
+    }
+    let known = |option| counts(1, &["primary_backup", option, "higher-view-only"], None);
+    assert_eq!(known("--counterexample"), known("--hunt"));
+    let generals = |budget| {
+        counts(1, &["-", "--nodes", "3", "--budget", budget], Some("protocol written generals"))
+    };
+    assert_eq!(generals("commands=1,byzantine=1"), generals("commands=1,liars=1"));
+    assert!(complains(&["explore", "raft", "--no", "luck"], b"").contains("(obsolete, idle, "));
+}
+
+#[test]
+fn a_released_keyword_gives_the_same_link_as_its_new_name() {
+    let link = |pace: &str, kind: &str, verb: &str| {
+        let text = format!(
+            "protocol written generals\npace {pace}\nbudget {kind} 1\n\
+             corrupt n3\ncommand n1 attack n1\n{verb} n3 n2 Heard('retreat')\n"
+        );
+        ends(0, &["link", "-"], Some(&text))
+    };
+    assert_eq!(link("manual", "byzantine", "forge"), link("by-hand", "liars", "lie"));
+}
