@@ -232,7 +232,9 @@ fn hunt_of(arguments: &ExploreArguments) -> Result<Option<Hunt<'static>>, BadInp
     let Some((_, entry)) = protocols::find(&arguments.what) else {
         let names: Vec<&str> = REGISTRY.iter().map(|entry| entry.sheet().id).collect();
         let (names, what) = (names.join(", "), &arguments.what);
-        return Err(BadInput(format!("--counterexample: expected a protocol ({names}), found “{what}”")));
+        return Err(BadInput(format!(
+            "--counterexample: expected a protocol ({names}), found “{what}”"
+        )));
     };
     let found = explore::hunt(entry.id(), rule).map_err(BadInput)?;
     found.map(Some).ok_or_else(|| no_rule(entry.sheet(), rule))

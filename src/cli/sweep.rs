@@ -79,7 +79,8 @@ pub(super) fn sweep(arguments: &SweepArguments) -> Result<Ending, BadInput> {
             let names: Vec<&str> = protocols::REGISTRY.iter().map(protocols::Entry::id).collect();
             let names = names.join(", ");
             return Err(format!(
-                "there is no protocol “{protocol}”; expected a source file such as election.py, or one of: {names}"
+                "there is no protocol “{protocol}”; expected a source file such as election.py, or one \
+                 of: {names}"
             )
             .into());
         }
@@ -139,7 +140,8 @@ fn tell(protocol: &str, without: &[String], found: &Found) {
         say!("  replay: consensus-playground run --link '{link}'");
     }
     say!(
-        "{protocol}: {} seeds, {} actions, {} operations answered, {} of {} client histories checked, {} failed",
+        "{protocol}: {} seeds, {} actions, {} operations answered, {} of {} client histories checked, \
+         {} failed",
         found.runs,
         found.actions,
         found.answered,

@@ -228,7 +228,9 @@ impl Operation {
                 return Err("a key or value that does not begin with `#`".to_owned());
             }
             if *word == "to" {
-                return Err("a key or value other than `to`, which names the request's receiver".to_owned());
+                return Err(
+                    "a key or value other than `to`, which names the request's receiver".to_owned()
+                );
             }
             if word.len() > TEXT_BYTES_MAX {
                 return Err(worded!("at most {0} bytes in a key or value", TEXT_BYTES_MAX));

@@ -14,7 +14,6 @@ use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{Operation, Text};
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::cluster::{Cluster, ClusterState};
 use crate::protocol::symmetry::Renaming;
@@ -22,6 +21,7 @@ use crate::protocol::{
     Context, Definition, Fault, Opaque, Protocol, Request, Source, Surroundings, seen,
 };
 use consistency::Model;
+use stdx::Phrase;
 use stdx::stable_hash::StableHasher;
 
 /// The input of a node's handler.

@@ -23,7 +23,6 @@ use crate::model::card::Card;
 use crate::model::ids::{ClientId, NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{Operation, Text};
-use crate::model::phrase::Phrase;
 pub use crate::model::request::{Answer, Execution, Reply, Request, SESSION_BEFORE_THE_RUN};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 pub use crate::protocol::cluster::Cluster;
@@ -33,6 +32,7 @@ pub use crate::protocol::sheet_macros::{
 };
 use crate::protocol::symmetry::Symmetry;
 use consistency::Model;
+use stdx::Phrase;
 use stdx::added::Added;
 use stdx::stable_hash::{Purpose, draw};
 

@@ -10,7 +10,7 @@ use crate::protocols;
 use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::workload;
 use crate::world::{ClockConditions, Config, LinkConditions, SetupError, WorkloadConditions};
-use stdx::worded;
+use stdx::{phrase, worded};
 
 /// Reads a header line; false where the keyword is none.
 pub(super) fn header<'a>(
@@ -42,9 +42,9 @@ pub(super) fn header<'a>(
         "pace" => {
             const WORDS: &str = "by-time, manual or at-random";
             let word = match line.word(WORDS)? {
-"manual" => Pace::ByHand.word(),
-word => word,
-};
+                "manual" => Pace::ByHand.word(),
+                word => word,
+            };
             match Pace::ALL.into_iter().find(|pace| pace.word() == word) {
                 Some(pace) => scenario.pace = pace,
                 None => return line.unexpected(WORDS),
@@ -213,7 +213,7 @@ fn budget(line: &mut Line<'_>) -> Parsed<Budget> {
         let kinds = || Budget::words().collect::<Vec<_>>().join(", ");
         let word = line.word("a kind of event, such as timers, and how many")?;
         let Some(kind) = Surprise::of_word(word) else {
-            return line.unexpected(&worded!("a kind of event ({0})", kinds()));
+            return line.unexpected(phrase!("a kind of event ({0})", kinds()));
         };
         let number = line.number("how many", 1, budget::MOST.into())?;
         budget = budget.with(kind, number as u8);

@@ -6,7 +6,7 @@ use super::{Language, TextError};
 use crate::model::ids::{CLIENTS_MAX, ClientId, Endpoint, NODES_MAX, NodeId, NodeSet, RuleId};
 use crate::protocol::Sheet;
 use crate::world::bounds::SPAN_MS_MAX;
-use stdx::worded;
+use stdx::{Say, phrase, worded};
 
 /// A reader of one line, word by word; it knows where it is.
 pub(crate) struct Line<'a> {
@@ -50,8 +50,14 @@ impl<'a> Line<'a> {
     }
 
     /// An error at the word read last: it is not what was expected.
-    pub(crate) fn unexpected<T>(&self, expected: &str) -> Parsed<T> {
-        Err(self.fault_read_last(worded!("expected {0}, found “{1}”", expected, self.read_last())))
+    pub(crate) fn unexpected<T>(&self, expected: impl Say) -> Parsed<T> {
+        Err(self.mismatch(&expected))
+    }
+
+    #[inline(never)]
+    fn mismatch(&self, expected: &dyn Say) -> TextError {
+        let message = phrase!("expected {0}, found “{1}”", expected.said(), self.read_last());
+        self.fault_read_last(message.english())
     }
 
     /// An error at the word read last: no such thing has that name.
@@ -94,12 +100,19 @@ impl<'a> Line<'a> {
     /// The next word, or an error that says what was expected.
     #[inline(never)]
     pub(crate) fn word(&mut self, expected: &str) -> Parsed<&'a str> {
+        self.word_for(&expected)
+    }
+
+    /// Like [`Line::word`], where what is expected is a phrase.
+    #[inline(never)]
+    pub(crate) fn word_for(&mut self, expected: &dyn Say) -> Parsed<&'a str> {
         match self.peek() {
             Some(word) => {
                 self.next += 1;
                 Ok(word)
             }
-            None => self.error_here(worded!("expected {0}, but the line ends", expected)),
+            None => self
+                .error_here(phrase!("expected {0}, but the line ends", expected.said()).english()),
         }
     }
 
@@ -143,12 +156,12 @@ impl<'a> Line<'a> {
     /// A whole number in a range.
     #[inline(never)]
     pub(crate) fn number(&mut self, what: &str, low: u64, high: u64) -> Parsed<u64> {
-        let expected = worded!("{0}, a whole number from {1} to {2}", what, low, high);
-        let word = self.word(&expected)?;
+        let expected = phrase!("{0}, a whole number from {1} to {2}", what, low, high);
+        let word = self.word_for(&expected)?;
         let digits = word.strip_suffix("ms").unwrap_or(word);
         match digits.parse::<u64>() {
             Ok(value) if (low..=high).contains(&value) && !digits.starts_with('+') => Ok(value),
-            _ => self.unexpected(&expected),
+            _ => self.unexpected(expected),
         }
     }
 
@@ -190,14 +203,14 @@ impl<'a> Line<'a> {
         let (low, high) = word.split_once("..").unwrap_or((word, word));
         match (low.parse::<u32>(), high.parse::<u32>()) {
             (Ok(low), Ok(high)) if low <= high && high <= SPAN_MS_MAX => Ok((low, high)),
-            _ => self.unexpected(&worded!("{0}, at most {1}", what, SPAN_MS_MAX)),
+            _ => self.unexpected(phrase!("{0}, at most {1}", what, SPAN_MS_MAX)),
         }
     }
 
     /// A percentage with at most one decimal, in per mille.
     pub(crate) fn permille(&mut self, what: &str) -> Parsed<u32> {
-        let expected = worded!("{0} such as 5% or 0.5%", what);
-        let word = self.word(&expected)?;
+        let expected = phrase!("{0} such as 5% or 0.5%", what);
+        let word = self.word_for(&expected)?;
         let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
         let parsed = word.strip_suffix('%').and_then(|number| {
             let (whole, tenth) = number.split_once('.').unwrap_or((number, "0"));
@@ -209,7 +222,7 @@ impl<'a> Line<'a> {
         });
         match parsed {
             Some(permille) if permille <= 1000 => Ok(permille),
-            _ => self.unexpected(&expected),
+            _ => self.unexpected(expected),
         }
     }
 

@@ -12,7 +12,7 @@ use crate::protocol::{Definition, Sheet};
 use crate::protocols::{self, REGISTRY};
 use crate::world::{ClientConditions, Config, LinkConditions, Schedule};
 use stdx::sorted_map::SortedMap;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 pub mod expect;
 mod header;
@@ -292,9 +292,9 @@ impl fmt::Display for TextError {
 impl std::error::Error for TextError {}
 
 /// The nodes and clients that a scenario's steps name must exist; the first that does not.
-pub(crate) fn unknown_participant(config: &Config, step: &Step) -> Option<String> {
-    let node = |id: NodeId| (id.0 >= config.nodes).then(|| id.to_string());
-    let client = |id: ClientId| (id.0 >= config.clients).then(|| worded!("client {0}", id));
+pub(crate) fn unknown_participant(config: &Config, step: &Step) -> Option<Phrase> {
+    let node = |id: NodeId| (id.0 >= config.nodes).then(|| id.said());
+    let client = |id: ClientId| (id.0 >= config.clients).then(|| phrase!("client {0}", id));
     let nodes = |set: NodeSet| set.iter().find_map(node);
     let endpoint = |end: Option<Endpoint>| match end? {
         Endpoint::Node(id) => node(id),

@@ -16,7 +16,7 @@ use crate::world::bounds::{CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::{Status, kind_of_name};
 use consistency::{MODELS, Model};
 use stdx::text_file;
-use stdx::worded;
+use stdx::{phrase, worded};
 
 const HEADERS: &str = "title, about, nodes, clients, seed, pace, open-at, budget, network, link, waiting, \
                        workload, start-clock, set, without or disk";
@@ -99,7 +99,7 @@ pub fn parse_with_lines(text: &str) -> Result<(Scenario, Vec<u32>), TextError> {
                 let (nodes, clients) = (scenario.config.nodes, scenario.config.clients);
                 return line.error(worded!(
                     "there is no {0}: {1} nodes, {2} clients",
-                    name,
+                    name.english(),
                     nodes,
                     clients
                 ));
@@ -116,7 +116,7 @@ fn first_line(line: &mut Line<'_>, program: Option<Program>) -> Parsed<Scenario>
         return line.error(worded!("the first line must be `protocol NAME`, found “{0}”", keyword));
     }
     let names: Vec<&str> = protocols::REGISTRY.iter().map(protocols::Entry::id).collect();
-    let name = line.word(&worded!("the name of a protocol: {0}", names.join(", ")))?;
+    let name = line.word_for(&phrase!("the name of a protocol: {0}", names.join(", ")))?;
     let Some((protocol, entry)) = protocols::find(name) else {
         return line.no_such("protocol", &names);
     };
@@ -142,7 +142,12 @@ pub(crate) fn parse_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> 
     match steps.iter().find_map(|step| unknown_participant(&scenario.config, step)) {
         Some(name) => {
             let (nodes, clients) = (scenario.config.nodes, scenario.config.clients);
-            line.error(worded!("there is no {0}: {1} nodes, {2} clients", name, nodes, clients))
+            line.error(worded!(
+                "there is no {0}: {1} nodes, {2} clients",
+                name.english(),
+                nodes,
+                clients
+            ))
         }
         None => Ok(steps),
     }

@@ -12,7 +12,7 @@ use crate::scenario::run::{self, Driver, StepError};
 use crate::scenario::{Scenario, Step, Words, expect, text};
 use crate::world::Refusal;
 use crate::world::{SetupError, World};
-use stdx::worded;
+use stdx::{phrase, worded};
 
 /// Why a scenario cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -237,16 +237,19 @@ fn difference(replayed: &Recorded, recorded: &Recorded) -> Option<String> {
     let first = (same * stride).min(end);
     let last = ((same + 1) * stride).min(recorded.actions.max(end));
     let place = if stride == 1 || first == last {
-        worded!("at action {0}", last)
+        phrase!("at action {0}", last)
     } else {
-        worded!("between actions {0} and {1}", first, last)
+        phrase!("between actions {0} and {1}", first, last)
     };
-    Some(worded!(
-        "This run differs from the one that the link was made from, first {0} of {1}: the \
+    Some(
+        phrase!(
+            "This run differs from the one that the link was made from, first {0} of {1}: the \
          playground has changed since.",
-        place,
-        recorded.actions
-    ))
+            place,
+            recorded.actions
+        )
+        .english(),
+    )
 }
 
 /// The most digests a link carries: more would make it long, and a few already say where.

@@ -13,11 +13,11 @@ use super::node::{ArmedTimer, Status};
 use super::ruled::kept;
 use super::{Violation, World};
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
-use crate::model::phrase::Phrase;
 use crate::protocol::Opaque;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::machine::Input;
 use crate::protocol::{Chance, Effects, Execution, Reply, Surroundings, TimerChange};
+use stdx::Phrase;
 use stdx::stable_hash::{Purpose, StableHasher, draw, draw_between};
 
 impl World {

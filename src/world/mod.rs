@@ -45,11 +45,11 @@ use timers::NextTimers;
 use crate::model::history::History;
 use crate::model::ids::{ClientId, MessageId, NodeId, RuleSet};
 use crate::model::initial_data::{Owner, Past};
-use crate::model::phrase::Phrase;
 use crate::protocol::Opaque;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::machine::Machine;
 use crate::protocol::{Effects, Execution, Reply, Sheet};
+use stdx::Phrase;
 use stdx::stable_hash::{StableHasher, hash_of};
 
 /// An invariant that is false, since which action, and why.

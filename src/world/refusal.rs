@@ -106,7 +106,9 @@ impl fmt::Display for Refusal {
             }
             Refusal::Bound(what, bound) => f.write_str(&worded!("at most {0} {1}", bound, what)),
             Refusal::NothingToDo => f.write_str("it would change nothing"),
-            Refusal::NoLies => f.write_str("Byzantine nodes need a user-defined protocol with `def lies(nodes):`"),
+            Refusal::NoLies => {
+                f.write_str("Byzantine nodes need a user-defined protocol with `def lies(nodes):`")
+            }
             Refusal::Honest(node) => write!(f, "{node} is honest: `corrupt` it first"),
             Refusal::NoSuchLie(reason) => f.write_str(reason),
         }

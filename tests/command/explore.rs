@@ -70,13 +70,22 @@ fn explore_finds_the_run_that_a_rule_is_known_to_prevent() {
             &["raft", "--counterexample", "luck"][..],
             "error: there is no rule “luck”; expected one of: vote-once-per-term, ",
         ),
-        (&["nonsense", "--counterexample", "luck"], "error: --counterexample: expected a protocol (raft, "),
-        (&["spec_paxos", "--counterexample", "luck"], "error: --counterexample: expected a protocol"),
+        (
+            &["nonsense", "--counterexample", "luck"],
+            "error: --counterexample: expected a protocol (raft, ",
+        ),
+        (
+            &["spec_paxos", "--counterexample", "luck"],
+            "error: --counterexample: expected a protocol",
+        ),
         (
             &["raft", "--counterexample", "only-members-count", "--threads", "2"],
             "error: --threads: a swarm search runs on one thread",
         ),
-        (&["raft", "--counterexample", "durable-log", "--nodes", "5"], "error: the argument '--counterexample <RULE>'"),
+        (
+            &["raft", "--counterexample", "durable-log", "--nodes", "5"],
+            "error: the argument '--counterexample <RULE>'",
+        ),
     ] {
         let error = complains(&[&["explore"], arguments].concat(), b"");
         assert!(error.starts_with(words), "{error}");
@@ -98,7 +107,7 @@ fn explore_says_which_option_is_wrong_and_what_was_expected() {
         (
             "--no",
             "luck",
-            "--no: expected a reduction (dead, idle, equal, clients, prompt, symmetry, values)",
+            "--no: expected a reduction (obsolete, idle, equal, clients, prompt, symmetry, values)",
         ),
         ("--without", "luck", "there is no rule “luck”"),
     ] {

@@ -33,11 +33,13 @@ const RETIRED: &[(&str, &str)] = &[
 
 /// A retired word is right in a text whose path or content has one of these.
 const EXCEPTIONS: &[(&str, &[&str])] = &[
-    // Paxos's message, also where Paxos Commit sends it.
-    ("promis*", &["paxos", "acceptor", "ballot", "a promise is on the disk"]),
+    // Paxos's message, also where Paxos Commit sends it, and its row in the Chinese glossary.
+    ("promis*", &["paxos", "acceptor", "ballot", "a promise is on the disk", "| 承诺 |"]),
     // A gloss beside the term. The role `liar` and the examples' comments are part of scenarios and links.
     ("liar*", &["byzantine", "among liars", "a liar is in both"]),
     ("lying", &["a lying commander", "a lying leader gets", "a lying leader replaces"]),
+    // A field's name, which scenarios spell in `expect n2 ended-by-hand`.
+    ("by hand", &["ended by hand"]),
     // The library for parallel searches, and the adjective in its usual meaning.
     ("timely", &["dataflow", "timely's", "leaves out timely", "timely, reliable"]),
 ];

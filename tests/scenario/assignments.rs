@@ -94,7 +94,7 @@ fn a_teacher_is_told_the_mistakes_of_a_task() {
         ("#: reach", "#: raech", "line 33, column 1: a task has no line “raech”"),
         ("#: reach n1", "#: reach n9", "line 33, column 1: goal: "),
         ("nodes 2", "nodes two", "line 30, column 1: expected "),
-        ("commands=3", "wonders=3", "line 32, column 1: expected a kind of surprise"),
+        ("commands=3", "wonders=3", "line 32, column 1: expected a kind of event"),
         ("#: clients 0", "#: nodes 3", "line 31, column 1: expected “nodes” only once"),
         ("#: clients 0", "#: always pretty", "line 31, column 1: property: expected "),
         ("highest = 0", "highest = 1", "violated at the start: No total"),

@@ -21,7 +21,7 @@ pub(super) fn unwritten(
     let end = |place: &u32| history.records[*place as usize].returned;
     Violation {
         at: culprits.iter().find_map(end).unwrap_or_default(),
-        explanation: words::sentence(history, model, &culprits, violation.longest.viewer),
+        explanation: words::sentence(history, model, &culprits, violation.longest.viewer).english(),
         culprits,
         ..violation
     }
@@ -30,6 +30,7 @@ pub(super) fn unwritten(
 /// The violation that two operations on a set or list are.
 pub(super) fn clashing(history: &History, compiled: &Compiled, clash: &Clash) -> Violation {
     let (mut culprits, explanation) = clash.told(history, compiled);
+    let explanation = explanation.english();
     compact_sort::by_number(&mut culprits, |place| history.records[*place as usize].call);
     let ends = culprits.iter().filter_map(|place| history.records[*place as usize].returned);
     let at = ends.max().unwrap_or_default();
@@ -41,7 +42,7 @@ pub(super) fn siblings(history: &History, compiled: &Compiled) -> Option<Verdict
     let is_several = |step: &KeyAct| matches!(step.act, Act::Among(_));
     let is_one = |op: &&super::compile::Op| op.steps.iter().any(is_several);
     let reader = compiled.ops.iter().find(is_one)?;
-    let explanation = words::siblings(history, &history.records[reader.record as usize]);
+    let explanation = words::siblings(history, &history.records[reader.record as usize]).english();
     let culprits = vec![reader.record];
     Some(Verdict::Violated(Violation {
         culprits,
@@ -55,7 +56,7 @@ pub(super) fn siblings(history: &History, compiled: &Compiled) -> Option<Verdict
 pub(super) fn converged(history: &History, compiled: &Compiled) -> Verdict {
     match convergence::judge(compiled) {
         Verdict::Violated(mut violation) => {
-            violation.explanation = words::convergence(history, &violation.culprits);
+            violation.explanation = words::convergence(history, &violation.culprits).english();
             Verdict::Violated(violation)
         }
         verdict => verdict,
@@ -84,7 +85,8 @@ pub(super) fn arbitrated(history: &History, compiled: &Compiled, object: Object)
             let ends =
                 culprits.iter().filter_map(|place| history.records[*place as usize].returned);
             let at = ends.max().unwrap_or_default();
-            let explanation = words::sentence(history, Model::StrongEventual, &culprits, None);
+            let explanation =
+                words::sentence(history, Model::StrongEventual, &culprits, None).english();
             Verdict::Violated(Violation { culprits, at, explanation, ..Violation::default() })
         }
         Arbitrated::GaveUp(why) => Verdict::GaveUp(why),

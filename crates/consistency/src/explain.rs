@@ -237,8 +237,8 @@ impl Explainer {
         let last = (0..).zip(&part.records).filter(|(_, record)| record.returned.is_some());
         let last = last.max_by_key(|(_, record)| record.returned).map(|(place, _)| place);
         violation.explanation = match last.filter(|_| all.len() > BLAMED_MAX) {
-            Some(last) => words::crowd(&part, last),
-            None => words::sentence(&part, self.model, &all, viewer),
+            Some(last) => words::crowd(&part, last).english(),
+            None => words::sentence(&part, self.model, &all, viewer).english(),
         };
         violation.culprits = culprits;
         violation

@@ -7,7 +7,7 @@ use super::verdict::{Verdict, Violation};
 use super::words;
 use crate::Text;
 use stdx::compact_sort;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A property that one kind of test asks of its histories.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,7 +61,8 @@ impl Invariant {
 /// `Err` is what keeps an invariant from holding.
 type Judged = Result<(), Verdict>;
 
-fn broken(history: &History, mut culprits: Vec<u32>, explanation: String) -> Judged {
+fn broken(history: &History, mut culprits: Vec<u32>, why: Phrase) -> Judged {
+    let explanation = why.english();
     compact_sort::numbers(&mut culprits);
     culprits.dedup();
     let ends = culprits.iter().filter_map(|place| history.records[*place as usize].returned);
@@ -77,7 +78,7 @@ fn returned(history: &History) -> impl Iterator<Item = (u32, u64, &Record)> {
     })
 }
 
-fn client(history: &History, place: u32) -> String {
+fn client(history: &History, place: u32) -> Phrase {
     words::name(history, history.records[place as usize].client)
 }
 
@@ -100,7 +101,7 @@ fn total(history: &History, bounds: &Bounds) -> Judged {
             sum = sum.saturating_add(balance);
             if balance < 0 && !bounds.negative {
                 let who = client(history, place);
-                let why = worded!("{0} read {1}={2}, less than nothing.", who, key, balance);
+                let why = phrase!("{0} read {1}={2}, less than nothing.", who, key, balance);
                 return broken(history, vec![place], why);
             }
         }
@@ -113,7 +114,7 @@ fn total(history: &History, bounds: &Bounds) -> Judged {
             let why = match first {
                 Some(first) => {
                     let first = client(history, first);
-                    worded!(
+                    phrase!(
                         "{0} found {1} in all accounts after {2} had found {3}.",
                         who,
                         sum,
@@ -121,7 +122,7 @@ fn total(history: &History, bounds: &Bounds) -> Judged {
                         total
                     )
                 }
-                None => worded!("{0} found {1} in all accounts, which hold {2}.", who, sum, total),
+                None => phrase!("{0} found {1} in all accounts, which hold {2}.", who, sum, total),
             };
             return broken(history, first.into_iter().chain([place]).collect(), why);
         }
@@ -180,7 +181,7 @@ fn counter(history: &History) -> Judged {
         let (least, most) = (sure.saturating_add(open(0)), sure.saturating_add(open(1)));
         if found < least || found > most {
             let who = client(history, place);
-            let why = worded!(
+            let why = phrase!(
                 "{0} read {1}, where the counter was from {2} to {3}.",
                 who,
                 found,
@@ -204,7 +205,7 @@ fn unique(history: &History) -> Judged {
     match ids.windows(2).find(|pair| pair[0].0 == pair[1].0) {
         Some(pair) => {
             let (one, other) = (client(history, pair[0].1), client(history, pair[1].1));
-            let why = worded!("{0} got the id {1}, which {2} had got.", other, pair[0].0, one);
+            let why = phrase!("{0} got the id {1}, which {2} had got.", other, pair[0].0, one);
             broken(history, vec![pair[0].1, pair[1].1], why)
         }
         None => Ok(()),
@@ -243,7 +244,7 @@ fn reads(history: &History) -> impl Iterator<Item = (u32, &Record, &Vec<Text>)> 
 const UNREAD: Verdict = Verdict::NotApplicable("nobody read the whole set");
 
 fn unwritten(history: &History, reader: u32, item: &Text) -> Judged {
-    let why = worded!("{0} read {1}, which nobody had written.", client(history, reader), item);
+    let why = phrase!("{0} read {1}, which nobody had written.", client(history, reader), item);
     broken(history, vec![reader], why)
 }
 
@@ -265,7 +266,7 @@ fn lasting(history: &History) -> Judged {
         for item in *items {
             let Some(at) = additions.place(item) else { return unwritten(history, *place, item) };
             if seen[at] == number {
-                let why = worded!("{0} read {1} twice in one set.", client(history, *place), item);
+                let why = phrase!("{0} read {1} twice in one set.", client(history, *place), item);
                 return broken(history, vec![*place], why);
             }
             seen[at] = number;
@@ -279,7 +280,7 @@ fn lasting(history: &History) -> Judged {
         if seen[at] < all.len() as u32 && known[at] < record.call {
             let (who, writer) = (client(history, *last), client(history, *place));
             let why =
-                worded!("{0} did not find {1} at the end, which {2} had added.", who, item, writer);
+                phrase!("{0} did not find {1} at the end, which {2} had added.", who, item, writer);
             return broken(history, vec![*place, *last], why);
         }
     }
@@ -318,7 +319,7 @@ fn foregone(history: &History) -> Judged {
         let missed = must.iter().map(|(_, at)| at).find(|at| found.binary_search(at).is_err());
         if let Some((missed, writer)) = missed.map(|at| additions.0[*at as usize]) {
             let who = client(history, reader);
-            let why = worded!(
+            let why = phrase!(
                 "{0} read {1} without {2}, which had been written before.",
                 who,
                 seen,
@@ -335,7 +336,7 @@ fn gapless(history: &History) -> Judged {
         let seen = items.iter().skip_while(|item| item.is_empty());
         if seen.clone().any(|item| item.is_empty()) {
             let who = client(history, reader);
-            let why = worded!("{0} read a later write of a client without an earlier one.", who);
+            let why = phrase!("{0} read a later write of a client without an earlier one.", who);
             return broken(history, vec![reader], why);
         }
     }
@@ -386,7 +387,7 @@ fn unforked(history: &History, bounds: &Bounds) -> Judged {
             let ahead = more.iter().find(|key| fewer.binary_search(key).is_err());
             let (one_client, other_client) = (client(history, *one), client(history, *other));
             let ahead = ahead.map_or("", |key| key);
-            let why = worded!(
+            let why = phrase!(
                 "{0} saw the write of {1} without that of {2}, and \
                  {3} the other way round: a long fork.",
                 one_client,

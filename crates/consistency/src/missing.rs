@@ -86,7 +86,7 @@ pub(super) fn clash(compiled: &Compiled, places: &[u32]) -> Option<Clash> {
 
 impl Clash {
     /// Its records, and why they cannot be together.
-    pub(super) fn told(&self, history: &History, compiled: &Compiled) -> (Vec<u32>, String) {
+    pub(super) fn told(&self, history: &History, compiled: &Compiled) -> (Vec<u32>, stdx::Phrase) {
         let item = |item: u32| compiled.machine.texts.text(item);
         match *self {
             Clash::Lost(reader, other, lost) => {

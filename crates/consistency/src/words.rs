@@ -2,8 +2,7 @@
 
 use super::model::Model;
 use super::record::{Answer, Command, History, Record, Step, Value};
-use stdx::worded;
-use stdx::wording;
+use stdx::{Phrase, Say, phrase};
 
 fn named(record: &Record, value: &Value) -> String {
     let value = value.as_deref().unwrap_or("nil");
@@ -11,81 +10,81 @@ fn named(record: &Record, value: &Value) -> String {
 }
 
 /// Words about an operation with the key behind them, if it has one. `with_key` is their template.
-fn at_key(record: &Record, words: String, with_key: &str) -> String {
-    if record.key.is_empty() { words } else { wording::printed(with_key, &[&words, &record.key]) }
+fn at_key(record: &Record, words: Phrase, with_key: &'static str) -> Phrase {
+    if record.key.is_empty() { words } else { Phrase::sentence(with_key, &[&words, &record.key]) }
 }
 
 /// An operation as it stands after its client's name: `read x=1`.
-pub(super) fn told(record: &Record) -> String {
+pub(super) fn told(record: &Record) -> Phrase {
     deed(record, false)
 }
 
 /// An operation in the past tense (`wrote x=1`), or as it follows "had" (`written x=1`).
-fn deed(record: &Record, is_participle: bool) -> String {
+fn deed(record: &Record, is_participle: bool) -> Phrase {
     let verb = |past, participle| if is_participle { participle } else { past };
     let from = |words| at_key(record, words, "{0} from {1}");
     let to = |words| at_key(record, words, "{0} to {1}");
     let within = |words| at_key(record, words, "{0} in {1}");
-    let lock = || at_key(record, "the lock".to_owned(), "{0} of {1}");
+    let lock = || at_key(record, phrase!("the lock"), "{0} of {1}");
     let refused = record.answer == Answer::Refused;
     let refusal = verb("was refused {0}", "been refused {0}");
-    let of = |template, object: String| wording::filled(template, vec![object]);
+    let of = |template, object: &dyn Say| Phrase::sentence(template, &[object]);
     match (&record.command, &record.answer) {
-        (Command::Read, Answer::Found(value)) => worded!("read {0}", named(record, value)),
+        (Command::Read, Answer::Found(value)) => phrase!("read {0}", named(record, value)),
         (Command::Read, Answer::Items(values)) => {
-            worded!("read {0}", named(record, &Some(values.join("|").into())))
+            phrase!("read {0}", named(record, &Some(values.join("|").into())))
         }
-        (Command::ReadAll, Answer::Items(items)) => from(worded!("read [{0}]", items.join(" "))),
-        (Command::Read | Command::ReadAll, _) => at_key(record, "read".to_owned(), "{0} {1}"),
-        (Command::Write(value), _) => of(verb("wrote {0}", "written {0}"), named(record, value)),
+        (Command::ReadAll, Answer::Items(items)) => from(phrase!("read [{0}]", items.join(" "))),
+        (Command::Read | Command::ReadAll, _) => at_key(record, phrase!("read"), "{0} {1}"),
+        (Command::Write(value), _) => of(verb("wrote {0}", "written {0}"), &named(record, value)),
         (Command::Cas(expected, value), _) => {
             let (old, new) = (named(record, expected), value.as_deref().unwrap_or("nil"));
             match refused {
-                true => worded!("could not swap {0} for {1}", old, new),
-                false => worded!("swapped {0} for {1}", old, new),
+                true => phrase!("could not swap {0} for {1}", old, new),
+                false => phrase!("swapped {0} for {1}", old, new),
             }
         }
-        (Command::Append(item), _) => to(worded!("appended {0}", item)),
-        (Command::Add(item), _) => to(worded!("added {0}", item)),
-        (Command::Remove(item), _) => from(worded!("removed {0}", item)),
+        (Command::Append(item), _) => to(phrase!("appended {0}", item)),
+        (Command::Add(item), _) => to(phrase!("added {0}", item)),
+        (Command::Remove(item), _) => from(phrase!("removed {0}", item)),
         (Command::Contains(item), Answer::Present(false)) => {
-            within(of(verb("did not find {0}", "not found {0}"), item.to_string()))
+            within(of(verb("did not find {0}", "not found {0}"), item))
         }
-        (Command::Contains(item), _) => within(worded!("found {0}", item)),
-        (Command::Enqueue(item), _) => within(worded!("enqueued {0}", item)),
-        (Command::Dequeue, Answer::Found(Some(item))) => from(worded!("dequeued {0}", item)),
-        (Command::Dequeue, Answer::Found(None)) => within("found no item".to_owned()),
-        (Command::Dequeue, _) => from("dequeued".to_owned()),
-        (Command::Lock, _) if refused => of(refusal, lock()),
-        (Command::Lock, _) => of(verb("took {0}", "taken {0}"), lock()),
-        (Command::Unlock, _) if refused => worded!("could not give back {0}", lock()),
-        (Command::Unlock, _) => of(verb("gave back {0}", "given back {0}"), lock()),
+        (Command::Contains(item), _) => within(phrase!("found {0}", item)),
+        (Command::Enqueue(item), _) => within(phrase!("enqueued {0}", item)),
+        (Command::Dequeue, Answer::Found(Some(item))) => from(phrase!("dequeued {0}", item)),
+        (Command::Dequeue, Answer::Found(None)) => within(phrase!("found no item")),
+        (Command::Dequeue, _) => from(phrase!("dequeued")),
+        (Command::Lock, _) if refused => of(refusal, &lock()),
+        (Command::Lock, _) => of(verb("took {0}", "taken {0}"), &lock()),
+        (Command::Unlock, _) if refused => phrase!("could not give back {0}", lock()),
+        (Command::Unlock, _) => of(verb("gave back {0}", "given back {0}"), &lock()),
         (Command::Propose(value), Answer::Found(Some(decided))) => {
-            worded!("learned {0} when proposing {1}", decided, value)
+            phrase!("learned {0} when proposing {1}", decided, value)
         }
-        (Command::Propose(value), _) => worded!("proposed {0}", value),
+        (Command::Propose(value), _) => phrase!("proposed {0}", value),
         (Command::Transaction(steps), answer) => {
-            let steps: Vec<String> = steps.iter().map(step).collect();
+            let steps: Vec<Phrase> = steps.iter().map(step).collect();
             let template = match answer {
                 Answer::Refused => verb("was refused [{0}]", "been refused [{0}]"),
                 Answer::Aborted => "aborted [{0}]",
                 _ => verb("did [{0}]", "done [{0}]"),
             };
-            of(template, steps.join(", "))
+            of(template, &Phrase::list(&steps))
         }
     }
 }
 
-fn step(step: &Step) -> String {
+fn step(step: &Step) -> Phrase {
     let of = |value: &Value| value.as_deref().unwrap_or("nil").to_owned();
     match step {
-        Step::Read(key, Some(value)) => worded!("read {0}={1}", key, of(value)),
-        Step::Read(key, None) | Step::ReadList(key, None) => worded!("read {0}", key),
-        Step::Write(key, value) => worded!("write {0}={1}", key, of(value)),
-        Step::Append(key, item) => worded!("append {0} to {1}", item, key),
-        Step::ReadList(key, Some(items)) => worded!("read {0}=[{1}]", key, items.join(" ")),
+        Step::Read(key, Some(value)) => phrase!("read {0}={1}", key, of(value)),
+        Step::Read(key, None) | Step::ReadList(key, None) => phrase!("read {0}", key),
+        Step::Write(key, value) => phrase!("write {0}={1}", key, of(value)),
+        Step::Append(key, item) => phrase!("append {0} to {1}", item, key),
+        Step::ReadList(key, Some(items)) => phrase!("read {0}=[{1}]", key, items.join(" ")),
         Step::Transfer(payer, payee, amount) => {
-            worded!("transfer {0} from {1} to {2}", amount, payer, payee)
+            phrase!("transfer {0} from {1} to {2}", amount, payer, payee)
         }
     }
 }
@@ -96,20 +95,20 @@ fn id(history: &History, client: u32) -> String {
 }
 
 /// A client as sentences call it: `client 3`.
-pub(super) fn name(history: &History, client: u32) -> String {
-    worded!("client {0}", id(history, client))
+pub(super) fn name(history: &History, client: u32) -> Phrase {
+    phrase!("client {0}", id(history, client))
 }
 
-fn client(history: &History, record: &Record) -> String {
-    worded!("client {0} {1}", id(history, record.client), told(record))
+fn client(history: &History, record: &Record) -> Phrase {
+    phrase!("client {0} {1}", id(history, record.client), told(record))
 }
 
 /// The sentence for an operation that contradicts an earlier one.
-fn after(history: &History, earlier: &Record, later: &Record) -> String {
+fn after(history: &History, earlier: &Record, later: &Record) -> Phrase {
     let (then, before) = (client(history, later), deed(earlier, true));
     match earlier.client == later.client {
-        true => worded!("{0} after it had already {1}.", then, before),
-        false => worded!(
+        true => phrase!("{0} after it had already {1}.", then, before),
+        false => phrase!(
             "{0} after client {1} had already {2}.",
             then,
             id(history, earlier.client),
@@ -154,7 +153,7 @@ pub(super) fn sentence(
     model: Model,
     culprits: &[u32],
     viewer: Option<(u32, u32)>,
-) -> String {
+) -> Phrase {
     let records: Vec<&Record> =
         culprits.iter().map(|place| &history.records[*place as usize]).collect();
     // With an arbitration an earlier answer need not be an older one.
@@ -173,11 +172,11 @@ pub(super) fn sentence(
         let initial = history.initial.iter().find(|(key, _)| *key == reader.key);
         let is_initial = initial.map(|(_, value)| value) == value.as_ref();
         if !is_initial && writers.clone().next().is_none() {
-            return worded!("{0}, which nobody had written.", client(history, reader));
+            return phrase!("{0}, which nobody had written.", client(history, reader));
         }
         let early = |writer: &Record| precedes(model, reader, writer);
         if !is_initial && writers.all(early) {
-            return worded!("{0} before anybody began to write it.", client(history, reader));
+            return phrase!("{0} before anybody began to write it.", client(history, reader));
         }
         let other = records.iter().rev().filter(of_key).find(|other| {
             keeps_order
@@ -194,80 +193,80 @@ pub(super) fn sentence(
     {
         return after(history, first, second);
     }
-    let told: Vec<String> = records.iter().map(|record| client(history, record)).collect();
+    let told: Vec<Phrase> = records.iter().map(|record| client(history, record)).collect();
     match (viewer, told.split_last()) {
-        (_, None) => "the causes of these operations form a cycle.".to_owned(),
-        (_, Some((only, []))) => worded!("nothing explains that {0}.", only),
+        (_, None) => phrase!("the causes of these operations form a cycle."),
+        (_, Some((only, []))) => phrase!("nothing explains that {0}.", *only),
         (None, Some((last, rest))) => {
-            worded!("no order explains that {0} and {1}.", wording::listed(rest), last)
+            phrase!("no order explains that {0} and {1}.", Phrase::list(rest), *last)
         }
         (Some((viewer, _)), Some((last, rest))) => {
-            let rest = wording::listed(rest);
-            worded!(
+            let rest = Phrase::list(rest);
+            phrase!(
                 "no order that client {0} could have seen explains that {1} and {2}.",
                 viewer,
                 rest,
-                last
+                *last
             )
         }
     }
 }
 
 /// Why more records than anybody reads cannot be ordered; the last to return comes at this place.
-pub(super) fn crowd(history: &History, last: u32) -> String {
+pub(super) fn crowd(history: &History, last: u32) -> Phrase {
     let count = history.records.len();
     let last = client(history, &history.records[last as usize]);
-    worded!("no order explains all {0} operations up to this one: {1}.", count, last)
+    phrase!("no order explains all {0} operations up to this one: {1}.", count, last)
 }
 
 /// An item with the object that it is of.
-fn item_of(record: &Record, item: &str) -> String {
-    at_key(record, item.to_owned(), "{0} in {1}")
+fn item_of(record: &Record, item: &str) -> Phrase {
+    at_key(record, item.said(), "{0} in {1}")
 }
 
 /// Why an answer cannot lack an item that another operation had added or found.
-pub(super) fn lost(history: &History, [reader, other]: [u32; 2], item: &str) -> String {
+pub(super) fn lost(history: &History, [reader, other]: [u32; 2], item: &str) -> Phrase {
     let [reader, other] = [reader, other].map(|place| &history.records[place as usize]);
     let verb = if matches!(other.answer, Answer::Done) { "added" } else { "found" };
     let who = match other.client == reader.client {
-        true => "it".to_owned(),
+        true => phrase!("it"),
         false => name(history, other.client),
     };
     let (client, item) = (name(history, reader.client), item_of(reader, item));
-    worded!("{0} did not find {1}, which {2} had already {3}.", client, item, who, verb)
+    phrase!("{0} did not find {1}, which {2} had already {3}.", client, item, who, verb)
 }
 
 /// Why an answer cannot have an item that came later.
-pub(super) fn early(history: &History, reader: u32, item: &str) -> String {
+pub(super) fn early(history: &History, reader: u32, item: &str) -> Phrase {
     let reader = &history.records[reader as usize];
     let (client, item) = (name(history, reader.client), item_of(reader, item));
-    worded!("{0} found {1} before anybody began to add it.", client, item)
+    phrase!("{0} found {1} before anybody began to add it.", client, item)
 }
 
 /// Why two answers cannot each have an item that the other lacks.
-pub(super) fn torn(history: &History, readers: [u32; 2], [mine, theirs]: [&str; 2]) -> String {
+pub(super) fn torn(history: &History, readers: [u32; 2], [mine, theirs]: [&str; 2]) -> Phrase {
     let [first, second] = readers.map(|place| &history.records[place as usize]);
     let (one, other) = (name(history, first.client), name(history, second.client));
     let mine = item_of(first, mine);
-    worded!("{0} found {1} and not {2}, and {3} the other way round.", one, mine, theirs, other)
+    phrase!("{0} found {1} and not {2}, and {3} the other way round.", one, mine, theirs, other)
 }
 
 /// Why a read that found several values fits no order of all operations.
-pub(super) fn siblings(history: &History, reader: &Record) -> String {
-    worded!("{0}: several values side by side, where one copy has one.", client(history, reader))
+pub(super) fn siblings(history: &History, reader: &Record) -> Phrase {
+    phrase!("{0}: several values side by side, where one copy has one.", client(history, reader))
 }
 
 /// Why replicas have not come to agree.
-pub(super) fn convergence(history: &History, culprits: &[u32]) -> String {
-    let told: Vec<String> = culprits
+pub(super) fn convergence(history: &History, culprits: &[u32]) -> Phrase {
+    let told: Vec<Phrase> = culprits
         .iter()
         .filter_map(|place| history.records.get(*place as usize))
         .map(|record| client(history, record))
         .collect();
-    worded!(
+    phrase!(
         "after all writes had ended, {0}.",
         told.into_iter()
-            .reduce(|one, other| worded!("{0}, but {1}", one, other))
-            .unwrap_or_default()
+            .reduce(|one, other| phrase!("{0}, but {1}", one, other))
+            .unwrap_or_else(|| "".said())
     )
 }

@@ -1,10 +1,13 @@
-//! Containers, hashes, sorts and text formats that know nothing of protocols.
+//! Containers, hashes, sorts, text formats and translatable messages that know nothing of protocols.
 
 pub mod added;
 pub mod compact_sort;
 pub mod fingerprint_table;
 pub mod mermaid;
+mod phrase;
 pub mod sorted_map;
 pub mod stable_hash;
 pub mod text_file;
 pub mod wording;
+
+pub use phrase::{Phrase, Say};

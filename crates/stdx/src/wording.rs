@@ -1,13 +1,14 @@
-//! English text from a template and its values, which a translator can ask for afterwards.
+//! The conversion of a [`Phrase`] to English, and the table that undoes it for a translator.
 //!
-//! Released types and JSON fields hold text for people as plain strings. [`worded!`](crate::worded) makes
-//! such a string and, after [`record`], notes its template and values; [`of`] returns them. The notes never
-//! change a text, so no run depends on them.
+//! Released types and JSON fields hold text for people as plain strings. [`filled`] makes such a string and,
+//! after [`record`], notes its template and values; [`of`] returns them. The notes never change a text, so
+//! no run depends on them.
 
 use std::cell::RefCell;
 use std::fmt::Display;
 use std::mem;
 
+use crate::Phrase;
 use crate::sorted_map::SortedMap;
 use crate::stable_hash::hash_of;
 
@@ -64,8 +65,7 @@ pub fn of(english: &str) -> Vec<String> {
     NOTES.with_borrow(|notes| notes.as_ref().and_then(find)).unwrap_or_default()
 }
 
-/// Fills the holes `{0}` to `{9}` of a template.
-// One function for all sentences: each adds only its words and a list of values to a module.
+/// Fills the placeholders `{0}` to `{9}` of a template. Nothing else writes to the table.
 #[inline(never)]
 pub fn filled(template: &str, values: Vec<String>) -> String {
     let (mut english, mut from) = (String::new(), 0);
@@ -86,21 +86,15 @@ pub fn filled(template: &str, values: Vec<String>) -> String {
 }
 
 /// Like [`filled`], for values that print.
+// One function for all sentences: each adds only its words and a list of values to a module.
 #[inline(never)]
 pub fn printed(template: &str, values: &[&dyn Display]) -> String {
     filled(template, values.iter().map(ToString::to_string).collect())
 }
 
-/// Joins a few texts by commas, where a text may have commas of its own.
+/// [`Phrase::list`] in English.
 pub fn listed(members: &[String]) -> String {
-    match members {
-        [] => String::new(),
-        [only] => only.clone(),
-        _ => {
-            let (front, back) = members.split_at(members.len() / 2);
-            filled("{0}, {1}", vec![listed(front), listed(back)])
-        }
-    }
+    Phrase::list(members).english()
 }
 
 /// The number of the hole that begins at this byte.
@@ -126,18 +120,10 @@ pub const fn holes(template: &str) -> usize {
     most
 }
 
-/// Like `format!`, for text that is translated: `worded!("{0} voted for {1}", voter, candidate)`.
-#[macro_export]
-macro_rules! worded {
-    ($template:literal $(, $value:expr)+ $(,)?) => {{
-        const { assert!($crate::wording::holes($template) == [$(stringify!($value)),+].len()) };
-        $crate::wording::printed($template, &[$(&$value),+])
-    }};
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::worded;
 
     #[test]
     fn a_text_gives_back_its_template_and_values_once_notes_are_taken() {

@@ -131,7 +131,9 @@ fn read(table: &str) -> Result<Vec<Hunt<'_>>, String> {
             continue;
         }
         let hunt = Hunt::parse(line, is_larger);
-        hunts.push(hunt.map_err(|expected| format!("known counterexamples, line {number}: {expected}"))?);
+        hunts.push(
+            hunt.map_err(|expected| format!("known counterexamples, line {number}: {expected}"))?,
+        );
     }
     Ok(hunts)
 }

@@ -29,7 +29,7 @@ use crate::history::judge_is_ready;
 use crate::model::budget::{Budget, Surprise};
 use crate::model::operation::Operation;
 use crate::scenario::{Expectation, Scenario, Step, text};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// A request: the events that may happen, the aim, and the limits.
 #[derive(Clone, Debug)]
@@ -84,7 +84,7 @@ impl Request {
         let done = match option {
             "budget" => Budget::parse(value)
                 .map(|budget| plan.budget = budget)
-                .map_err(|expected| worded!("expected {0}", expected)),
+                .map_err(|expected| phrase!("expected {0}", expected)),
             "allow" | "offer" if begins_as_act(value) => add_acts(plan, scenario, value),
             "allow" | "offer" => {
                 if std::mem::take(&mut self.offers_are_usual) {
@@ -102,7 +102,7 @@ impl Request {
                 Ok(())
             }
             "wait" => number(value, "milliseconds").map(|wait_ms| plan.wait_ms = wait_ms),
-            "goal" => goal_of(value, scenario).map(|goal| plan.goal.push(goal)),
+            "goal" => goal_in(value, scenario).map(|goal| plan.goal.push(goal)),
             "property" => {
                 if std::mem::take(&mut self.properties_are_usual) {
                     plan.properties = Properties::NONE;
@@ -115,9 +115,10 @@ impl Request {
                     Ok(())
                 }
                 None => {
-let names = Reductions::NAMES.map(|name| if name == "dead" { "obsolete" } else { name });
-Err(unknown("a reduction", &names, value))
-}
+                    let names = Reductions::NAMES
+                        .map(|name| if name == "dead" { "obsolete" } else { name });
+                    Err(unknown("a reduction", &names, value))
+                }
             },
             "search" => match Strategy::of_word(value) {
                 Some(strategy) => {
@@ -129,15 +130,19 @@ Err(unknown("a reduction", &names, value))
             "seed" => number(value, "a number").map(|seed| self.way.seed = seed.into()),
             "depth" => number(value, "a number").map(|depth| self.limits.depth = depth),
             "states" => number(value, "a number").map(|states| self.limits.states = states.into()),
-            _ => return Err(unknown("an option", &OPTIONS, option)),
+            _ => return Err(unknown("an option", &OPTIONS, option).english()),
         };
-        done.map_err(|expected| worded!("{0}: {1}", option, expected))
+        done.map_err(|expected| phrase!("{0}: {1}", option, expected).english())
     }
 }
 
 /// The options.
 const OPTIONS: [&str; 14] = [
-    "budget", "allow", "silent", "ask-leaders", "drop-stale",
+    "budget",
+    "allow",
+    "silent",
+    "ask-leaders",
+    "drop-stale",
     "wait",
     "goal",
     "property",
@@ -149,18 +154,18 @@ const OPTIONS: [&str; 14] = [
     "states",
 ];
 
-fn unknown(what: &str, known: &[&str], found: &str) -> String {
-    worded!("expected {0} ({1}), found “{2}”", what, known.join(", "), found)
+fn unknown(what: &str, known: &[&str], found: &str) -> Phrase {
+    phrase!("expected {0} ({1}), found “{2}”", what, known.join(", "), found)
 }
 
-fn number(word: &str, what: &str) -> Result<u32, String> {
-    word.parse().map_err(|_| worded!("expected {0}, found “{1}”", what, word))
+fn number(word: &str, what: &str) -> Result<u32, Phrase> {
+    word.parse().map_err(|_| phrase!("expected {0}, found “{1}”", what, word))
 }
 
-fn add_offer(plan: &mut Plan, value: &str) -> Result<(), String> {
+fn add_offer(plan: &mut Plan, value: &str) -> Result<(), Phrase> {
     let words: Vec<&str> = value.split_whitespace().collect();
     let operation = Operation::parse(&words)
-        .map_err(|expected| worded!("expected {0}, found “{1}”", expected, value))?;
+        .map_err(|expected| phrase!("expected {0}, found “{1}”", expected, value))?;
     plan.offers.push(operation);
     has_room(plan)
 }
@@ -185,30 +190,30 @@ fn begins_as_act(value: &str) -> bool {
 }
 
 /// Adds the actions of a scenario's line.
-fn add_acts(plan: &mut Plan, scenario: &Scenario, line: &str) -> Result<(), String> {
+fn add_acts(plan: &mut Plan, scenario: &Scenario, line: &str) -> Result<(), Phrase> {
     for step in steps_of(line, scenario)? {
         match step {
             Step::Act(kind) if surprise_of(&kind).is_some() => plan.acts.push(kind),
-            _ => return Err(worded!("expected what a budget can allow, found “{0}”", line)),
+            _ => return Err(phrase!("expected what a budget can allow, found “{0}”", line)),
         }
     }
     has_room(plan)
 }
 
 /// Each offer is a bit of a state.
-fn has_room(plan: &Plan) -> Result<(), String> {
+fn has_room(plan: &Plan) -> Result<(), Phrase> {
     match plan.offers.len() + plan.acts.len() > OFFERS_MAX {
-        true => Err(worded!("expected at most {0} operations and actions", OFFERS_MAX)),
+        true => Err(phrase!("expected at most {0} operations and actions", OFFERS_MAX)),
         false => Ok(()),
     }
 }
 
 /// The steps that a line stands for in a scenario.
-fn steps_of(line: &str, scenario: &Scenario) -> Result<Vec<Step>, String> {
-    text::parse_steps(scenario, line).map_err(|error| error.message)
+fn steps_of(line: &str, scenario: &Scenario) -> Result<Vec<Step>, Phrase> {
+    text::parse_steps(scenario, line).map_err(|error| Phrase::Plain(error.message))
 }
 
-fn silence(plan: &mut Plan, scenario: &Scenario, name: &str) -> Result<(), String> {
+fn silence(plan: &mut Plan, scenario: &Scenario, name: &str) -> Result<(), Phrase> {
     let sheet = scenario.sheet();
     let timer = sheet.timer(name).ok_or_else(|| {
         let names: Vec<&str> = sheet.timers.iter().map(|timer| timer.name).collect();
@@ -218,7 +223,7 @@ fn silence(plan: &mut Plan, scenario: &Scenario, name: &str) -> Result<(), Strin
     Ok(())
 }
 
-fn add_property(properties: &mut Properties, word: &str) -> Result<(), String> {
+fn add_property(properties: &mut Properties, word: &str) -> Result<(), Phrase> {
     if !properties.add(word) {
         return Err(unknown("a property", &Properties::words().collect::<Vec<_>>(), word));
     }
@@ -229,9 +234,9 @@ fn add_property(properties: &mut Properties, word: &str) -> Result<(), String> {
 }
 
 /// Without the code that judges nothing could ever be judged, and what is looked for would never be seen.
-fn judge_is_there() -> Result<(), String> {
+fn judge_is_there() -> Result<(), Phrase> {
     if !crate::history::can_judge() {
-        judge_is_ready()?;
+        judge_is_ready().map_err(|why| why.said())?;
     }
     Ok(())
 }
@@ -241,6 +246,10 @@ fn judge_is_there() -> Result<(), String> {
 /// # Errors
 /// The expected and the actual input.
 pub fn goal_of(goal: &str, scenario: &Scenario) -> Result<Goal, String> {
+    goal_in(goal, scenario).map_err(|why| why.english())
+}
+
+fn goal_in(goal: &str, scenario: &Scenario) -> Result<Goal, Phrase> {
     let words: Vec<&str> = goal.split_whitespace().collect();
     let count =
         |word: &str| number(word, "a number").map(|count| count.min(u16::MAX.into()) as u16);
@@ -251,7 +260,7 @@ pub fn goal_of(goal: &str, scenario: &Scenario) -> Result<Goal, String> {
     }
     match steps_of(&format!("expect {goal}"), scenario)?.into_iter().next() {
         // A state is what is so now, not how it came to be.
-        Some(Step::Expect(Expectation::Rule(..))) => Err(worded!(
+        Some(Step::Expect(Expectation::Rule(..))) => Err(phrase!(
             "expected what can be so in a state, found “{0}”, which is about the last action",
             goal
         )),
@@ -261,7 +270,7 @@ pub fn goal_of(goal: &str, scenario: &Scenario) -> Result<Goal, String> {
             }
             Ok(Goal::Expect(expectation))
         }
-        _ => Err(worded!("expected what a scenario may expect, found “{0}”", goal)),
+        _ => Err(phrase!("expected what a scenario may expect, found “{0}”", goal)),
     }
 }
 

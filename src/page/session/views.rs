@@ -4,10 +4,10 @@
 use serde::Serialize;
 
 use crate::model::card::Card;
-use crate::model::phrase::Phrase;
 use crate::model::view::{Field, NodeView};
 use crate::scenario::Pace;
 use crate::world::Status;
+use stdx::Phrase;
 
 macro_rules! views {
     ($($(#[$meta:meta])* $name:ident { $($(#[$field_meta:meta])* $field:ident: $type:ty,)* })*) => {
@@ -234,6 +234,7 @@ views! {
         /// Why.
         why: String,
         /// The reason with its template, for other languages.
+        #[cfg_attr(test, ts(as = "crate::model::phrase::declared::Phrase"))]
         said: Phrase,
     }
     /// An expectation of the scenario.
@@ -300,6 +301,7 @@ pub struct LastView {
     /// Why an operator's command was refused.
     pub refused: Option<String>,
     /// The reason with its template, for other languages.
+    #[cfg_attr(test, ts(as = "Option<crate::model::phrase::declared::Phrase>"))]
     pub said: Option<Phrase>,
     /// The messages sent.
     pub sent: Vec<u32>,

@@ -53,7 +53,9 @@ fn define(source: Source<'_>) -> Result<Result<Definition, Fault>, SessionError>
     // Seen through, the name would bring the reader of texts into the module that only asks for it.
     let defined = protocols::find(black_box(WRITTEN)).map(|(_, entry)| {
         entry.ready().map_err(|missing| SessionError::text(missing.to_string()))?;
-        entry.define(source).ok_or_else(|| SessionError::text("no source code is read here".to_owned()))
+        entry
+            .define(source)
+            .ok_or_else(|| SessionError::text("no source code is read here".to_owned()))
     });
     defined.unwrap_or_else(|| Err(SessionError::text("no source code is read here".to_owned())))
 }

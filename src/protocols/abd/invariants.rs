@@ -13,9 +13,9 @@ use super::Abd;
 use super::state::{Answered, Node, Phase, Put, Tag, Version};
 use crate::model::ids::NodeId;
 use crate::model::operation::Text;
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::{Answer, Cluster, Invariant, Request};
 use stdx::sorted_map::SortedMap;
+use stdx::{Phrase, phrase};
 
 const ATOMICITY: u8 = 0;
 const TAGS_MONOTONE: u8 = 1;

@@ -61,12 +61,12 @@ use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{self, GET, PUT, Text};
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, NodeView};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
+use stdx::Phrase;
 
 /// A coordinator asks again whoever has not answered.
 pub const RETRANSMIT: TimerId = TimerId(0);
@@ -79,7 +79,8 @@ static SHEET: Sheet = Sheet {
     id: "abd",
     title: "ABD register",
     source: "Attiya, Bar-Noy & Dolev 1995; many writers: Lynch & Shvartsman 1997",
-    guarantee: "Linearizable reads and writes of a register; a client is answered as long as the node that gets its request first reaches a majority.",
+    guarantee: "Linearizable reads and writes of a register; a client is answered as long as the node \
+                that gets its request first reaches a majority.",
     period: "counter",
     nodes_default: 3,
     nodes_range: (2, 9),

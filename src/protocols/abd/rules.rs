@@ -43,7 +43,8 @@ rules! {
         protects ["one-tag-per-put"];
     8 FIRST_ASKED_GIVES_THE_TAG "first-asked-gives-the-tag"
         "this playground; in Attiya, Bar-Noy & Dolev 1995 a writer is its own coordinator"
-        "A put has its tag from the node that got its client's request first; others only finish it with that tag."
+        "A put has its tag from the node that got its client's request first; others only finish it \
+         with that tag."
         without "Two coordinators give one put two tags, and its value comes back after a newer one."
         protects ["one-tag-per-put"];
 }

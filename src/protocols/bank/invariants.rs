@@ -5,9 +5,9 @@
 use super::{COORDINATOR, Reads, Shard, State, Tx};
 use crate::model::ids::{ClientId, NodeId, NodeSet};
 use crate::model::operation::{Operation, Outcome, Text};
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::{Answer, Invariant, Reply, Request};
 use stdx::sorted_map::{SortedMap, SortedSet};
+use stdx::{Phrase, phrase};
 
 /// The invariants of each of the three protocols, in the order of the numbers below.
 pub const INVARIANTS: &[Invariant] = &[

@@ -13,10 +13,10 @@ use super::state::{Content, Node, Stamp, Version};
 use super::view::words;
 use crate::model::ids::NodeId;
 use crate::model::operation::Text;
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::{Cluster, Invariant};
 use stdx::sorted_map::{SortedMap, SortedSet};
 use stdx::stable_hash::hash_of;
+use stdx::{Phrase, phrase};
 
 const VERSIONS_MONOTONE: u8 = 0;
 const DELETES_STAY: u8 = 1;

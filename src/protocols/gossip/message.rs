@@ -6,7 +6,7 @@ use super::state::{Items, Stamp};
 use crate::model::operation::Text;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::worded;
+use stdx::{Phrase, phrase, worded};
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -87,7 +87,7 @@ impl Message {
                     .iter()
                     .map(|(place, hash)| {
                         let first = u32::from(*place) - (1 << level);
-                        Field::new(part_name(*level, first), hash_words(*hash))
+                        Field::new(part_name(*level, first).english(), hash_words(*hash))
                     })
                     .collect(),
             },
@@ -105,11 +105,11 @@ impl Message {
 }
 
 /// A part of the tree by the buckets below it.
-fn part_name(level: u8, first: u32) -> String {
+fn part_name(level: u8, first: u32) -> Phrase {
     let width = 1 << (DEPTH - level.min(DEPTH));
     match width {
-        1 => worded!("bucket {0}", first),
-        _ => worded!("buckets {0}–{1}", first * width, first * width + width - 1),
+        1 => phrase!("bucket {0}", first),
+        _ => phrase!("buckets {0}–{1}", first * width, first * width + width - 1),
     }
 }
 

@@ -58,11 +58,11 @@ use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{DELETE, GET, Operation, PUT, Text};
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
+use stdx::Phrase;
 use stdx::worded;
 
 /// A round of anti-entropy begins.

@@ -9,10 +9,10 @@ use super::MultiPaxos;
 use super::pvalue::{Ballot, Command};
 use super::state::{Disk, Node, Role};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::{Cluster, Invariant};
 use crate::protocols::clients::{Executed, executed_again, stale_answers};
 use stdx::sorted_map::SortedMap;
+use stdx::{Phrase, phrase};
 
 const AGREEMENT: u8 = 0;
 const DECIDED_BY_A_QUORUM: u8 = 1;
@@ -367,7 +367,8 @@ fn check_reads(cluster: &Cluster<'_, MultiPaxos>, id: NodeId, report: Report<'_>
         report(
             READS_ARE_CURRENT,
             phrase!(
-                "{0} answers client {1} from slot {2}, but slot {3} had been acknowledged before the request was sent.",
+                "{0} answers client {1} from slot {2}, but slot {3} had been acknowledged before the \
+                 request was sent.",
                 id,
                 client,
                 as_of,

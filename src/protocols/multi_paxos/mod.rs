@@ -58,12 +58,12 @@ use crate::model::card::Card;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::Operation;
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
 use crate::protocols::store::STORE_OPERATIONS;
+use stdx::Phrase;
 
 /// A replica waits for a leader, a candidate for promises.
 pub const ELECTION: TimerId = TimerId(0);

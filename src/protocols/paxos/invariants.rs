@@ -13,10 +13,10 @@ use super::sizes::Sizes;
 use super::state::{Attempt, Disk, Node};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Text;
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::symmetry::Renaming;
 use crate::protocol::{Cluster, Invariant};
 use stdx::sorted_map::{SortedMap, SortedSet};
+use stdx::{Phrase, phrase};
 
 const ONLY_PROPOSED_CHOSEN: u8 = 0;
 const ONE_VALUE_CHOSEN: u8 = 1;

@@ -58,10 +58,10 @@ use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{PROPOSE, TEXT_BYTES_MAX, Text};
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
 use crate::protocol::symmetry::{Renaming, Symmetry};
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
+use stdx::Phrase;
 
 /// A proposer asks again, or tries again.
 pub const RETRY: TimerId = TimerId(0);

@@ -6,8 +6,8 @@ use super::state::{Attempt, Node};
 use super::{Ctx, RETRY, acceptor, learner, rules};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::{Operation, Text};
-use crate::model::phrase::phrase;
 use crate::protocol::{Answer, Request};
+use stdx::phrase;
 
 /// The longest wait of a refused proposer grows at most so many times.
 const BACK_OFF_MAX: u32 = 5;

@@ -53,10 +53,10 @@ use super::bank::{self, COORDINATOR, State};
 use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Quorum, WholeLog};
 use crate::protocol::{Answer, Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
+use stdx::Phrase;
 use stdx::worded;
 
 /// A node leads what it hears nothing of.

@@ -11,10 +11,10 @@
 use super::state::{Disk, Node, Role, View};
 use super::{PrimaryBackup, VIEW_SERVICE, rules};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::{Answer, Cluster, Invariant};
 use stdx::added::Added;
 use stdx::sorted_map::SortedMap;
+use stdx::{Phrase, phrase};
 
 const ONE_PRIMARY_PER_VIEW: u8 = 0;
 const VIEW_MONOTONE: u8 = 1;
@@ -46,7 +46,8 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "acknowledged-survives",
         source: "AD; GS",
-        text: "What a client was told is in the history of every later primary, as far as the synchrony guarantees.",
+        text: "What a client was told is in the history of every later primary, as far as the synchrony \
+               guarantees.",
     },
     Invariant {
         id: "acknowledged-is-on-backups",
@@ -67,7 +68,8 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "reads-are-current",
         source: "this playground",
-        text: "In synchronous mode a primary's answer lacks nothing that anyone was told before the request was sent.",
+        text: "In synchronous mode a primary's answer lacks nothing that anyone was told before the \
+               request was sent.",
     },
     Invariant {
         id: "backup-reads-are-bounded",
@@ -260,7 +262,8 @@ fn check_answers(
             report(
                 READS_ARE_CURRENT,
                 phrase!(
-                    "{0} answers {1} as of place {2} in view {3}, but place {4} had been told to someone before {5} sent its request.",
+                    "{0} answers {1} as of place {2} in view {3}, but place {4} had been told to \
+                     someone before {5} sent its request.",
                     id,
                     client,
                     as_of,

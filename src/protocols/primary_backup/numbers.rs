@@ -2,7 +2,7 @@
 
 use super::rules;
 use crate::model::view::Formula;
-use stdx::worded;
+use stdx::{Phrase, phrase, worded};
 
 fn setting(settings: &[u32], place: u8) -> u32 {
     settings[usize::from(place)]
@@ -68,27 +68,27 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             text: "acknowledgements ≥ f",
             filled: format!("{awaited} ≥ {f}"),
             holds: awaited >= f,
-            meaning: told(settings, f, awaited),
+            meaning: told(settings, f, awaited).english(),
             quorums: Vec::new(),
         },
     ]
 }
 
 /// The servers that hold an acknowledged write.
-fn told(settings: &[u32], f: u32, awaited: u32) -> String {
+fn told(settings: &[u32], f: u32, awaited: u32) -> Phrase {
     let (least, all) = (setting(settings, rules::LEAST_BACKUPS), f + 1);
     if awaited < f {
         let some = awaited + 1;
         let takes_most = setting(settings, rules::HEIR) == rules::MOST_ADVANCED;
         return if takes_most && awaited > 0 {
-            worded!(
+            phrase!(
                 "what a client was told may be on {0} of the view's {1} servers alone: it is lost if \
                  none of these can take over",
                 some,
                 all
             )
         } else {
-            worded!(
+            phrase!(
                 "what a client was told may be on {0} of the view's {1} servers alone: it is lost if \
                  another takes over",
                 some,
@@ -98,14 +98,14 @@ fn told(settings: &[u32], f: u32, awaited: u32) -> String {
     }
     match least {
         0 if f == 0 => {
-            "there is no backup: what a client was told is on the primary alone".to_owned()
+            phrase!("there is no backup: what a client was told is on the primary alone")
         }
-        0 => worded!(
+        0 => phrase!(
             "what a client was told is on every server of the view: on {0} while none has left it, on \
              the primary alone when all backups have",
             all
         ),
-        _ => worded!(
+        _ => phrase!(
             "what a client was told is on {0} servers at least, and outlives {1} crashes",
             least + 1,
             least

@@ -10,9 +10,9 @@ use super::state::{Node, Primary, Role, Waiting};
 use super::{FALL_BACK, PrimaryBackup, RESEND, rules};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Outcome;
-use crate::model::phrase::phrase;
 use crate::protocol::{Answer, Context, Request};
 use stdx::added::Added;
+use stdx::phrase;
 
 type Ctx<'a> = Context<'a, PrimaryBackup>;
 

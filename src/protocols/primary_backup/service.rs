@@ -5,9 +5,9 @@ use super::message::Message;
 use super::state::{Held, Node, Role, View};
 use super::{CHECK, PrimaryBackup, rules, succession};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::model::phrase::phrase;
 use crate::protocol::Context;
 use stdx::added::Added;
+use stdx::phrase;
 
 type Ctx<'a> = Context<'a, PrimaryBackup>;
 

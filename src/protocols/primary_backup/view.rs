@@ -8,7 +8,7 @@ use crate::model::view::{
     Field, LOG_CELLS_MAX, LogCell, LogView, Meter, NodeView, Shape, WholeLog,
 };
 use crate::protocol::Cluster;
-use stdx::worded;
+use stdx::{Phrase, phrase, worded};
 
 /// A running node.
 pub fn node_view(node: &Node) -> NodeView {
@@ -98,7 +98,7 @@ fn primary_steps(disk: &Disk, primary: &Primary) -> Vec<Field> {
     let mut fields = vec![
         Field::new("initialise", initialise),
         Field::new("detect", detect),
-        Field::new("update", update(disk)),
+        Field::new("update", update(disk).english()),
         Field::new("notify", notify),
         Field::new(
             "acknowledge",
@@ -121,15 +121,15 @@ fn backup_steps(disk: &Disk) -> Vec<Field> {
     let initialise = if is_ready { "done" } else { "awaited" };
     vec![
         Field::new("initialise", initialise),
-        Field::new("update", update(disk)),
+        Field::new("update", update(disk).english()),
         Field::new("acknowledge", if is_ready { disk.history.last() } else { 0 }),
     ]
 }
 
-fn update(disk: &Disk) -> String {
+fn update(disk: &Disk) -> Phrase {
     match disk.history.last_update() {
-        None => "none".to_owned(),
-        Some(update) => worded!("{0}: {1}", disk.history.last(), update.change),
+        None => phrase!("none"),
+        Some(update) => phrase!("{0}: {1}", disk.history.last(), update.change),
     }
 }
 

@@ -14,9 +14,9 @@ use super::state::{Answered, Disk, Made, Node, Phase};
 use super::version::{Stamp, Version, stamps, value_words};
 use crate::model::ids::NodeId;
 use crate::model::operation::Text;
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::{Answer, Cluster, Invariant};
 use stdx::sorted_map::{SortedMap, SortedSet};
+use stdx::{Phrase, phrase};
 
 const READS_SEE_COMPLETED_PUTS: u8 = 0;
 const DURABLE_ACKNOWLEDGED: u8 = 1;
@@ -32,7 +32,8 @@ pub const INVARIANTS: &[Invariant] = &[
         id: "reads-see-completed-puts",
         source: "Gifford 1979",
         text: "A read, a put's own included, that begins after a put was answered finds that put's \
-               version or one that supersedes it. This needs R + W > N. Sloppy quorums do not guarantee it, and are not checked.",
+               version or one that supersedes it. This needs R + W > N. Sloppy quorums do not guarantee \
+               it, and are not checked.",
     },
     Invariant {
         id: "durable-acknowledged",

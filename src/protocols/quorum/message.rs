@@ -7,7 +7,7 @@ use crate::model::ids::NodeId;
 use crate::model::operation::Text;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::worded;
+use stdx::{Phrase, phrase, worded};
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -129,12 +129,12 @@ impl Message {
                 (values(versions), fields)
             }
             Message::Write { round, key, version } => {
-                (assignment(key, version), version_fields(*round, key, version))
+                (assignment(key, version).english(), version_fields(*round, key, version))
             }
             Message::Hint { round, key, version, home } => {
                 let mut fields = version_fields(*round, key, version);
                 fields.push(Field::new("for", home));
-                (worded!("{0} for {1}", assignment(key, version), home), fields)
+                (phrase!("{0} for {1}", assignment(key, version), home).english(), fields)
             }
             Message::WriteReply { round, home } => {
                 ("kept".to_owned(), vec![Field::new("for", home), round_field(*round)])
@@ -159,8 +159,8 @@ impl Message {
     }
 }
 
-fn assignment(key: &Text, version: &Version) -> String {
-    worded!("{0}={1}", key, value_words(version.value.as_ref()))
+fn assignment(key: &Text, version: &Version) -> Phrase {
+    phrase!("{0}={1}", key, value_words(version.value.as_ref()))
 }
 
 fn version_fields(round: Round, key: &Text, version: &Version) -> Vec<Field> {

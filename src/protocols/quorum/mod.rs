@@ -66,12 +66,12 @@ use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{DELETE, GET, PUT, Text};
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use ring::Sizes;
+use stdx::Phrase;
 use stdx::worded;
 
 /// A coordinator asks again whoever has not answered.

@@ -5,8 +5,8 @@ use super::message::Message;
 use super::state::{Leader, Node, Role};
 use super::{ELECTION, HEARTBEAT, Raft, membership, rules};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::model::phrase::phrase;
 use crate::protocol::Context;
+use stdx::phrase;
 
 type Ctx<'a> = Context<'a, Raft>;
 

@@ -9,12 +9,12 @@ use super::configuration::Configuration;
 use super::log::{Command, Entry, Log, renamed_chain};
 use super::{Node, Raft};
 use crate::model::ids::NodeId;
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::symmetry::Renaming;
 use crate::protocol::{Cluster, Invariant};
 use crate::protocols::clients::{Executed, executed_again, stale_answers};
 use stdx::added::Added;
 use stdx::sorted_map::SortedMap;
+use stdx::{Phrase, phrase};
 
 const ELECTION_SAFETY: u8 = 0;
 const LEADER_APPEND_ONLY: u8 = 1;
@@ -72,7 +72,8 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "reads-are-current",
         source: "Raft §8",
-        text: "An answer comes from no earlier place in the log than was acknowledged before the request was sent.",
+        text: "An answer comes from no earlier place in the log than was acknowledged before the \
+               request was sent.",
     },
     Invariant {
         id: "exactly-once",

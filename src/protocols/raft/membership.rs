@@ -13,8 +13,8 @@ use super::replication::{advance_commit, append, send_to, send_to_all};
 use super::state::{Leader, Node, Role};
 use super::{Raft, rules};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::{CommandKind, Context};
+use stdx::{Phrase, phrase};
 
 type Ctx<'a> = Context<'a, Raft>;
 

@@ -7,7 +7,7 @@ use super::snapshot::Snapshot;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Request, Tone};
 use stdx::added::Added;
-use stdx::worded;
+use stdx::{Phrase, phrase, worded};
 
 /// A message between nodes. `term` is the sender's term, unless said otherwise.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -208,13 +208,11 @@ impl Message {
                     1 => worded!("append {0}", first),
                     count => worded!("append {0}–{1}", first, prev_index + count),
                 };
-                let list: Vec<String> = entries.iter().map(|entry| entry.to_string()).collect();
-                let list =
-                    if list.is_empty() { "none".to_owned() } else { stdx::wording::listed(&list) };
+                let list = if entries.is_empty() { phrase!("none") } else { Phrase::list(entries) };
                 let mut fields = vec![
                     Field::new("term", term),
                     Field::new("after", worded!("{0} of T{1}", prev_index, prev_term)),
-                    Field::new("entries", list),
+                    Field::new("entries", list.english()),
                     Field::new("commit", commit),
                 ];
                 if *round > 0 {

@@ -64,13 +64,13 @@ pub use state::{Disk, Leader, Node, Role};
 use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
-use crate::model::phrase::{Phrase, phrase};
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use crate::protocols::store::STORE_OPERATIONS;
 use stdx::added::Added;
 use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A follower waits for its leader; a leader checks that it still has a quorum.
 pub const ELECTION: TimerId = TimerId(0);

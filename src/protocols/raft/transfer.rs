@@ -7,8 +7,8 @@ use super::replication::send_to;
 use super::state::{Node, Role};
 use super::{Raft, membership, rules};
 use crate::model::ids::NodeId;
-use crate::model::phrase::phrase;
 use crate::protocol::Context;
+use stdx::phrase;
 
 type Ctx<'a> = Context<'a, Raft>;
 

@@ -11,9 +11,9 @@ use super::state::{Answered, Node, Seen, Word, Work, joined};
 use super::{MEMORY, SharedMemory, WRITER};
 use crate::model::ids::NodeId;
 use crate::model::operation::Text;
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::{Cluster, Invariant, Request};
 use stdx::sorted_map::SortedMap;
+use stdx::{Phrase, phrase};
 
 const NO_TORN_READ: u8 = 0;
 const NO_STALE_READ: u8 = 1;

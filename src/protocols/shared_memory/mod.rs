@@ -66,9 +66,9 @@ use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{GET, Operation, PUT, Text};
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
+use stdx::Phrase;
 use stdx::worded;
 
 /// An access is not answered.

@@ -3,7 +3,7 @@
 use super::state::{Disk, Node, Step, Task, Word, Work, joined};
 use super::{MEMORY, WRITER};
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
-use stdx::worded;
+use stdx::{Phrase, phrase, worded};
 
 /// The most registers that stand in the node itself.
 const BADGES_MAX: usize = 2;
@@ -21,7 +21,7 @@ pub fn node_view(node: &Node) -> NodeView {
         (false, true) => ("reader", Shape::Dashed),
         (false, false) => ("reader", Shape::Plain),
     };
-    view.badges.extend(node.task.as_ref().map(badge));
+    view.badges.extend(node.task.as_ref().map(|task| badge(task).english()));
     view.volatile = vec![
         Field::new("does", node.task.as_ref().map_or_else(|| "nothing".to_owned(), work)),
         Field::new("step", node.task.as_ref().map_or("none", |task| step(task.step))),
@@ -127,12 +127,12 @@ pub fn whole_log(disk: &Disk) -> WholeLog {
 }
 
 /// The task of a thread, in a few characters.
-fn badge(task: &Task) -> String {
+fn badge(task: &Task) -> Phrase {
     match (task.step, &task.work) {
-        (Step::Spin, _) => "spins".to_owned(),
-        (Step::Word, Work::Read(_)) => worded!("reads {0}", task.next),
-        (Step::Word, Work::Write(_)) => worded!("writes {0}", task.next),
-        _ => step(task.step).to_owned(),
+        (Step::Spin, _) => phrase!("spins"),
+        (Step::Word, Work::Read(_)) => phrase!("reads {0}", task.next),
+        (Step::Word, Work::Write(_)) => phrase!("writes {0}", task.next),
+        _ => Phrase::Plain(step(task.step).to_owned()),
     }
 }
 

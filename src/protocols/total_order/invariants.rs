@@ -9,11 +9,11 @@ use super::log::{CastId, Log};
 use super::rules;
 use super::state::Node;
 use crate::model::ids::NodeId;
-use crate::model::phrase::{Phrase, phrase};
 use crate::protocol::{Cluster, Invariant};
 use crate::protocols::clients::{Executed, executed_again, stale_answers};
 use stdx::sorted_map::{SortedMap, SortedSet};
 use stdx::stable_hash::hash_of;
+use stdx::{Phrase, phrase};
 
 const INTEGRITY: u8 = 0;
 const TOTAL_ORDER: u8 = 1;

@@ -7,7 +7,7 @@ use super::log::{Cast, Entry, Log};
 use super::recovery::Told;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::worded;
+use stdx::{Phrase, phrase, worded};
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -129,7 +129,7 @@ impl Message {
             Message::Forward { cast } => (
                 cast.request.operation.to_string(),
                 vec![
-                    Field::new("message", name(cast)),
+                    Field::new("message", name(cast).english()),
                     Field::new("carries", &cast.request.operation),
                 ],
             ),
@@ -138,7 +138,7 @@ impl Message {
                 vec![
                     epoch_field(epoch),
                     Field::new("number", entry.number),
-                    Field::new("message", name(&entry.cast)),
+                    Field::new("message", name(&entry.cast).english()),
                     Field::new("carries", entry),
                     Field::new("stable up to", stable),
                 ],
@@ -192,7 +192,7 @@ impl Message {
 }
 
 /// A message's name: who broadcast it, and the how-manieth since which start.
-fn name(cast: &Cast) -> String {
+fn name(cast: &Cast) -> Phrase {
     let id = cast.id;
-    worded!("{0} of {1}, start {2}", id.count, id.origin, id.start)
+    phrase!("{0} of {1}, start {2}", id.count, id.origin, id.start)
 }

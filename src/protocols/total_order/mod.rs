@@ -68,11 +68,11 @@ use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{
     APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, PUT, STAMP, TRANSFER, UNLOCK,
 };
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
+use stdx::Phrase;
 use stdx::added::Added;
 
 /// A replica waits for a sign of life of the sequencer, a collector for answers.

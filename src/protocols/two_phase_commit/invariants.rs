@@ -2,9 +2,9 @@
 
 use super::TwoPhaseCommit;
 use crate::model::ids::NodeId;
-use crate::model::phrase::Phrase;
 use crate::protocol::{Cluster, Invariant};
 use crate::protocols::bank::{self, COORDINATOR, Shard, State, Tx};
+use stdx::Phrase;
 
 /// All invariants.
 pub const INVARIANTS: &[Invariant] = bank::INVARIANTS;

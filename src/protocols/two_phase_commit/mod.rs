@@ -53,10 +53,10 @@ use super::bank::{self, COORDINATOR, State};
 use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
-use crate::model::phrase::Phrase;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::{Answer, Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
+use stdx::Phrase;
 
 /// The coordinator no longer waits for votes.
 pub const VOTES: TimerId = TimerId(0);
@@ -106,8 +106,8 @@ static SHEET: Sheet = Sheet {
         },
         CommandKind {
             name: "abort",
-            text: "An operator manually aborts the oldest transaction that this shard and that node take part \
-                   in, and that this shard is in doubt about.",
+            text: "An operator manually aborts the oldest transaction that this shard and that node \
+                   take part in, and that this shard is in doubt about.",
         },
     ],
     rules: rules::RULES,

@@ -5,9 +5,9 @@ use super::message::Message;
 use super::state::Node;
 use super::{Ctx, IN_DOUBT, rules};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::model::phrase::phrase;
 use crate::protocol::Request;
 use crate::protocols::bank::{self, COORDINATOR, Record, Refusal, State, Tx};
+use stdx::phrase;
 
 /// The coordinator asks for a vote.
 pub fn on_prepare(

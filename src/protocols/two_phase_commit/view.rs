@@ -56,7 +56,7 @@ pub fn disk_view(disk: &Disk) -> NodeView {
     }
     let by_hand = &disk.by_hand.0;
     if !by_hand.is_empty() {
-        view.durable.push(Field::new("ended manually", bank::tx_list(by_hand.keys().copied())));
+        view.durable.push(Field::new("ended by hand", bank::tx_list(by_hand.keys().copied())));
         let wrong = by_hand.iter().filter(|(_, is_otherwise)| **is_otherwise).map(|(tx, _)| *tx);
         view.durable.push(Field::new("decided otherwise", bank::tx_list(wrong)));
     }

@@ -7,10 +7,10 @@ use super::comments::is_word_in;
 use super::state::{Code, Node, Setup};
 use super::{Running, Written};
 use crate::model::ids::NodeId;
-use crate::model::phrase::{Phrase, phrase};
 use crate::model::view::Meter;
 use crate::protocol::Cluster;
 use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most nodes that a sentence names.
 const NAMED_MAX: usize = 4;

@@ -21,13 +21,13 @@ use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{OPERATION_KINDS, Outcome, Text};
-use crate::model::phrase::{Phrase, phrase};
 use crate::model::view::{MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::{
     Answer, Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source,
 };
 use consistency::Model;
 use stdx::stable_hash::hash_of;
+use stdx::{Phrase, phrase};
 
 use check::Checked;
 use state::Setup;

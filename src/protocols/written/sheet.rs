@@ -50,8 +50,12 @@ pub fn of(
 ) -> &'static Sheet {
     let about = program.about.as_deref().map(one_line).unwrap_or_default();
     let guarantee = match promised {
-        Some(model) => format!("{} as long as all rules hold, says its source code.", model.info().title),
-        None => "It guarantees nothing to clients, so its invariants are all that is checked.".into(),
+        Some(model) => {
+            format!("{} as long as all rules hold, says its source code.", model.info().title)
+        }
+        None => {
+            "It guarantees nothing to clients, so its invariants are all that is checked.".into()
+        }
     };
     let lists = Lists {
         messages: program.messages.iter().map(|kind| message(kind, source)).collect(),

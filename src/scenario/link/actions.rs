@@ -110,7 +110,9 @@ pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) ->
             Input::operation => inputs.operation = read_operation(reader, operation)?,
             Input::command => inputs.command = reader.place("the command", sheet.commands)?,
             Input::argument => inputs.argument = node(reader)?,
-            Input::claim => inputs.claim = reader.text("the forged message", WORDS_BYTES_MAX)?.into(),
+            Input::claim => {
+                inputs.claim = reader.text("the forged message", WORDS_BYTES_MAX)?.into()
+            }
         }
     }
     Ok(form.action(inputs))

@@ -6,7 +6,7 @@ use super::isolation::{Base, Isolation, Reach};
 use super::observed::{NOBODY, Observed};
 use crate::record::History;
 use crate::words;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase, worded};
 
 /// An anomaly (Adya 1999; Kingsbury and Alvaro 2020).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -209,13 +209,18 @@ pub(super) fn found(
     let tell = |hop: &Hop| {
         let (from, to, key) = (who(hop.from), who(hop.to), key(hop.key));
         let why = match hop.kind {
-            Kind::Write => worded!("{0} wrote {1} after {2}", to, key, from),
-            Kind::Read => worded!("{0} read {1} as {2} had written it", to, key, from),
-            Kind::Anti => worded!("{0} read {1} before {2} wrote it", from, key, to),
-            Kind::Session => worded!("{0} went on after this", to),
-            Kind::Time | Kind::Through => worded!("{0} had returned when {1} called", from, to),
+            Kind::Write => phrase!("{0} wrote {1} after {2}", to, key, from),
+            Kind::Read => phrase!("{0} read {1} as {2} had written it", to, key, from),
+            Kind::Anti => phrase!("{0} read {1} before {2} wrote it", from, key, to),
+            Kind::Session => phrase!("{0} went on after this", to),
+            Kind::Time | Kind::Through => phrase!("{0} had returned when {1} called", from, to),
         };
-        Dependency { from: record(hop.from), to: record(hop.to), kind: hop.kind, why }
+        Dependency {
+            from: record(hop.from),
+            to: record(hop.to),
+            kind: hop.kind,
+            why: why.english(),
+        }
     };
     let told: Vec<Dependency> = circle.iter().map(tell).collect();
     for hop in circle {
@@ -237,19 +242,19 @@ pub(super) fn found(
     let why = match &told[..] {
         [] if wrong.anomaly == Anomaly::LostUpdate => {
             let (one, other) = (who(wrong.by[0]), who(wrong.by[1]));
-            worded!(
+            phrase!(
                 "{0} and {1} read {2} and wrote it without seeing each other",
                 one,
                 other,
                 key(wrong.key)
             )
         }
-        [] => because(anomaly).to_owned(),
+        [] => because(anomaly).said(),
         told => {
             const TOLD_MAX: usize = 4;
             let mut why: Vec<&str> = told.iter().take(TOLD_MAX).map(|one| &*one.why).collect();
             why.extend((told.len() > TOLD_MAX).then_some("and so on"));
-            why.join(", ")
+            Phrase::Plain(why.join(", "))
         }
     };
     let readers =
@@ -257,7 +262,7 @@ pub(super) fn found(
     Finding {
         anomaly,
         also: dirty.or(also(circle)),
-        explanation: worded!("{0}: {1}.", name, why),
+        explanation: phrase!("{0}: {1}.", name, why).english(),
         name,
         circle: told,
         culprits: by.iter().map(|by| record(*by)).collect(),

@@ -97,13 +97,13 @@ impl Violation {
             ),
             Property::LeaderAppendOnly => (
                 "leader-append-only",
-                "Leader Append-Only is violated on line {line}: node {node} leads term {term}, and has removed \
-                 or replaced its entry {index}.",
+                "Leader Append-Only is violated on line {line}: node {node} leads term {term}, and has \
+                 removed or replaced its entry {index}.",
             ),
             Property::LogMatching => (
                 "log-matching",
-                "Log Matching is violated on line {line}: node {node} shares an entry with the leader of term \
-                 {term}, but their logs differ before it, at entry {index}.",
+                "Log Matching is violated on line {line}: node {node} shares an entry with the leader \
+                 of term {term}, but their logs differ before it, at entry {index}.",
             ),
             Property::LeaderCompleteness => (
                 "leader-completeness",
