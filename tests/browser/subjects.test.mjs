@@ -10,7 +10,7 @@ test("a run is chosen by its subject, and a person makes a node lie", async () =
   const { page, calm } = await open(browser, server.address, "?scenario=written/counter");
   await page.locator(".chooser").click();
   assert.match(await page.locator(".chooser-group[open] summary").innerText(), /CRDTs/);
-  await page.locator("summary", { hasText: "Lying nodes" }).click();
+  await page.locator("summary", { hasText: "Byzantine nodes" }).click();
   await page.getByRole("button", { name: /Four generals/ }).click();
   await page.waitForFunction(() => probe.scenarioId === "written/four-generals");
   await seek(page, 0);

@@ -39,7 +39,7 @@ fn a_trace_of_etcd_is_judged() {
         format!("{{\"event\":{event}}}\n")
     };
     let one = Scratch::new("one.ndjson", leader(1).as_bytes());
-    assert!(ends(0, &["trace", one.path()], None).contains("breaks none of the five properties"));
+    assert!(ends(0, &["trace", one.path()], None).contains("violates none of the five properties"));
     let two = Scratch::new("two.ndjson", (leader(1) + &leader(2)).as_bytes());
     assert!(
         ends(1, &["trace", two.path()], None)

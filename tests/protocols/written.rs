@@ -213,7 +213,11 @@ fn clients_are_told_what_the_text_promises() {
     assert!(answered > 100 && judged >= 12, "{answered} answered, {judged} runs judged");
     let election = text::parse("protocol written election\n").unwrap();
     let run = sweep_seed_of(&election, 1, &[]).unwrap();
-    assert!(run.unjudged[0].contains("promises clients nothing"), "{:?}", run.unjudged);
+    assert!(
+        run.unjudged[0].contains("guarantees its clients no consistency model"),
+        "{:?}",
+        run.unjudged
+    );
 }
 
 const COUNTER: &str = "disk(count = 0)\n\ndef command_add(node):\n    my.count += 1\n    \

@@ -40,7 +40,7 @@ fn etcd_messages_are_matched_though_clocks_differ() {
     let lines = told(&text, None);
     let lost = "lost (not received in this trace): 1 -> 3 MsgVote";
     assert_eq!(lines[..2], ["arrives: 1 -> 2 MsgVote", lost]);
-    assert!(lines[2].contains("breaks none of the five properties"), "{lines:?}");
+    assert!(lines[2].contains("violates none of the five properties"), "{lines:?}");
     text += &etcd(5.0, "BecomeLeader", "3", "StateLeader", None);
     let broken = "= Election Safety is violated on line 6: nodes 1 and 3 both lead term 2.";
     assert_eq!(told(&text, None)[2], broken);
