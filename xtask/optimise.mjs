@@ -35,6 +35,9 @@ async function optimised(input) {
   const { default: binaryen } = await import("binaryen");
   binaryen.setOptimizeLevel(3);
   binaryen.setShrinkLevel(0);
+  // LLVM has inlined what pays. More of it is no faster, and compresses worse.
+  binaryen.setOneCallerInlineMaxSize(0);
+  binaryen.setFlexibleInlineMaxSize(0);
   binaryen.setGenerateStackIR(true);
   binaryen.setOptimizeStackIR(true);
   const module = binaryen.readBinary(input);
