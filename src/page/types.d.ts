@@ -171,7 +171,8 @@ request: string,
 /**
  * The indices of the levels whose runs are all runs of this one, itself included.
  */
-covers: Array<number>, };
+covers: Array<number>,
+};
 
 /**
  * A node's card.
@@ -472,7 +473,8 @@ indices: Array<number>,
 /**
  * The text that follows each file.
  */
-separator: string, };
+separator: string,
+};
 
 /**
  * A rule, and how a run that breaks without it is found.
@@ -585,7 +587,8 @@ goals: Array<string>,
 /**
  * The operations and actions that its request allows; empty for the defaults.
  */
-offers: Array<string>, };
+offers: Array<string>,
+};
 
 /**
  * A message in words.
@@ -702,7 +705,8 @@ from: number,
 /**
  * The last step.
  */
-to: number, };
+to: number,
+};
 
 /**
  * The leaders that are known so far.
@@ -715,7 +719,8 @@ spans: Array<LeaderSpan>,
 /**
  * False if another call will find more.
  */
-isComplete: boolean, };
+isComplete: boolean,
+};
 
 /**
  * A run that is told sentence by sentence.
@@ -1326,7 +1331,8 @@ states: string,
 /**
  * The most actions of a run; empty for no limit.
  */
-depth: string, };
+depth: string,
+};
 
 /**
  * The options of a search.
@@ -1393,7 +1399,8 @@ isSeeded: boolean,
 /**
  * True if more than the goal and the budget differs from the defaults.
  */
-hasDetails: boolean, };
+hasDetails: boolean,
+};
 
 /**
  * An error as the page shows it.
@@ -1497,7 +1504,8 @@ restLow: string,
 /**
  * The longest.
  */
-restHigh: string, };
+restHigh: string,
+};
 
 /**
  * The drawing of a role. Append only.
