@@ -17,7 +17,7 @@ export function installProbe() {
       openScenario: (id) => app().run.openScenario(id),
       link: () =>
         app()
-          .fetchMore()
+          .engine.fetchMore()
           .then(() => app().run.playground.link(true)),
       act: (action) => app().run.act(action),
       select: (selection) => app().run.select(selection),
