@@ -35,7 +35,7 @@ const app = new App(engine);
 const overlays = new OverlayLoader(
   app,
   () => import("./pages/main/overlays.js"),
-  ({ createEditButton }) => createEditButton(app),
+  ({ prepare }) => prepare(app),
 );
 applyTheme(app.theme);
 const booted = boot();

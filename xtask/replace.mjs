@@ -25,6 +25,7 @@ export const shared = {
 export const LAZY_STYLES = [
   ...["history", "course", "explore", "editor"].map((name) => `features/${name}/${name}.css`),
   "pages/main/forms.css",
+  "pages/main/overlays.css",
 ];
 
 /** The libraries that the page ships, by their folder in node_modules. All of CodeMirror's packages have one licence. */

@@ -1,6 +1,7 @@
 // Starts workers and adds style sheets, from files of their own. The single HTML file replaces this module
 // (www/single-file/).
 
+import { h } from "./dom.js";
 import { assetAddress } from "./root.js";
 
 const HISTORY_WORKER = "features/history/history-worker.js";
@@ -32,17 +33,28 @@ export function searchWorker() {
   return worker(assetAddress("core/search/search-worker.js"));
 }
 
+/** @type {Map<string, Promise<unknown>>} */
+const sheets = new Map();
+
 /**
- * Adds the style sheet of a lazily loaded feature, once.
+ * Adds the style sheet of a lazily loaded feature, once; after a failure the next call tries again.
  * @param {string} path below www/
+ * @returns {Promise<unknown>} need not be awaited
  */
 export function addStyles(path) {
-  const { href } = assetAddress(path);
-  if (document.querySelector(`link[href="${href}"]`)) return;
-  const link = document.createElement("link");
-  link.rel = "stylesheet";
+  const known = sheets.get(path);
+  if (known) return known;
   // Pictures have the colours of the page's sheets, which a page without an origin could not read else.
-  link.crossOrigin = "anonymous";
-  link.href = href;
+  const link = h("link", { rel: "stylesheet", crossorigin: "anonymous", href: assetAddress(path) });
+  const loading = new Promise((resolve, reject) => {
+    link.onload = resolve;
+    link.onerror = () => reject(new Error(`Failed to fetch ${path}`));
+  });
+  loading.catch(() => {
+    sheets.delete(path);
+    link.remove();
+  });
+  sheets.set(path, loading);
   document.head.append(link);
+  return loading;
 }

@@ -33,7 +33,7 @@ export async function historyWorkerModule() {
 }
 
 /** @param {string} name */
-export function addStyles(name) {
+export async function addStyles(name) {
   if (document.querySelector(`style[data-name="${name}"]`)) return;
   const style = document.createElement("style");
   style.dataset.name = name;

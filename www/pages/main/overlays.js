@@ -1,12 +1,20 @@
 // Everything on the main page that opens on request. It is loaded at the first sign of the user.
 
 import { fetchWords } from "../../i18n/i18n.js";
+import { addStyles } from "../../lib/workers.js";
 import { submits } from "../../ui/popover.js";
+import { createEditButton } from "./edit-button.js";
 
 /** @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./overlays.js")>} Overlays */
 
 // The forms of panels and lessons, too, in a page that a sandboxed frame has opened.
 document.addEventListener("click", submits);
+
+/** Called before anything opens. @param {import("../../run/app.js").App} app */
+export async function prepare(app) {
+  await addStyles("pages/main/overlays.css");
+  createEditButton(app);
+}
 
 /**
  * The forms, with their words; where only these cannot be had, English stands in.
@@ -25,7 +33,6 @@ export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { openPartitionForm } from "../../stage/forms.js";
 export { anchorOf, standBelow } from "../../ui/popover.js";
 export { openCourse, openLesson } from "./course-loader.js";
-export { createEditButton } from "./edit-button.js";
 export { openHelp } from "./help.js";
 export { openOverflowMenu } from "./overflow-menu.js";
 export { openSpeedMenu } from "./speed-menu.js";
