@@ -114,7 +114,7 @@ test("one's own programs are seen live, held, changed and judged", async (contex
   await button("Go to now").click();
   // From before the crash, the programs do it all again.
   const moment = await page.evaluate(() => probe.programs.events.findIndex(({ text }) => /crash n2/.test(text)));
-  await page.getByRole("slider", { name: "Time" }).fill(String(moment));
+  await page.getByRole("slider", { name: "Time", exact: true }).fill(String(moment));
   await button("Do otherwise from here").click();
   await page
     .locator("#told")
@@ -174,7 +174,7 @@ test("a recorded run is opened from its file, and a wrong one is told", async ()
   await page.getByText("wrong.jsonl, line 2: expected a line of a recorded run, found “no event”.").waitFor();
   await openFile(file);
   await page.getByRole("button", { name: "n2", exact: true }).waitFor();
-  await page.getByRole("slider", { name: "Time" }).fill(String(text.split("\n").length - 2));
+  await page.getByRole("slider", { name: "Time", exact: true }).fill(String(text.split("\n").length - 2));
   await page
     .locator("#told")
     .getByText(/all 3 nodes hold/)
