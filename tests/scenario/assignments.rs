@@ -30,7 +30,7 @@ fn allow_in_a_task_means_what_offer_does() {
         let task = original().replace("#: nodes 2\n", &format!("#: nodes 2\n{line}"));
         verdict(&task.replace(RIGHT, "pass"))
     };
-    assert_eq!(with("#: allow dance\n").replace("allow:", "offer:"), with("#: offer dance\n"));
+    assert_eq!(with("#: allow dance\n"), with("#: offer dance\n"));
     assert_eq!(with("#: allow crash n1\n"), with("#: offer crash n1\n"));
     assert!(with("#: allow dance\n").contains("allow: expected "));
 }

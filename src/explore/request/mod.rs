@@ -81,12 +81,17 @@ impl Request {
     /// The option, with what was expected and what was found.
     pub fn set(&mut self, scenario: &Scenario, option: &str, value: &str) -> Result<(), String> {
         let plan = &mut self.plan;
+        let option = match option {
+            "offer" => "allow",
+            "timely" => "drop-stale",
+            option => option,
+        };
         let done = match option {
             "budget" => Budget::parse(value)
                 .map(|budget| plan.budget = budget)
                 .map_err(|expected| phrase!("expected {0}", expected)),
-            "allow" | "offer" if begins_as_act(value) => add_acts(plan, scenario, value),
-            "allow" | "offer" => {
+            "allow" if begins_as_act(value) => add_acts(plan, scenario, value),
+            "allow" => {
                 if std::mem::take(&mut self.offers_are_usual) {
                     plan.offers.clear();
                 }
@@ -97,7 +102,7 @@ impl Request {
                 plan.asks_leaders = true;
                 Ok(())
             }
-            "drop-stale" | "timely" => {
+            "drop-stale" => {
                 plan.is_timely = true;
                 Ok(())
             }
@@ -318,7 +323,7 @@ mod tests {
     fn an_error_says_which_option_and_what_was_expected() {
         for (line, words) in [
             ("budget wonders=1", "budget: expected a kind of event ("),
-            ("offer dance", "offer: expected "),
+            ("offer dance", "allow: expected "),
             ("silent alarm", "silent: expected a timer (election"),
             ("wait long", "wait: expected milliseconds, found “long”"),
             ("goal leaders many", "goal: expected a number, found “many”"),
@@ -341,16 +346,16 @@ mod tests {
             assert!(error.starts_with(words), "{line}: {error}");
         }
         for (line, words) in [
-            ("offer crash n9", "offer: "),
-            ("offer command n1 dance n2", "offer: expected transfer-leadership or "),
-            ("offer clock n1 rate 500", "offer: expected what a budget can allow, found “clock n1"),
+            ("offer crash n9", "allow: "),
+            ("offer command n1 dance n2", "allow: expected transfer-leadership or "),
+            ("offer clock n1 rate 500", "allow: expected what a budget can allow, found “clock n1"),
         ] {
             let error = Request::parse(&raft(), line).unwrap_err();
             assert!(error.starts_with(words), "{line}: {error}");
         }
         let many = "offer crash n1 n2\n".repeat(OFFERS_MAX / 2);
-        assert!(Request::parse(&raft(), &many).unwrap_err().starts_with("offer: expected at most"));
+        assert!(Request::parse(&raft(), &many).unwrap_err().starts_with("allow: expected at most"));
         let many = "offer get x\n".repeat(OFFERS_MAX + 1);
-        assert!(Request::parse(&raft(), &many).unwrap_err().starts_with("offer: expected at most"));
+        assert!(Request::parse(&raft(), &many).unwrap_err().starts_with("allow: expected at most"));
     }
 }

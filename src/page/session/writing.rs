@@ -22,7 +22,7 @@ use crate::scenario::{Pace, Scenario, Step, text};
 use crate::timeline::{BranchId, EventRecord, OpenError, Timeline};
 use crate::world::kind_name;
 use crate::world::workload::WORKLOADS;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A protocol's text as it was read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -130,7 +130,7 @@ impl Session {
         let mut timeline = Timeline::open(scenario.clone());
         if let Err(OpenError::Step { step, text, error }) = &timeline {
             // The steps before it are still possible when it is opened again.
-            left_out = Some(worded!("`{0}` is impossible now: {1}.", text, error));
+            left_out = Some(phrase!("`{0}` is impossible now: {1}.", text, error));
             scenario.steps.truncate(*step);
             timeline = Timeline::open(scenario);
         }
@@ -140,12 +140,12 @@ impl Session {
             timeline.end_narration(same);
         }
         timeline.seek(BranchId(0), self.timeline.cursor().index);
-        Ok(Session { divergence: turn.map(|(_, words)| words), ..Session::of(timeline) })
+        Ok(Session { divergence: turn.map(|(_, words)| words.english()), ..Session::of(timeline) })
     }
 
     /// The first difference between another run and this one: after how many actions, and in words. `None`
     /// where both are the same to their end.
-    fn turn(&self, other: &Timeline, left_out: Option<String>) -> Option<(u64, String)> {
+    fn turn(&self, other: &Timeline, left_out: Option<Phrase>) -> Option<(u64, Phrase)> {
         let branch = self.timeline.cursor().branch;
         let (here, there) = (self.timeline.length(branch), other.length(BranchId(0)));
         let sheets = (self.world().sheet(), other.world().sheet());
@@ -167,13 +167,13 @@ impl Session {
             (told(&self.timeline, branch), told(other, BranchId(0)));
         let way = match (now_ms, then_ms) {
             (Some(now_ms), Some(then_ms)) if now == before && now_ms != then_ms => {
-                worded!("{0} at {1} ms, not at {2} ms", now, now_ms, then_ms)
+                phrase!("{0} at {1} ms, not at {2} ms", now, now_ms, then_ms)
             }
-            (Some(_), Some(_)) if now == before => worded!("{0} has another outcome", now),
-            _ => worded!("{0}, not {1}", now, before),
+            (Some(_), Some(_)) if now == before => phrase!("{0} has another outcome", now),
+            _ => phrase!("{0}, not {1}", now, before),
         };
-        let turn = worded!("From step {0} on the run goes another way: {1}.", same + 1, way);
-        Some((same, left_out.map_or(turn.clone(), |why| worded!("{0} Left out: {1}", turn, why))))
+        let turn = phrase!("From step {0} on the run goes another way: {1}.", same + 1, way);
+        Some((same, left_out.map_or(turn.clone(), |why| phrase!("{0} Left out: {1}", turn, why))))
     }
 }
 
@@ -188,7 +188,7 @@ fn are_same((one, other): (&EventRecord, &EventRecord), (old, new): (&Sheet, &Sh
 
 /// The scenario for another text, and why the first of its steps that is lost is. Rules, settings, timers and
 /// messages are those of the same names.
-fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<String>) {
+fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phrase>) {
     let old_sheet = old.sheet();
     let mut new = Scenario::defined(definition);
     let (sheet, config) = (new.sheet(), &old.config);
@@ -234,7 +234,7 @@ fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Str
         match text::parse_steps(&new, &line) {
             Ok(steps) => new.steps.extend(steps),
             Err(error) => {
-                return (new, Some(worded!("`{0}` is impossible now: {1}.", line, error.message)));
+                return (new, Some(phrase!("`{0}` is impossible now: {1}.", line, error.message)));
             }
         }
     }
