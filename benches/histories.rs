@@ -10,7 +10,7 @@
 
 mod history;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Instant;
 
 use consistency::history_files::{Recorded, read};
@@ -22,7 +22,7 @@ const ROUNDS: usize = 9;
 const OPERATIONS: [u32; 3] = [100, 1_000, 10_000];
 const CLIENTS: [u32; 3] = [2, 10, 50];
 const GROWTH: [u32; 3] = [1_000, 10_000, 100_000];
-/// The recorded histories that lie beside the repository, if they do.
+/// Recorded histories, which are not in the repository.
 const SAMPLES: [&str; 4] = [
     "kv/c10-ok.txt",
     "kv/c10-bad.txt",
@@ -31,10 +31,9 @@ const SAMPLES: [&str; 4] = [
 ];
 const ETCD: [&str; 8] = ["000", "002", "005", "007", "010", "025", "050", "076"];
 
-/// The folder of the recorded histories; HISTORIES says it if not beside the repository.
+/// The folder of the recorded histories, which HISTORIES names.
 fn folder() -> PathBuf {
-    let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/histories");
-    std::env::var_os("HISTORIES").map_or(beside, PathBuf::from)
+    std::env::var_os("HISTORIES").map(PathBuf::from).unwrap_or_default()
 }
 
 /// All histories by name, the small ones first.
@@ -55,7 +54,7 @@ fn names() -> Vec<String> {
         names.extend(ETCD.map(|number| format!("etcd/etcd_{number}.log")));
         names.extend(SAMPLES.map(str::to_owned));
     } else {
-        eprintln!("without the recorded histories: there is no folder {}", folder().display());
+        eprintln!("without the recorded histories: HISTORIES names no folder");
     }
     names
 }

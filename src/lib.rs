@@ -1,22 +1,66 @@
-//! Consensus Playground: the protocols that keep copies of data consistent, to be seen, broken and
-//! understood.
+//! A deterministic simulator and model checker for consensus and replication protocols: Raft, Paxos, quorums,
+//! two-phase commit and others, or [your own](api::protocol). Programs use the module [`api`].
 //!
-//! One deterministic core. [`world::World`] holds a cluster and changes by
-//! [`world::World::apply`] alone; what a person clicks, what a schedule picks, what a link replays
-//! and what a search finds are all lists of [`model::action::Action`]s. ARCHITECTURE.md draws the map.
+//! ```
+//! use consensus_playground::api::{self, Run, Verdict};
+//!
+//! // Parse a scenario, and continue it with steps.
+//! let mut run = Run::parse("protocol raft\nnodes 3\nrun 400")?;
+//! run.step("invoke A put x 1\nrun 200\ncrash n1\ninvoke A get x\nrun 2000")?;
+//! assert!(run.violations().is_empty());
+//! assert_eq!(run.check_history("linearizable")?, Verdict::Holds);
+//!
+//! // Switch a rule off, and search for the shortest run that violates an invariant.
+//! let broken = Run::parse("protocol paxos\nwithout durable-promise")?;
+//! let result = broken.explore().budget("operations=1,crashes=1,timers=1").finish()?;
+//! let found = result.counterexample().expect("an acceptor forgets its promise");
+//! println!("{}\n{}", found.reason(), found.run().text());
+//!
+//! // A link replays the run, here or in the page.
+//! let replayed = Run::from_link(&found.link()?)?;
+//! assert_eq!(replayed.violations(), found.run().violations());
+//!
+//! // Test with random faults.
+//! assert!(run.sweep(1..=2)?.failures.is_empty());
+//!
+//! // Check a history that was recorded elsewhere.
+//! let history = r#"{"client":1,"call":0,"return":1,"do":"write","value":"1"}
+//!                  {"client":2,"call":2,"return":3,"do":"read","found":null}"#;
+//! assert!(matches!(api::check_history(history, "linearizable")?, Verdict::Violated { .. }));
+//! # Ok::<(), api::Error>(())
+//! ```
+//!
+//! Programs that use other modules of a released version keep compiling, but those modules are not documented
+//! here. `docs/stability.md` in the repository says what is stable.
 
+// The page's module has no use for it, and loads protocols in another way.
+#[cfg(not(target_arch = "wasm32"))]
+pub mod api;
+#[doc(hidden)]
 pub mod course;
+#[doc(hidden)]
 pub mod experiments;
+#[doc(hidden)]
 pub mod explore;
+#[doc(hidden)]
 pub mod history;
+#[doc(hidden)]
 pub mod lazy_modules;
+#[doc(hidden)]
 pub mod model;
+#[doc(hidden)]
 pub mod page;
+#[doc(hidden)]
 pub mod protocol;
+#[doc(hidden)]
+#[allow(rustdoc::private_intra_doc_links)] // Its modules are read with `--document-private-items`.
 pub mod protocols;
 mod released;
+#[doc(hidden)]
 pub mod scenario;
+#[doc(hidden)]
 pub mod timeline;
+#[doc(hidden)]
 pub mod world;
 
 #[doc(hidden)]

@@ -2,23 +2,33 @@
 
 #![allow(missing_docs)] // Each is documented where it is now.
 
+#[doc(hidden)]
 pub use consistency::history_files;
 
+#[doc(hidden)]
 pub use crate::experiments::{partition_cost as tradeoff, sweep};
+#[doc(hidden)]
 pub use crate::model::{action, budget, ids, initial_data as past, operation, view};
+#[doc(hidden)]
 pub use crate::page::{qr, session};
+#[doc(hidden)]
 pub use crate::protocol::symmetry as renaming;
+#[doc(hidden)]
 pub use crate::protocols::store;
+#[doc(hidden)]
 pub use crate::world::{repair as healing, workload};
+#[doc(hidden)]
 pub use stdx::{sorted_map as sorted, stable_hash as mix};
 
 /// The modules that a page has loaded.
+#[doc(hidden)]
 pub mod loaded {
     pub use crate::history::judge_is_ready;
     pub use crate::lazy_modules::*;
 }
 
 /// The checkers, with what judges a run.
+#[doc(hidden)]
 pub mod consistency {
     pub use ::consistency::*;
 
@@ -26,6 +36,7 @@ pub mod consistency {
 }
 
 /// Values shared until they change, which the standard library's `Arc` does as well.
+#[doc(hidden)]
 pub mod shared {
     use std::ops::Deref;
     use std::sync::Arc;

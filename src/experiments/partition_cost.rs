@@ -7,7 +7,6 @@
 use crate::history::staleness;
 use crate::model::action::ActionKind;
 use crate::model::ids::{CLIENTS_MAX, Endpoint, NodeId, NodeSet};
-use crate::protocols::REGISTRY;
 use crate::scenario::Scenario;
 use crate::world::workload;
 use crate::world::{Schedule, WorkloadConditions, World};
@@ -52,7 +51,7 @@ pub fn tradeoff(scenario: &Scenario, cut: u16) -> Result<Tradeoff, String> {
         Some(WorkloadConditions { workload: register, rest_min_ms: 40, rest_max_ms: 120 });
     // A client gives up in time to ask again: those who get no answer are asked for none twice.
     config.client.patience_ms = 1_000;
-    let entry = REGISTRY[usize::from(scenario.protocol)];
+    let entry = scenario.entry();
     let mut world = entry.world(config).map_err(|error| error.to_string())?;
     let side: NodeSet = (0..cut.min(world.config().nodes)).map(NodeId).collect();
     play(&mut world, SPLIT_MS, NodeSet::default());

@@ -10,7 +10,6 @@ use crate::history::staleness;
 use crate::model::action::ActionKind;
 use crate::model::ids::{ClientId, NodeId};
 use crate::model::operation::{GET, Operation, Outcome, PUT};
-use crate::protocols::REGISTRY;
 use crate::scenario::Scenario;
 use crate::world::{Schedule, World};
 use stdx::compact_sort;
@@ -62,7 +61,7 @@ pub fn survey(scenario: &Scenario, seeds: u32) -> Result<Survey, String> {
     let mut survey = Survey { staleness: WAITS.map(empty).to_vec(), ..Survey::default() };
     for seed in 1..=seeds {
         config.seed = seed.into();
-        let world = REGISTRY[usize::from(scenario.protocol)].world(config.clone());
+        let world = scenario.entry().world(config.clone());
         let node = NodeId((seed % u32::from(config.nodes)) as u16);
         survey.add(world.map_err(|error| error.to_string())?, node);
     }

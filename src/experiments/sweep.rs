@@ -1,6 +1,6 @@
 //! A sweep. Each seed is two runs. One is full of random faults; then everything heals and the cluster must
 //! make progress. In the other nothing fails, but the network is slow and clients are impatient: they work as
-//! people do ([`plain`]). What clients saw of each must be what the protocol promises them. Whatever goes
+//! people do (`plain.rs`). What clients saw of each must be what the protocol promises them. Whatever goes
 //! wrong is replayed by the link of its run.
 
 mod numbers;
@@ -140,7 +140,7 @@ impl Chaos {
 
 /// The configuration also depends on the seed, so that a sweep covers many.
 fn setting_out(mut scenario: Scenario, without: &[RuleId], chaos: &mut Chaos) -> Scenario {
-    let sheet = scenario.sheet();
+    let (entry, sheet) = (scenario.entry(), scenario.sheet());
     scenario.title.insert(Language::En, format!("Sweep, seed {}", chaos.seed));
     let config = &mut scenario.config;
     config.seed = chaos.seed;
@@ -156,7 +156,7 @@ fn setting_out(mut scenario: Scenario, without: &[RuleId], chaos: &mut Chaos) ->
             config.settings[place] = chaos.below(words.len() as u64) as u32;
         }
     }
-    numbers::vary(scenario.protocol, sheet, config);
+    numbers::vary(entry, sheet, config);
     for rule in without {
         config.rules.remove(*rule);
     }

@@ -10,7 +10,8 @@ use consistency::{Model, Verdict};
 /// # Errors
 /// Why such a history cannot be judged.
 pub fn judge_promise(world: &World) -> Result<(Model, Verdict), &'static str> {
-    if world.config().definition.as_ref().is_some_and(|it| it.promised().is_none()) {
+    let text = world.config().definition.as_ref().filter(|it| it.machine().is_none());
+    if text.is_some_and(|it| it.promised().is_none()) {
         return Err("the protocol guarantees its clients no consistency model");
     }
     let promised = world.promises();

@@ -8,6 +8,9 @@ use serde::Serialize;
 use crate::model::operation::Text;
 use crate::protocol::Opaque;
 use crate::protocol::Sheet;
+use crate::protocol::machine::Machine;
+#[cfg(not(target_arch = "wasm32"))]
+use crate::protocol::{Protocol, machine::Typed};
 use consistency::Model;
 
 /// A protocol's text that has been read. Two are equal where their texts are.
@@ -26,9 +29,40 @@ pub struct Definition {
     pub(crate) names: Arc<[Name]>,
     /// The disk of a node that never ran; it knows the text.
     pub(crate) disk: Opaque,
+    /// The machine of a native protocol: one that a Rust program brings through [`crate::api`]. It has no
+    /// text.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) machine: Option<&'static dyn Machine>,
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+impl Definition {
+    /// The definition by which a scenario carries a protocol that is not in the registry.
+    pub(crate) fn native<P: Protocol>() -> Self {
+        Definition {
+            source: "".into(),
+            version: 0,
+            sheet: P::sheet(),
+            promised: None,
+            has_lies: false,
+            is_randomised: false,
+            cut: None,
+            names: Arc::new([]),
+            disk: Arc::new(P::Disk::default()),
+            machine: Some(&Typed::<P>(std::marker::PhantomData)),
+        }
+    }
 }
 
 impl Definition {
+    /// The machine of a native protocol; `None` for a text.
+    pub(crate) fn machine(&self) -> Option<&'static dyn Machine> {
+        cfg_select! {
+            target_arch = "wasm32" => None,
+            _ => self.machine,
+        }
+    }
+
     /// The text; it ends with a line break.
     pub fn source(&self) -> &Text {
         &self.source

@@ -47,7 +47,7 @@ pub(crate) fn seen<T: Any>(value: &dyn Any) -> &T {
     }
 }
 
-/// A distributed protocol, driven by [`crate::world::World`].
+/// A distributed protocol: its state, its handlers, and how it is checked and shown.
 ///
 /// Handlers cannot fail: a message that is merely late is ignored, one that cannot occur is a bug.
 pub trait Protocol: Clone + Default + Send + Sync + 'static {
@@ -69,6 +69,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     }
 
     /// Reads a text that defines a protocol; `None` where the protocol is defined in code.
+    #[doc(hidden)] // For `protocol written` alone.
     fn define(&self, _source: Source<'_>) -> Option<Result<Definition, Fault>> {
         None
     }
@@ -124,9 +125,11 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     }
 
     /// Makes a node a liar. Only protocols whose [`Definition`] has lies are asked to.
+    #[doc(hidden)] // For `protocol written` alone.
     fn corrupt(&self, _context: &mut Context<'_, Self>, _node: &mut Self::Node) {}
 
     /// True if the owner of a disk is a liar.
+    #[doc(hidden)] // For `protocol written` alone.
     fn is_liar(&self, _disk: &Self::Disk) -> bool {
         false
     }
@@ -135,6 +138,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     ///
     /// # Errors
     /// The reason why they cannot be listed.
+    #[doc(hidden)] // For `protocol written` alone.
     fn lies(&self, _cluster: &Cluster<'_, Self>, _liar: NodeId) -> Result<Vec<Text>, &'static str> {
         Ok(Vec::new())
     }
@@ -143,6 +147,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     ///
     /// # Errors
     /// The liar cannot make it.
+    #[doc(hidden)] // For `protocol written` alone.
     fn forge(
         &self,
         _cluster: &Cluster<'_, Self>,
@@ -263,8 +268,8 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     fn message_kind(&self, message: &Self::Message) -> u8;
 
     /// The consistency that clients are promised with these settings while all rules hold:
-    /// [`Sheet::guarantee`] says it in words for the usual ones, and [`crate::history::promise`]
-    /// judges runs by it.
+    /// [`Sheet::guarantee`] says it in words for the usual ones, and sweeps check histories
+    /// against it.
     fn promises(&self, _nodes: u16, _settings: &[u32]) -> Model {
         Model::Linearizable
     }

@@ -51,6 +51,12 @@ impl Entry {
             || self.machine.is_randomised(config.nodes, &config.settings)
     }
 
+    /// The entry that runs this configuration: this one, unless the configuration brings a native protocol.
+    pub(crate) fn for_config(self, config: &Config) -> Entry {
+        let native = config.definition.as_ref().and_then(Definition::machine);
+        Entry { machine: native.unwrap_or(self.machine), ..self }
+    }
+
     /// Makes sure that the protocol's code is there.
     ///
     /// # Errors

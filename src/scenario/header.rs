@@ -6,7 +6,6 @@ use super::{Pace, Scenario, TextError};
 use crate::model::budget::{self, Budget, Surprise};
 use crate::model::ids::{CLIENTS_MAX, Endpoint, NodeId, RuleSet};
 use crate::protocol::Sheet;
-use crate::protocols;
 use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::workload;
 use crate::world::{ClockConditions, Config, LinkConditions, SetupError, WorkloadConditions};
@@ -172,7 +171,7 @@ pub(super) fn finish(scenario: &Scenario, places: HeaderPlaces) -> Parsed<()> {
             return Err(TextError { message, ..place });
         }
     }
-    let entry = protocols::REGISTRY[usize::from(scenario.protocol)];
+    let entry = scenario.entry();
     let beginning = TextError { line: 1, column: 1, message: String::new() };
     match entry.check(config) {
         Ok(()) => Ok(()),

@@ -9,7 +9,7 @@ use crate::model::action::{ActionKind, Input};
 use crate::model::budget::Budget;
 use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
 use crate::protocol::{Definition, Sheet};
-use crate::protocols::{self, REGISTRY};
+use crate::protocols::{self, Entry, REGISTRY};
 use crate::world::{ClientConditions, Config, LinkConditions, Schedule};
 use stdx::sorted_map::SortedMap;
 use stdx::{Phrase, Say, phrase};
@@ -233,6 +233,16 @@ impl Scenario {
         }
     }
 
+    /// The entry that makes its worlds.
+    pub(crate) fn entry(&self) -> Entry {
+        REGISTRY[usize::from(self.protocol)].for_config(&self.config)
+    }
+
+    /// True if its protocol is one that a Rust program brings.
+    pub(crate) fn is_native(&self) -> bool {
+        self.config.definition.as_ref().and_then(Definition::machine).is_some()
+    }
+
     /// The protocol's sheet.
     pub fn sheet(&self) -> &'static Sheet {
         match &self.config.definition {
@@ -244,7 +254,7 @@ impl Scenario {
     /// True if the protocol makes random choices. A search follows one outcome of each, so its verdict says
     /// nothing about the others.
     pub fn is_randomised(&self) -> bool {
-        REGISTRY[usize::from(self.protocol)].is_randomised(&self.config)
+        self.entry().is_randomised(&self.config)
     }
 
     /// The title, in English where there is one.

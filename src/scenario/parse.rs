@@ -37,6 +37,36 @@ pub fn parse(text: &str) -> Result<Scenario, TextError> {
 /// # Errors
 /// As [`parse`].
 pub fn parse_with_lines(text: &str) -> Result<(Scenario, Vec<u32>), TextError> {
+    parse_of(text, registered_protocol)
+}
+
+/// As [`parse_with_lines`], for a scenario that names this native protocol.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn parse_native(
+    text: &str,
+    definition: crate::protocol::Definition,
+) -> Parsed<(Scenario, Vec<u32>)> {
+    parse_of(text, |line, program| {
+        let id = definition.sheet().id;
+        if line.word(&format!("the name of the protocol: {id}"))? != id {
+            return line.no_such("protocol", &[id]);
+        }
+        line.end()?;
+        match program {
+            Some(program) => {
+                Err(program
+                    .at_keyword(format!("{id} is defined in Rust; expected no `program` line")))
+            }
+            None => Ok(Scenario::defined(definition)),
+        }
+    })
+}
+
+/// Reads a scenario; `protocol` reads the rest of its first line.
+fn parse_of(
+    text: &str,
+    protocol: impl FnOnce(&mut Line<'_>, Option<Program>) -> Parsed<Scenario>,
+) -> Parsed<(Scenario, Vec<u32>)> {
     let at_start = |message: String| TextError { line: 1, column: 1, message };
     if text.len() > TEXT_BYTES_MAX {
         return Err(at_start(worded!("a scenario has at most {0} bytes", TEXT_BYTES_MAX)));
@@ -51,7 +81,14 @@ pub fn parse_with_lines(text: &str) -> Result<(Scenario, Vec<u32>), TextError> {
             ));
         };
         if !line.is_empty() {
-            break first_line(&mut line, program)?;
+            let keyword = line.word("`protocol`")?;
+            if keyword != "protocol" {
+                return line.error(worded!(
+                    "the first line must be `protocol NAME`, found “{0}”",
+                    keyword
+                ));
+            }
+            break protocol(&mut line, program)?;
         }
     };
     let sheet = scenario.sheet();
@@ -83,16 +120,7 @@ pub fn parse_with_lines(text: &str) -> Result<(Scenario, Vec<u32>), TextError> {
             });
         }
         line.end()?;
-        if scenario.steps.len() > STEPS_MAX {
-            return line.error(worded!("a scenario has at most {0} steps", STEPS_MAX));
-        }
-        let by_time = [Step::Run(0), Step::At(0)].map(|step| std::mem::discriminant(&step));
-        let added = &scenario.steps[before..];
-        if scenario.pace == Pace::AtRandom
-            && added.iter().any(|step| by_time.contains(&std::mem::discriminant(step)))
-        {
-            return line.error("at random no time passes; expected `step` and a number of actions");
-        }
+        check_added(&line, &scenario, &scenario.steps[before..], scenario.steps.len())?;
         step_lines.resize(scenario.steps.len(), line.number_of_line());
         for step in &scenario.steps[before..] {
             if let Some(name) = unknown_participant(&scenario.config, step) {
@@ -110,11 +138,21 @@ pub fn parse_with_lines(text: &str) -> Result<(Scenario, Vec<u32>), TextError> {
     Ok((scenario, step_lines))
 }
 
-fn first_line(line: &mut Line<'_>, program: Option<Program>) -> Parsed<Scenario> {
-    let keyword = line.word("`protocol`")?;
-    if keyword != "protocol" {
-        return line.error(worded!("the first line must be `protocol NAME`, found “{0}”", keyword));
+/// Checks that a scenario can have the steps of this line, with which it has `count`.
+fn check_added(line: &Line<'_>, scenario: &Scenario, added: &[Step], count: usize) -> Parsed<()> {
+    if count > STEPS_MAX {
+        return line.error(worded!("a scenario has at most {0} steps", STEPS_MAX));
     }
+    let by_time = [Step::Run(0), Step::At(0)].map(|step| std::mem::discriminant(&step));
+    if scenario.pace == Pace::AtRandom
+        && added.iter().any(|step| by_time.contains(&std::mem::discriminant(step)))
+    {
+        return line.error("at random no time passes; expected `step` and a number of actions");
+    }
+    Ok(())
+}
+
+fn registered_protocol(line: &mut Line<'_>, program: Option<Program>) -> Parsed<Scenario> {
     let names: Vec<&str> = protocols::REGISTRY.iter().map(protocols::Entry::id).collect();
     let name = line.word_for(&phrase!("the name of a protocol: {0}", names.join(", ")))?;
     let Some((protocol, entry)) = protocols::find(name) else {
@@ -151,6 +189,14 @@ pub(crate) fn parse_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> 
         }
         None => Ok(steps),
     }
+}
+
+/// As [`parse_steps`], for a line that is to follow the scenario's last step.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn parse_next_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> {
+    let steps = parse_steps(scenario, text)?;
+    check_added(&Line::new(1, text), scenario, &steps, scenario.steps.len() + steps.len())?;
+    Ok(steps)
 }
 
 fn is_header_word(word: &str) -> bool {

@@ -57,7 +57,7 @@ impl Program {
         Program { version, source, keyword, before: (first as u32, indent as u32) }
     }
 
-    fn at_keyword(&self, message: String) -> TextError {
+    pub(super) fn at_keyword(&self, message: String) -> TextError {
         TextError { line: self.keyword, column: 1, message }
     }
 
@@ -119,7 +119,10 @@ pub fn read(text: &str) -> Result<Scenario, TextError> {
 
 /// The lines that carry a protocol's text; none where it is defined in code.
 pub(super) fn lines(scenario: &Scenario) -> Vec<String> {
-    let Some(definition) = &scenario.config.definition else { return Vec::new() };
+    let Some(definition) = scenario.config.definition.as_ref().filter(|_| !scenario.is_native())
+    else {
+        return Vec::new();
+    };
     let keyword = match definition.version() {
         1 => KEYWORD.to_owned(),
         version => format!("{KEYWORD} {version}"),

@@ -14,4 +14,6 @@
 
 pub(crate) use super::parse::parse_steps;
 pub use super::parse::{parse, parse_with_lines};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use super::parse::{parse_native, parse_next_steps};
 pub use super::print::{print, print_network, print_step};

@@ -5,7 +5,6 @@ use super::run::{self, Driver, StepError};
 use super::{Language, Scenario, Step, expect, text};
 use crate::model::action::Action;
 use crate::model::ids::NodeId;
-use crate::protocols::REGISTRY;
 use crate::world::Refusal;
 use crate::world::World;
 use stdx::sorted_map::SortedMap;
@@ -108,7 +107,7 @@ impl Driver for Writer {
 /// Runs a scenario and reports on it.
 pub fn report(scenario: &Scenario) -> Report {
     let mut report = Report::default();
-    let entry = REGISTRY[usize::from(scenario.protocol)];
+    let entry = scenario.entry();
     let sim = match entry.world(scenario.config.clone()) {
         Ok(sim) => sim,
         Err(error) => {
@@ -190,7 +189,7 @@ fn unexpected_violations(scenario: &Scenario, sim: &World) -> Vec<String> {
 /// # Errors
 /// Why the scenario cannot be played.
 pub fn play(scenario: &Scenario, actions: u32) -> Result<u64, String> {
-    let entry = REGISTRY[usize::from(scenario.protocol)];
+    let entry = scenario.entry();
     let mut sim = entry.world(scenario.config.clone()).map_err(|error| error.to_string())?;
     for step in &scenario.steps {
         run::step(&mut sim, scenario.pace, step).map_err(|error| error.to_string())?;

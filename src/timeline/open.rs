@@ -6,7 +6,6 @@ use std::mem::take;
 
 use super::{BranchId, Moment, Timeline};
 use crate::model::action::Action;
-use crate::protocols::REGISTRY;
 use crate::scenario::link::Recorded;
 use crate::scenario::run::{self, Driver, StepError};
 use crate::scenario::{Scenario, Step, Words, expect, text};
@@ -108,7 +107,7 @@ impl Timeline {
     }
 
     fn open_noting(scenario: Scenario, digest: Option<Digest>) -> Result<Self, OpenError> {
-        let entry = REGISTRY[usize::from(scenario.protocol)];
+        let entry = scenario.entry();
         let origin = entry.world(scenario.config.clone()).map_err(OpenError::Setup)?;
         let (sheet, open_at) = (scenario.sheet(), scenario.open_at);
         let (steps, pace) = (scenario.steps.clone(), scenario.pace);

@@ -11,7 +11,8 @@ use history::Shape;
 /// A name, the text, its format and object, and whether it is linearizable.
 pub type Sample = (String, String, Format, Object, bool);
 
-/// For each format and seed: a history of a correct store, one with a stale read, and one with an invented value.
+/// For each format and seed: a history of a correct store, one with a stale read, and one with an invented
+/// value.
 pub fn samples() -> Vec<Sample> {
     let mut samples = Vec::new();
     for (seed, clients) in [(1, 1), (2, 5), (3, 10)] {

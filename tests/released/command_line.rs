@@ -1,4 +1,5 @@
-//! The released command line: the lines of `commands.txt` end as they did, and print the JSON fields that they did.
+//! The released command line: the lines of `commands.txt` end as they did, and print the JSON fields that
+//! they did.
 
 use std::process::{Command, Output, Stdio};
 

@@ -1,4 +1,5 @@
-//! A released interface as a list of facts, one a line, in `facts/`. A later version may add facts and must keep all.
+//! A released interface as a list of facts, one a line, in `facts/`. A later version may add facts and must
+//! keep all.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -6,8 +6,8 @@ use std::path::Path;
 
 use crate::facts::{self, Facts};
 
-/// The `pub` enums, and the `pub` structs without a private field, that are not `#[non_exhaustive]`. It relies on
-/// rustfmt's layout.
+/// The `pub` enums, and the `pub` structs without a private field, that are not `#[non_exhaustive]`. It
+/// relies on rustfmt's layout.
 fn open_types(source: &str) -> Vec<String> {
     let lines: Vec<&str> = source.lines().collect();
     let open = |(at, line): (usize, &&str)| {

@@ -2,7 +2,7 @@
 
 use super::NUMBERS;
 use crate::protocol::{Setting, SettingRange, Sheet};
-use crate::protocols::REGISTRY;
+use crate::protocols::Entry;
 use crate::world::Config;
 use stdx::stable_hash::{Purpose, draw};
 
@@ -13,8 +13,7 @@ const STRETCHES: [u32; 3] = [50, 100, 200];
 
 /// Varies them, by the seed. Times are stretched together, so that one that must be shorter than another
 /// stays so. What the cluster cannot run with, or only without safety, is left as it was.
-pub(super) fn vary(protocol: u8, sheet: &Sheet, config: &mut Config) {
-    let entry = &REGISTRY[usize::from(protocol)];
+pub(super) fn vary(entry: Entry, sheet: &Sheet, config: &mut Config) {
     let seed = config.seed;
     let below = |key: u64, bound: u32| {
         draw(seed, Purpose::Workload, [key, 0, NUMBERS]) as u32 % bound.max(1)

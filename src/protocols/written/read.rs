@@ -116,6 +116,8 @@ fn read(text: &str) -> Result<Definition, Fault> {
         cut,
         names,
         disk,
+        #[cfg(not(target_arch = "wasm32"))]
+        machine: None,
     })
 }
 

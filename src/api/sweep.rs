@@ -1,0 +1,54 @@
+//! Randomised simulation testing.
+
+use super::{Counterexample, Error, ErrorKind, Run};
+use crate::experiments::sweep::sweep_seed_of;
+use crate::model::ids::RuleId;
+
+/// The result of [`Run::sweep`].
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct SweepResult {
+    /// The seeds that failed, each with its run.
+    pub failures: Vec<(u64, Counterexample)>,
+    /// The number of actions in all runs.
+    pub actions: u64,
+    /// The number of client operations that were answered.
+    pub answered: u64,
+    /// The number of runs whose history was checked against the protocol's guarantee.
+    pub checked_histories: u64,
+    /// The number of runs whose history the checker could not decide.
+    pub undecided_histories: u64,
+}
+
+impl Run {
+    /// Tests this run's protocol with random faults and requests. A seed fails if an invariant is violated,
+    /// if the cluster makes no progress after all faults are repaired, or if the clients' history breaks the
+    /// protocol's guarantee.
+    ///
+    /// The rules that the scenario's `without` line switches off for all nodes stay off. Each seed chooses
+    /// all else: the cluster's size, the network, the settings and the steps.
+    ///
+    /// # Errors
+    /// The protocol refuses a cluster that a seed chose.
+    pub fn sweep(&self, seeds: impl IntoIterator<Item = u64>) -> Result<SweepResult, Error> {
+        let all = self.scenario.sheet().all_rules();
+        let without: Vec<RuleId> =
+            all.iter().filter(|rule| !self.scenario.config.rules.contains(*rule)).collect();
+        let mut result = SweepResult::default();
+        for seed in seeds {
+            let swept = sweep_seed_of(&self.scenario, seed, &without).map_err(|reason| {
+                Error::new(ErrorKind::Scenario, format!("seed {seed}: {reason}"))
+            })?;
+            result.actions += swept.actions;
+            result.answered += swept.answered as u64;
+            result.checked_histories += u64::from(swept.judged);
+            result.undecided_histories += swept.unjudged.len() as u64;
+            if let (Some(reason), Some(scenario)) = (swept.failure, swept.scenario) {
+                result
+                    .failures
+                    .push((seed, Counterexample { reason, run: Run::replayed(scenario)? }));
+            }
+        }
+        Ok(result)
+    }
+}
