@@ -64,7 +64,7 @@ pub(crate) struct SearchForm {
 pub(crate) struct SearchPlan {
     /// The searches, smallest budget first.
     levels: Vec<BudgetLevel>,
-    /// The reductions that were switched off.
+    /// The reductions that were switched off, by the names that users read.
     off: Vec<&'static str>,
     /// True if the strategy takes a seed.
     is_seeded: bool,
@@ -105,6 +105,11 @@ pub(crate) struct KnownCounterexample {
 /// The values of an option in a request's lines.
 fn values<'a>(lines: &[&'a str], option: &str) -> Vec<&'a str> {
     lines.iter().filter_map(|line| line.strip_prefix(option)?.strip_prefix(' ')).collect()
+}
+
+/// The operations and actions that a request allows, under either name of the option.
+fn allowed<'a>(lines: &[&'a str]) -> Vec<&'a str> {
+    [values(lines, "allow"), values(lines, "offer")].concat()
 }
 
 fn owned(texts: &[&str]) -> Vec<String> {
@@ -192,12 +197,12 @@ impl SearchForm {
             let value = value.to_owned();
             match option {
                 "budget" => form.budget = by_kind(Budget::parse(&value)?),
-                "offer" => form.offers = values(lines, option).join("\n"),
+                "allow" | "offer" => form.offers = allowed(lines).join("\n"),
                 "silent" => form.silent.push(value),
                 "no" => form.off.push(value),
                 "reduce" => form.off.retain(|name| *name != value),
                 "ask-leaders" => form.asks_leaders = true,
-                "timely" => form.is_timely = true,
+                "drop-stale" | "timely" => form.is_timely = true,
                 "wait" => form.wait_ms = value,
                 "search" => form.search = value,
                 "seed" => form.seed = value,
@@ -262,12 +267,12 @@ impl SearchForm {
         [
             changed("search", &self.search, &usual.search),
             changed("seed", if self.is_seeded() { &self.seed } else { "" }, &usual.seed),
-            prefixed("offer", &self.offers),
+            prefixed("allow", &self.offers),
             prefixed("silent", &self.silent.join("\n")),
             prefixed("no", &self.switched(options, true).join("\n")),
             prefixed("reduce", &self.switched(options, false).join("\n")),
             flag("ask-leaders", self.asks_leaders),
-            flag("timely", self.is_timely),
+            flag("drop-stale", self.is_timely),
             changed("wait", &self.wait_ms, &usual.wait_ms),
             prefixed("states", &self.states),
             prefixed("depth", &self.depth),
@@ -301,9 +306,10 @@ impl SearchForm {
                 covers: covered.map(|(index, _)| index).collect(),
             }
         };
+        let off = self.switched(options, true).into_iter();
         SearchPlan {
             levels: searches.iter().map(level).collect(),
-            off: self.switched(options, true),
+            off: off.map(|name| if name == "dead" { "obsolete" } else { name }).collect(),
             is_seeded: self.is_seeded(),
             has_details,
         }
@@ -332,7 +338,7 @@ pub(crate) fn known_counterexamples(
         let off = format!("without {}", values(&lines, "without").join(" "));
         lines.retain(|line| !line.starts_with("without "));
         lines.push(&off);
-        let (goals, offers) = (values(&entry.request, "goal"), values(&entry.request, "offer"));
+        let (goals, offers) = (values(&entry.request, "goal"), allowed(&entry.request));
         known.push(KnownCounterexample { form, header: owned(&lines), goals, offers, entry });
     }
     Ok(known)

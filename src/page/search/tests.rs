@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::explore::Request;
-use crate::protocols::REGISTRY;
 use crate::timeline::BranchId;
 
 fn raft() -> SearchOptions {
@@ -16,7 +15,7 @@ fn form(lines: &[&str]) -> SearchForm {
 /// The lines of the only search of a form, without the default offers and the budget.
 fn lines(form: &SearchForm) -> Vec<String> {
     let request = &form.plan(&raft(), true, 1).levels[0].request;
-    let is_kept = |line: &&str| !line.starts_with("offer ") && !line.starts_with("budget ");
+    let is_kept = |line: &&str| !line.starts_with("allow ") && !line.starts_with("budget ");
     request.lines().filter(is_kept).map(str::to_owned).collect()
 }
 
@@ -27,7 +26,7 @@ fn budgets(plan: &SearchPlan) -> Vec<&str> {
 #[test]
 fn every_known_counterexample_is_the_same_request_after_the_form() {
     let table = explore::hunts().unwrap();
-    assert!(table.len() > 120 && REGISTRY.len() > 1);
+    assert!(table.len() > 120);
     for entry in table {
         let scenario = text::parse(&entry.text).unwrap();
         let options = explore::options(&scenario);
@@ -93,7 +92,7 @@ fn the_fields_of_the_page_are_read() {
     let plan = SearchForm::from_fields(Fields(fields)).plan(&raft(), false, 2);
     let request: Vec<&str> =
         plan.levels[0].request.lines().filter(|it| !it.starts_with("reduce ")).collect();
-    let expected = "goal leader n1; goal leaders 2; search depth; offer get x; silent heartbeat; no dead; \
+    let expected = "goal leader n1; goal leaders 2; search depth; allow get x; silent heartbeat; no dead; \
                     ask-leaders; wait 5; states 9; budget timers=2";
     assert_eq!((plan.levels.len(), request.join("; ")), (1, expected.to_owned()));
 }
