@@ -57,2722 +57,2810 @@ export type About = {
     /**
      * The rules that are off from the start.
      */
-    rulesOff: Array<string>, };
+    rulesOff: Array<string>,
+};
 
+/**
+ * The state that an action leads to.
+ */
+export type After = {
     /**
-     * The state that an action leads to.
+     * The action, as a line of a scenario.
      */
-    export type After = {
-        /**
-         * The action, as a line of a scenario.
-         */
-        text: string,
-        /**
-         * The state, as 16 hexadecimal digits: the cluster's fingerprint, without clocks.
-         */
-        state: string,
-        /**
-         * True if that is the state in which it happens.
-         */
-        same: boolean,
-        /**
-         * The number of messages sent.
-         */
-        sent: number,
-        /**
-         * The invariants that it breaks.
-         */
-        violated: Array<string>, };
-
-        /**
-         * A task, with the teacher's solution or a student's answer in its gaps.
-         */
-        export type Assignment = {
-            /**
-             * Its name in the course, if it is part of one.
-             */
-            id: string | null,
-            /**
-             * The instruction; English stands in for missing Chinese.
-             */
-            about: Words,
-            /**
-             * A checksum of everything outside the gaps: the same for a task and all answers to it.
-             */
-            checksum: string,
-            /**
-             * The scenario from which the searches begin.
-             */
-            scenario: string,
-            /**
-             * The number of its nodes.
-             */
-            nodes: number,
-            /**
-             * True if the text makes random choices, of which the searches try one outcome each.
-             */
-            isRandomised: boolean,
-            /**
-             * The budget of each search, by kind of surprise.
-             */
-            budget: Array<[string, number]>,
-            /**
-             * The requirements, all of which must be met.
-             */
-            requirements: Array<Requirement>,
-            /**
-             * The protocol's text for students; `None` where this is a student's text.
-             */
-            handout: string | null, };
-
-            /**
-             * A branch.
-             */
-            export type BranchView = {
-                /**
-                 * Its number.
-                 */
-                id: number,
-                /**
-                 * The branch it leaves.
-                 */
-                parent: number | null,
-                /**
-                 * After how many actions it leaves.
-                 */
-                at: number,
-                /**
-                 * The number of actions along it, those before the fork included.
-                 */
-                length: number,
-                /**
-                 * The clock at its end.
-                 */
-                endMs: number, };
-
-                /**
-                 * One search, for one worker.
-                 */
-                export type BudgetLevel = {
-                    /**
-                     * The number of events of each kind.
-                     */
-                    budget: Array<[string, number]>,
-                    /**
-                     * Its seed, if workers run the same random search with a seed each.
-                     */
-                    seed: number | null,
-                    /**
-                     * The request's lines.
-                     */
-                    request: string,
-                    /**
-                     * The indices of the levels whose runs are all runs of this one, itself included.
-                     */
-                    covers: Array<number>, };
-
-                    /**
-                     * A node's card.
-                     */
-                    export type Card = {
-                        /**
-                         * Its activity: `leads`, `voted for n5`. Empty where its role says as much.
-                         */
-                        activity: string,
-                        /**
-                         * The answers that it counts, where it counts some.
-                         */
-                        tally: Tally | null,
-                        /**
-                         * The end of its log, or its copy of the data. Values side by side under one key have one index.
-                         */
-                        cells: Array<LogCell>,
-                        /**
-                         * The number of cells that are left out.
-                         */
-                        skipped: number, };
-
-                        /**
-                         * Something that a learner is to bring about.
-                         */
-                        export type Challenge = {
-                            /**
-                             * The scenario from whose end it begins.
-                             */
-                            start: string,
-                            /**
-                             * The goals to reach, one a line, all at once.
-                             */
-                            goal: string,
-                            /**
-                             * A hint.
-                             */
-                            hint: Words,
-                            /**
-                             * Steps that reach it from there.
-                             */
-                            solution: string, };
-
-                            /**
-                             * Lessons and challenges about one thing.
-                             */
-                            export type Chapter = {
-                                /**
-                                 * Its name in addresses and in what a page remembers.
-                                 */
-                                id: string,
-                                /**
-                                 * Its title.
-                                 */
-                                title: Words,
-                                /**
-                                 * Its lessons and challenges, in order.
-                                 */
-                                items: Array<Item>, };
-
-                                /**
-                                 * An invariant's state.
-                                 */
-                                export type CheckState = {
-                                    /**
-                                     * The invariant's id.
-                                     */
-                                    id: string,
-                                    /**
-                                     * When and why it became false.
-                                     */
-                                    violated: ViolationView | null, };
-
-                                    /**
-                                     * A prediction.
-                                     */
-                                    export type Choice = {
-                                        /**
-                                         * Its text.
-                                         */
-                                        say: Words,
-                                        /**
-                                         * When it is right: goals, one a line, all of which hold at the moment that answers the question.
-                                         */
-                                        when: string, };
-
-                                        /**
-                                         * A client.
-                                         */
-                                        export type ClientFrame = {
-                                            /**
-                                             * Its letter.
-                                             */
-                                            name: string,
-                                            /**
-                                             * The node it asks next.
-                                             */
-                                            contact: number,
-                                            /**
-                                             * The operation that it waits for.
-                                             */
-                                            open: OpenFrame | null,
-                                            /**
-                                             * Its last operation that ended.
-                                             */
-                                            last: LastFrame | null, };
-
-                                            /**
-                                             * Something an operator can tell one node to do about another.
-                                             */
-                                            export type CommandKind = {
-                                                /**
-                                                 * The word in scenarios.
-                                                 */
-                                                name: string,
-                                                /**
-                                                 * Its effect.
-                                                 */
-                                                text: string, };
-
-                                                /**
-                                                 * The present moment.
-                                                 */
-                                                export type CursorView = {
-                                                    /**
-                                                     * The branch.
-                                                     */
-                                                    branch: number,
-                                                    /**
-                                                     * The number of actions applied.
-                                                     */
-                                                    index: number,
-                                                    /**
-                                                     * The number of actions along the branch.
-                                                     */
-                                                    length: number,
-                                                    /**
-                                                     * The page's clock.
-                                                     */
-                                                    nowMs: number,
-                                                    /**
-                                                     * The number of branches.
-                                                     */
-                                                    branches: number, };
-
-                                                    /**
-                                                     * A task of the course: see [`assignment`].
-                                                     */
-                                                    export type Exercise = {
-                                                        /**
-                                                         * The teacher's text, followed by the item's name, title and instruction as directives.
-                                                         */
-                                                        program: string, };
-
-                                                        /**
-                                                         * An expectation of the scenario.
-                                                         */
-                                                        export type ExpectationView = {
-                                                            /**
-                                                             * After how many actions it is checked.
-                                                             */
-                                                            index: number,
-                                                            /**
-                                                             * As it is written.
-                                                             */
-                                                            text: string,
-                                                            /**
-                                                             * True if it is met; `None` where the present moment has not reached it.
-                                                             */
-                                                            ok: boolean | null,
-                                                            /**
-                                                             * The fact in its place.
-                                                             */
-                                                            why: string | null, };
-
-                                                            /**
-                                                             * The progress of an exploration, as plain data.
-                                                             */
-                                                            export type ExplorationView = {
-                                                                /**
-                                                                 * [`Progress::word`].
-                                                                 */
-                                                                progress: string,
-                                                                /**
-                                                                 * States that differ.
-                                                                 */
-                                                                distinct: number,
-                                                                /**
-                                                                 * States generated.
-                                                                 */
-                                                                generated: number,
-                                                                /**
-                                                                 * The states on the longest of the shortest runs.
-                                                                 */
-                                                                depth: number,
-                                                                /**
-                                                                 * States that wait to be expanded.
-                                                                 */
-                                                                frontier: number,
-                                                                /**
-                                                                 * Bytes of the table of visited states.
-                                                                 */
-                                                                tableBytes: number,
-                                                                /**
-                                                                 * The transitions that were left out, in the order of [`PRUNED`].
-                                                                 */
-                                                                pruned: Array<number>,
-                                                                /**
-                                                                 * The expected number of states missed because two share a fingerprint, times a million.
-                                                                 */
-                                                                collisionsMillionths: number,
-                                                                /**
-                                                                 * The budget within which this is so.
-                                                                 */
-                                                                budget: string,
-                                                                /**
-                                                                 * In which order states are looked at, in a word.
-                                                                 */
-                                                                search: string,
-                                                                /**
-                                                                 * The number of different histories that were judged, and of those that stayed undecided as to
-                                                                 * what was looked for.
-                                                                 */
-                                                                judged: [number, number],
-                                                                /**
-                                                                 * The stable name of the property that is false, where one is.
-                                                                 */
-                                                                property: string | null,
-                                                                /**
-                                                                 * Why it is false, or what goal was reached; nothing where nothing was found.
-                                                                 */
-                                                                why: string | null, };
-
-                                                                /**
-                                                                 * A named value.
-                                                                 */
-                                                                export type Field = {
-                                                                    /**
-                                                                     * The name, in the paper's words.
-                                                                     */
-                                                                    name: string,
-                                                                    /**
-                                                                     * The value in words.
-                                                                     */
-                                                                    value: string, };
-
-                                                                    /**
-                                                                     * The arithmetic that a protocol's safety rests on, with the numbers of a cluster.
-                                                                     */
-                                                                    export type Formula = {
-                                                                        /**
-                                                                         * As the paper writes it: `R + W > N`.
-                                                                         */
-                                                                        text: string,
-                                                                        /**
-                                                                         * With the numbers: `2 + 2 > 3`.
-                                                                         */
-                                                                        filled: string,
-                                                                        /**
-                                                                         * True if it holds.
-                                                                         */
-                                                                        holds: boolean,
-                                                                        /**
-                                                                         * The consequence of its holding, or of its not holding.
-                                                                         */
-                                                                        meaning: string,
-                                                                        /**
-                                                                         * The quorums it speaks of, by name and size. Drawn as sets of nodes that are as far apart as
-                                                                         * they can be: those that still meet are the nodes that carry the knowledge over.
-                                                                         */
-                                                                        quorums: Array<Quorum>, };
-
-                                                                        /**
-                                                                         * The files of a folder that make its history.
-                                                                         */
-                                                                        export type HistoryFiles = {
-                                                                            /**
-                                                                             * The name to show.
-                                                                             */
-                                                                            name: string,
-                                                                            /**
-                                                                             * The indices of the files, in the order in which they are read.
-                                                                             */
-                                                                            indices: Array<number>,
-                                                                            /**
-                                                                             * The text that follows each file.
-                                                                             */
-                                                                            separator: string, };
-
-                                                                            /**
-                                                                             * A rule, and how a run that breaks without it is found.
-                                                                             */
-                                                                            export type Hunt = {
-                                                                                /**
-                                                                                 * The protocol's stable name.
-                                                                                 */
-                                                                                protocol: string,
-                                                                                /**
-                                                                                 * The rule's.
-                                                                                 */
-                                                                                rule: string,
-                                                                                /**
-                                                                                 * True if looking for it takes long enough to be left out of the ordinary tests.
-                                                                                 */
-                                                                                isLarger: boolean,
-                                                                                /**
-                                                                                 * The empty scenario from which a run is searched for, with the rule off.
-                                                                                 */
-                                                                                text: string,
-                                                                                /**
-                                                                                 * The lines of the request.
-                                                                                 */
-                                                                                request: Array<string>,
-                                                                                /**
-                                                                                 * The property that breaks; `None` where the request's goals are reached instead.
-                                                                                 */
-                                                                                property: string | null,
-                                                                                /**
-                                                                                 * The number of actions of the run; where the search is a walk, the most of them.
-                                                                                 */
-                                                                                length: number, };
-
-                                                                                /**
-                                                                                 * A node now and before the last action.
-                                                                                 */
-                                                                                export type Inspection = {
-                                                                                    /**
-                                                                                     * Now.
-                                                                                     */
-                                                                                    now: NodeView,
-                                                                                    /**
-                                                                                     * Before; `None` at the beginning.
-                                                                                     */
-                                                                                    before: NodeView | null, };
-
-                                                                                    /**
-                                                                                     * A safety property over the whole cluster.
-                                                                                     */
-                                                                                    export type Invariant = {
-                                                                                        /**
-                                                                                         * Stable name in scenarios.
-                                                                                         */
-                                                                                        id: string,
-                                                                                        /**
-                                                                                         * Its source.
-                                                                                         */
-                                                                                        source: string,
-                                                                                        /**
-                                                                                         * Its text.
-                                                                                         */
-                                                                                        text: string, };
-
-                                                                                        /**
-                                                                                         * A lesson or a challenge.
-                                                                                         */
-                                                                                        export type Item = {
-                                                                                            /**
-                                                                                             * Its name in addresses and in what a page remembers.
-                                                                                             */
-                                                                                            id: string,
-                                                                                            /**
-                                                                                             * Its title.
-                                                                                             */
-                                                                                            title: Words,
-                                                                                            /**
-                                                                                             * Its subject, or the task.
-                                                                                             */
-                                                                                            about: Words,
-                                                                                            /**
-                                                                                             * Its content.
-                                                                                             */
-                                                                                            task: Task, };
-
-                                                                                            /**
-                                                                                             * A search that is known to find what a rule prevents.
-                                                                                             */
-                                                                                            export type KnownCounterexample = {
-                                                                                                /**
-                                                                                                 * The entry of the table.
-                                                                                                 */
-                                                                                                entry: Hunt,
-                                                                                                /**
-                                                                                                 * Its request as a filled form.
-                                                                                                 */
-                                                                                                form: SearchForm,
-                                                                                                /**
-                                                                                                 * Its scenario's lines without the protocol; the rules that are off share the last one.
-                                                                                                 */
-                                                                                                header: Array<string>,
-                                                                                                /**
-                                                                                                 * The goals of its request.
-                                                                                                 */
-                                                                                                goals: Array<string>,
-                                                                                                /**
-                                                                                                 * The operations and actions that its request allows; empty for the defaults.
-                                                                                                 */
-                                                                                                offers: Array<string>, };
-
-                                                                                                /**
-                                                                                                 * A message in words.
-                                                                                                 */
-                                                                                                export type LabelView = {
-                                                                                                    /**
-                                                                                                     * A few characters.
-                                                                                                     */
-                                                                                                    short: string,
-                                                                                                    /**
-                                                                                                     * Everything in it.
-                                                                                                     */
-                                                                                                    fields: Array<Field>,
-                                                                                                    /**
-                                                                                                     * The name of its kind.
-                                                                                                     */
-                                                                                                    kind: string,
-                                                                                                    /**
-                                                                                                     * The term, ballot, view or version that it is about; zero where it is about none.
-                                                                                                     */
-                                                                                                    period: number, };
-
-                                                                                                    /**
-                                                                                                     * A text in several languages.
-                                                                                                     */
-                                                                                                    export type LanguageWords = {
-                                                                                                        /**
-                                                                                                         * English.
-                                                                                                         */
-                                                                                                        en: string | null,
-                                                                                                        /**
-                                                                                                         * Simplified Chinese.
-                                                                                                         */
-                                                                                                        zh: string | null, };
-
-                                                                                                        /**
-                                                                                                         * An operation that ended.
-                                                                                                         */
-                                                                                                        export type LastFrame = {
-                                                                                                            /**
-                                                                                                             * The operation.
-                                                                                                             */
-                                                                                                            text: string,
-                                                                                                            /**
-                                                                                                             * The action in a few characters.
-                                                                                                             */
-                                                                                                            brief: string,
-                                                                                                            /**
-                                                                                                             * The result; `None` where the client gave up.
-                                                                                                             */
-                                                                                                            outcome: string | null, };
-
-                                                                                                            /**
-                                                                                                             * The last action and its effects.
-                                                                                                             */
-                                                                                                            export type LastView = {
-                                                                                                                /**
-                                                                                                                 * The action in one line; empty at the beginning.
-                                                                                                                 */
-                                                                                                                text: string,
-                                                                                                                /**
-                                                                                                                 * The node that acted.
-                                                                                                                 */
-                                                                                                                touched: number | null,
-                                                                                                                /**
-                                                                                                                 * The rules that decided something.
-                                                                                                                 */
-                                                                                                                applied: Array<string>,
-                                                                                                                /**
-                                                                                                                 * The rules that would have, had they not been switched off.
-                                                                                                                 */
-                                                                                                                missed: Array<string>,
-                                                                                                                /**
-                                                                                                                 * Why an operator's command was refused.
-                                                                                                                 */
-                                                                                                                refused: string | null,
-                                                                                                                /**
-                                                                                                                 * The reason with its template, for other languages.
-                                                                                                                 */
-                                                                                                                said: Phrase | null,
-                                                                                                                /**
-                                                                                                                 * The messages sent.
-                                                                                                                 */
-                                                                                                                sent: Array<number>,
-                                                                                                                /**
-                                                                                                                 * The invariants that became false.
-                                                                                                                 */
-                                                                                                                violated: Array<string>, };
-
-                                                                                                                /**
-                                                                                                                 * The steps during which one node leads in one period. Of several leaders that of the latest period counts.
-                                                                                                                 */
-                                                                                                                export type LeaderSpan = {
-                                                                                                                    /**
-                                                                                                                     * The node's name.
-                                                                                                                     */
-                                                                                                                    node: string,
-                                                                                                                    /**
-                                                                                                                     * Its activity (`leads`) if that is the same throughout, else its role (`coordinator`).
-                                                                                                                     */
-                                                                                                                    role: string,
-                                                                                                                    /**
-                                                                                                                     * The term, ballot or view.
-                                                                                                                     */
-                                                                                                                    period: number,
-                                                                                                                    /**
-                                                                                                                     * The first step.
-                                                                                                                     */
-                                                                                                                    from: number,
-                                                                                                                    /**
-                                                                                                                     * The last step.
-                                                                                                                     */
-                                                                                                                    to: number, };
-
-                                                                                                                    /**
-                                                                                                                     * The leaders that are known so far.
-                                                                                                                     */
-                                                                                                                    export type LeaderSpans = {
-                                                                                                                        /**
-                                                                                                                         * The spans, in order.
-                                                                                                                         */
-                                                                                                                        spans: Array<LeaderSpan>,
-                                                                                                                        /**
-                                                                                                                         * False if another call will find more.
-                                                                                                                         */
-                                                                                                                        isComplete: boolean, };
-
-                                                                                                                        /**
-                                                                                                                         * A run that is told sentence by sentence.
-                                                                                                                         */
-                                                                                                                        export type Lesson = {
-                                                                                                                            /**
-                                                                                                                             * The shipped scenario that is played.
-                                                                                                                             */
-                                                                                                                            scenario: string,
-                                                                                                                            /**
-                                                                                                                             * The sentences, by moment.
-                                                                                                                             */
-                                                                                                                            steps: Array<Step>, };
-
-                                                                                                                            /**
-                                                                                                                             * One entry of a log.
-                                                                                                                             */
-                                                                                                                            export type LogCell = {
-                                                                                                                                /**
-                                                                                                                                 * Its place.
-                                                                                                                                 */
-                                                                                                                                index: number,
-                                                                                                                                /**
-                                                                                                                                 * The term, ballot or view it was made in.
-                                                                                                                                 */
-                                                                                                                                period: number,
-                                                                                                                                /**
-                                                                                                                                 * Its text.
-                                                                                                                                 */
-                                                                                                                                text: string,
-                                                                                                                                /**
-                                                                                                                                 * True if it is agreed for ever, as far as this node knows.
-                                                                                                                                 */
-                                                                                                                                committed: boolean, };
-
-                                                                                                                                /**
-                                                                                                                                 * A log as a table.
-                                                                                                                                 */
-                                                                                                                                export type LogView = {
-                                                                                                                                    /**
-                                                                                                                                     * Its title.
-                                                                                                                                     */
-                                                                                                                                    title: string,
-                                                                                                                                    /**
-                                                                                                                                     * True if it survives a crash.
-                                                                                                                                     */
-                                                                                                                                    durable: boolean,
-                                                                                                                                    /**
-                                                                                                                                     * The entries in order; where there are very many, the last [`LOG_CELLS_MAX`].
-                                                                                                                                     */
-                                                                                                                                    cells: Array<LogCell>,
-                                                                                                                                    /**
-                                                                                                                                     * The number of entries before the first cell.
-                                                                                                                                     */
-                                                                                                                                    skipped: number, };
-
-                                                                                                                                    /**
-                                                                                                                                     * A kind of message.
-                                                                                                                                     */
-                                                                                                                                    export type MessageKind = {
-                                                                                                                                        /**
-                                                                                                                                         * The paper's name.
-                                                                                                                                         */
-                                                                                                                                        name: string,
-                                                                                                                                        /**
-                                                                                                                                         * Colour family.
-                                                                                                                                         */
-                                                                                                                                        tone: Tone,
-                                                                                                                                        /**
-                                                                                                                                         * True if it answers another message; drawn in outline.
-                                                                                                                                         */
-                                                                                                                                        reply: boolean, };
-
-                                                                                                                                        /**
-                                                                                                                                         * Something measured over the whole cluster.
-                                                                                                                                         */
-                                                                                                                                        export type Meter = {
-                                                                                                                                            /**
-                                                                                                                                             * The quantity: `nodes that agree`.
-                                                                                                                                             */
-                                                                                                                                            name: string,
-                                                                                                                                            /**
-                                                                                                                                             * The present amount.
-                                                                                                                                             */
-                                                                                                                                            value: number,
-                                                                                                                                            /**
-                                                                                                                                             * The largest possible amount; the meter is full then.
-                                                                                                                                             */
-                                                                                                                                            of: number, };
-
-                                                                                                                                            /**
-                                                                                                                                             * The costs and results of a run so far.
-                                                                                                                                             */
-                                                                                                                                            export type MetricsView = {
-                                                                                                                                                /**
-                                                                                                                                                 * Messages sent, those of clients included.
-                                                                                                                                                 */
-                                                                                                                                                messages: number,
-                                                                                                                                                /**
-                                                                                                                                                 * Operations called.
-                                                                                                                                                 */
-                                                                                                                                                called: number,
-                                                                                                                                                /**
-                                                                                                                                                 * Operations answered.
-                                                                                                                                                 */
-                                                                                                                                                answered: number,
-                                                                                                                                                /**
-                                                                                                                                                 * The messages, one after the other, on the ways from calls to answers, summed.
-                                                                                                                                                 */
-                                                                                                                                                hops: number,
-                                                                                                                                                /**
-                                                                                                                                                 * The time from calls to answers, summed, in milliseconds.
-                                                                                                                                                 */
-                                                                                                                                                latencyMs: number,
-                                                                                                                                                /**
-                                                                                                                                                 * Reads that could be judged.
-                                                                                                                                                 */
-                                                                                                                                                reads: number,
-                                                                                                                                                /**
-                                                                                                                                                 * Those that missed a write acknowledged before them.
-                                                                                                                                                 */
-                                                                                                                                                stale: number,
-                                                                                                                                                /**
-                                                                                                                                                 * The most writes that one read was behind.
-                                                                                                                                                 */
-                                                                                                                                                behindMost: number, };
-
-                                                                                                                                                /**
-                                                                                                                                                 * A rule that is off, or was, and what it would have decided.
-                                                                                                                                                 */
-                                                                                                                                                export type MissedView = {
-                                                                                                                                                    /**
-                                                                                                                                                     * The rule.
-                                                                                                                                                     */
-                                                                                                                                                    rule: string,
-                                                                                                                                                    /**
-                                                                                                                                                     * The number of times it would have applied.
-                                                                                                                                                     */
-                                                                                                                                                    count: number,
-                                                                                                                                                    /**
-                                                                                                                                                     * The last actions at which it would have, counted from one.
-                                                                                                                                                     */
-                                                                                                                                                    at: Array<number>, };
-
-                                                                                                                                                    /**
-                                                                                                                                                     * A name that a text may use, as an editor offers it.
-                                                                                                                                                     */
-                                                                                                                                                    export type Name = {
-                                                                                                                                                        /**
-                                                                                                                                                         * The name.
-                                                                                                                                                         */
-                                                                                                                                                        text: string,
-                                                                                                                                                        /**
-                                                                                                                                                         * `field`, `message`, `timer`, `rule`, `number` or `function`; of the language `builtin`, `method` or
-                                                                                                                                                         * `word`.
-                                                                                                                                                         */
-                                                                                                                                                        kind: string,
-                                                                                                                                                        /**
-                                                                                                                                                         * Its usage: `Vote(term, granted)`.
-                                                                                                                                                         */
-                                                                                                                                                        form: string, };
-
-                                                                                                                                                        /**
-                                                                                                                                                         * The next action.
-                                                                                                                                                         */
-                                                                                                                                                        export type NextView = {
-                                                                                                                                                            /**
-                                                                                                                                                             * When.
-                                                                                                                                                             */
-                                                                                                                                                            atMs: number,
-                                                                                                                                                            /**
-                                                                                                                                                             * In one line, as [`LastView::text`] will say it.
-                                                                                                                                                             */
-                                                                                                                                                            text: string,
-                                                                                                                                                            /**
-                                                                                                                                                             * The message that arrives.
-                                                                                                                                                             */
-                                                                                                                                                            message: number | null,
-                                                                                                                                                            /**
-                                                                                                                                                             * The node whose timer runs out.
-                                                                                                                                                             */
-                                                                                                                                                            node: number | null, };
-
-                                                                                                                                                            /**
-                                                                                                                                                             * A node.
-                                                                                                                                                             */
-                                                                                                                                                            export type NodeFrame = {
-                                                                                                                                                                /**
-                                                                                                                                                                 * Its name.
-                                                                                                                                                                 */
-                                                                                                                                                                name: string,
-                                                                                                                                                                /**
-                                                                                                                                                                 * Its status.
-                                                                                                                                                                 */
-                                                                                                                                                                status: Status,
-                                                                                                                                                                /**
-                                                                                                                                                                 * True if its writes are held back.
-                                                                                                                                                                 */
-                                                                                                                                                                diskHeld: boolean,
-                                                                                                                                                                /**
-                                                                                                                                                                 * The time on its clock.
-                                                                                                                                                                 */
-                                                                                                                                                                clockMs: number,
-                                                                                                                                                                /**
-                                                                                                                                                                 * Its clock's rate per mille.
-                                                                                                                                                                 */
-                                                                                                                                                                clockRate: number,
-                                                                                                                                                                /**
-                                                                                                                                                                 * Its running timers.
-                                                                                                                                                                 */
-                                                                                                                                                                timers: Array<TimerFrame>,
-                                                                                                                                                                /**
-                                                                                                                                                                 * Its state.
-                                                                                                                                                                 */
-                                                                                                                                                                view: NodeView,
-                                                                                                                                                                /**
-                                                                                                                                                                 * Its card.
-                                                                                                                                                                 */
-                                                                                                                                                                card: Card, };
-
-                                                                                                                                                                /**
-                                                                                                                                                                 * A node in words and tables.
-                                                                                                                                                                 */
-                                                                                                                                                                export type NodeView = {
-                                                                                                                                                                    /**
-                                                                                                                                                                     * The role in one word.
-                                                                                                                                                                     */
-                                                                                                                                                                    role: string,
-                                                                                                                                                                    /**
-                                                                                                                                                                     * The role's shape on the stage.
-                                                                                                                                                                     */
-                                                                                                                                                                    shape: Shape,
-                                                                                                                                                                    /**
-                                                                                                                                                                     * The term, ballot or view it is in.
-                                                                                                                                                                     */
-                                                                                                                                                                    period: number,
-                                                                                                                                                                    /**
-                                                                                                                                                                     * The two or three facts that matter, short enough to stand in the node.
-                                                                                                                                                                     */
-                                                                                                                                                                    badges: Array<string>,
-                                                                                                                                                                    /**
-                                                                                                                                                                     * The state that survives a crash.
-                                                                                                                                                                     */
-                                                                                                                                                                    durable: Array<Field>,
-                                                                                                                                                                    /**
-                                                                                                                                                                     * The state that a crash forgets.
-                                                                                                                                                                     */
-                                                                                                                                                                    volatile: Array<Field>,
-                                                                                                                                                                    /**
-                                                                                                                                                                     * Its logs.
-                                                                                                                                                                     */
-                                                                                                                                                                    logs: Array<LogView>,
-                                                                                                                                                                    /**
-                                                                                                                                                                     * Its copy of the data, as key and value.
-                                                                                                                                                                     */
-                                                                                                                                                                    data: Array<Field>, };
-
-                                                                                                                                                                    /**
-                                                                                                                                                                     * Narration.
-                                                                                                                                                                     */
-                                                                                                                                                                    export type NoteView = {
-                                                                                                                                                                        /**
-                                                                                                                                                                         * After how many actions it begins.
-                                                                                                                                                                         */
-                                                                                                                                                                        index: number,
-                                                                                                                                                                        /**
-                                                                                                                                                                         * In English.
-                                                                                                                                                                         */
-                                                                                                                                                                        en: string | null,
-                                                                                                                                                                        /**
-                                                                                                                                                                         * In Chinese.
-                                                                                                                                                                         */
-                                                                                                                                                                        zh: string | null, };
-
-                                                                                                                                                                        /**
-                                                                                                                                                                         * An operation that a client waits for.
-                                                                                                                                                                         */
-                                                                                                                                                                        export type OpenFrame = {
-                                                                                                                                                                            /**
-                                                                                                                                                                             * Its id in the history.
-                                                                                                                                                                             */
-                                                                                                                                                                            id: number,
-                                                                                                                                                                            /**
-                                                                                                                                                                             * The operation.
-                                                                                                                                                                             */
-                                                                                                                                                                            text: string,
-                                                                                                                                                                            /**
-                                                                                                                                                                             * The action in a few characters.
-                                                                                                                                                                             */
-                                                                                                                                                                            brief: string, };
-
-                                                                                                                                                                            /**
-                                                                                                                                                                             * A kind of operation: its word, and what belongs to it, in order. Forms are made from it.
-                                                                                                                                                                             */
-                                                                                                                                                                            export type OperationKind = {
-                                                                                                                                                                                /**
-                                                                                                                                                                                 * The word in scenarios.
-                                                                                                                                                                                 */
-                                                                                                                                                                                name: string,
-                                                                                                                                                                                /**
-                                                                                                                                                                                 * The parts after the word: `key`, `value`, `amount` and so on.
-                                                                                                                                                                                 */
-                                                                                                                                                                                parts: Array<string>, };
-
-                                                                                                                                                                                /**
-                                                                                                                                                                                 * A client operation along a branch.
-                                                                                                                                                                                 */
-                                                                                                                                                                                export type OperationView = {
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * The client.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    client: number,
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * The operation.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    text: string,
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * After how many actions it was called.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    callIndex: number,
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * When it was called.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    callMs: number,
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * After how many actions it returned.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    returnIndex: number | null,
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * When it returned.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    returnMs: number | null,
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * The result.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    outcome: string | null,
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * After how many actions the client gave up.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    gaveUpIndex: number | null, };
-
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * The pace of a scenario after its steps.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    export type Pace = "by-time" | "by-hand" | "at-random";
-
-                                                                                                                                                                                    /**
-                                                                                                                                                                                     * A sentence or word, or something that is written the same in every language.
-                                                                                                                                                                                     */
-                                                                                                                                                                                    export type Phrase = string | {
-                                                                                                                                                                                        /**
-                                                                                                                                                                                         * The English sentence with numbered holes.
-                                                                                                                                                                                         */
-                                                                                                                                                                                        template: string,
-                                                                                                                                                                                        /**
-                                                                                                                                                                                         * The values in the holes, by their numbers.
-                                                                                                                                                                                         */
-                                                                                                                                                                                        values: Array<Phrase>, };
-
-                                                                                                                                                                                        /**
-                                                                                                                                                                                         * A rule that would have kept a promise.
-                                                                                                                                                                                         */
-                                                                                                                                                                                        export type PreventionView = {
-                                                                                                                                                                                            /**
-                                                                                                                                                                                             * The rule.
-                                                                                                                                                                                             */
-                                                                                                                                                                                            rule: string,
-                                                                                                                                                                                            /**
-                                                                                                                                                                                             * After how many actions it must be on.
-                                                                                                                                                                                             */
-                                                                                                                                                                                            from: number,
-                                                                                                                                                                                            /**
-                                                                                                                                                                                             * The action at which it would have applied; `None` where it decides what a crash leaves.
-                                                                                                                                                                                             */
-                                                                                                                                                                                            at: number | null, };
-
-                                                                                                                                                                                            /**
-                                                                                                                                                                                             * A protocol's text as it was read.
-                                                                                                                                                                                             */
-                                                                                                                                                                                            export type ProtocolText = {
-                                                                                                                                                                                                /**
-                                                                                                                                                                                                 * The first thing that is wrong with it; `None` where it can run.
-                                                                                                                                                                                                 */
-                                                                                                                                                                                                problem: TextProblem | null,
-                                                                                                                                                                                                /**
-                                                                                                                                                                                                 * The names in the text and in the language, for completion; empty while there is a problem, so that an
-                                                                                                                                                                                                 * editor goes on with those of before.
-                                                                                                                                                                                                 */
-                                                                                                                                                                                                names: Array<Name>, };
-
-                                                                                                                                                                                                /**
-                                                                                                                                                                                                 * A prediction that is asked for.
-                                                                                                                                                                                                 */
-                                                                                                                                                                                                export type Question = {
-                                                                                                                                                                                                    /**
-                                                                                                                                                                                                     * The question.
-                                                                                                                                                                                                     */
-                                                                                                                                                                                                    ask: Words,
-                                                                                                                                                                                                    /**
-                                                                                                                                                                                                     * The predictions to choose from.
-                                                                                                                                                                                                     */
-                                                                                                                                                                                                    choices: Array<Choice>, };
-
-                                                                                                                                                                                                    /**
-                                                                                                                                                                                                     * A question about the future of a run, valid while nobody interferes.
-                                                                                                                                                                                                     */
-                                                                                                                                                                                                    export type Quiz = {
-                                                                                                                                                                                                        /**
-                                                                                                                                                                                                         * Its subject.
-                                                                                                                                                                                                         */
-                                                                                                                                                                                                        kind: QuizKind,
-                                                                                                                                                                                                        /**
-                                                                                                                                                                                                         * The client and the key of a read.
-                                                                                                                                                                                                         */
-                                                                                                                                                                                                        read: [string, string] | null,
-                                                                                                                                                                                                        /**
-                                                                                                                                                                                                         * The moment to ask at: after the faults and calls that nobody could foresee.
-                                                                                                                                                                                                         */
-                                                                                                                                                                                                        from: number,
-                                                                                                                                                                                                        /**
-                                                                                                                                                                                                         * The moment that answers it.
-                                                                                                                                                                                                         */
-                                                                                                                                                                                                        at: number,
-                                                                                                                                                                                                        /**
-                                                                                                                                                                                                         * Names of nodes, or results of the read.
-                                                                                                                                                                                                         */
-                                                                                                                                                                                                        choices: Array<string>,
-                                                                                                                                                                                                        /**
-                                                                                                                                                                                                         * The place of the choice that comes true.
-                                                                                                                                                                                                         */
-                                                                                                                                                                                                        right: number, };
-
-                                                                                                                                                                                                        /**
-                                                                                                                                                                                                         * The subject of a question.
-                                                                                                                                                                                                         */
-                                                                                                                                                                                                        export type QuizKind = "leader" | "read" | "change";
-
-                                                                                                                                                                                                        /**
-                                                                                                                                                                                                         * A quorum by size.
-                                                                                                                                                                                                         */
-                                                                                                                                                                                                        export type Quorum = {
-                                                                                                                                                                                                            /**
-                                                                                                                                                                                                             * Its purpose: `read`, `write`.
-                                                                                                                                                                                                             */
-                                                                                                                                                                                                            name: string,
-                                                                                                                                                                                                            /**
-                                                                                                                                                                                                             * The number of its nodes.
-                                                                                                                                                                                                             */
-                                                                                                                                                                                                            size: number, };
-
-                                                                                                                                                                                                            /**
-                                                                                                                                                                                                             * The reads that began a certain time after the write was acknowledged.
-                                                                                                                                                                                                             */
-                                                                                                                                                                                                            export type ReadsAfter = {
-                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                 * That time in milliseconds.
-                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                waitMs: number,
-                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                 * The number of answered reads.
-                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                reads: number,
-                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                 * The number of stale ones among them.
-                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                stale: number, };
-
-                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                 * One search, and the end that it must come to.
-                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                export type Requirement = {
-                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                     * The line that asks for it.
-                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                    line: number,
-                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                     * True if some run must reach a goal, false if no run may break a property.
-                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                    isGoal: boolean,
-                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                     * The goal or the property, as the task writes it.
-                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                    subject: string,
-                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                     * The lines of the search's request, without the budget.
-                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                    request: Array<string>, };
-
-                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                     * A sentence of the paper that its proof needs, with a switch.
-                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                    export type Rule = {
-                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                         * Stable name in scenarios.
-                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                        id: string,
-                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                         * Its source.
-                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                        source: string,
-                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                         * Its text.
-                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                        text: string,
-                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                         * The harm without it.
-                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                        without: string,
-                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                         * The ids of the invariants it protects.
-                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                        protects: Array<string>, };
-
-                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                         * The state of a rule.
-                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                        export type RuleState = {
-                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                             * The rule's id.
-                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                            id: string,
-                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                             * True if it holds, at some node at least.
-                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                            on: boolean,
-                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                             * The nodes that do not keep it although it holds elsewhere.
-                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                            offAt: Array<number>, };
-
-                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                             * The fields of the form.
-                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                            export type SearchForm = {
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * `violation`, `leaders`, `candidates`, `expect`, or `property` and a property's word.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                goal: string,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The goals of `expect`, one a line.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                goalText: string,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The number of events of each kind.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                budget: Array<[string, number]>,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The allowed operations and actions, one a line.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                offers: string,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The timers that never fire.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                silent: Array<string>,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The reductions that are off.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                off: Array<string>,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * True if clients send requests to leaders only.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                asksLeaders: boolean,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * True if stale messages are dropped.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                isTimely: boolean,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The length of a wait, in milliseconds.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                waitMs: string,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The strategy's word.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                search: string,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The seed of a randomised strategy.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                seed: string,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The most states of each search.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                states: string,
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The most actions of a run; empty for no limit.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                depth: string, };
-
-                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                 * The options of a search.
-                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                export type SearchOptions = {
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * The kinds of surprise, and how many of each there are when nothing is said.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    budget: Array<[string, number]>,
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * The operations on offer when nothing is said.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    offers: Array<string>,
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * The names of the timers that may be silent, in the order of the protocol's sheet.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    timers: Array<string>,
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * The usual length of a wait, in milliseconds.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    waitMs: number,
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * The usual seed of random walks.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    seed: number,
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * The most distinct states when nothing is said.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    states: number,
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * In which order states can be looked at; the first one is usual.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    searches: [string, string, string, string, string, string],
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * The properties that can be demanded of every state; the first one is usual.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    properties: Array<string>,
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * The reductions.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    reductions: Array<string>,
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * Those of them that are off when nothing is said.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    unusual: Array<string>, };
-
-                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                     * The searches that a form asks for.
-                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                    export type SearchPlan = {
-                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                         * The searches, smallest budget first.
-                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                        levels: Array<BudgetLevel>,
-                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                         * The reductions that were switched off.
-                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                        off: Array<string>,
-                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                         * True if the strategy takes a seed.
-                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                        isSeeded: boolean,
-                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                         * True if more than the goal and the budget differs from the defaults.
-                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                        hasDetails: boolean, };
-
-                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                         * An error as the page shows it.
-                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                        export type SessionError = {
-                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                             * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched.
-                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                            kind: string,
-                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                             * A stable word for the reason, for translation.
-                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                            code: string,
-                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                             * One sentence that says what, where and what was expected.
-                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                            message: string,
-                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                             * The line of a text, from one.
-                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                            line: number | null,
-                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                             * The column of a text, from one.
-                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                            column: number | null, };
-
-                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                             * An adjustable quantity.
-                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                            export type Setting = {
-                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                 * Stable name in scenarios.
-                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                id: string,
-                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                 * A description, with its unit.
-                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                text: string,
-                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                 * The value where the scenario says nothing.
-                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                default: number,
-                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                 * The values that it may take.
-                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                range: SettingRange, };
-
-                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                 * The values a setting may take.
-                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                export type SettingRange = { "number": [number, number] } | { "choice": Array<string> };
-
-                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                 * A setting's value.
-                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                export type SettingValue = {
-                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                     * The setting.
-                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                    id: string,
-                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                     * Its value as a word.
-                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                    value: string, };
-
-                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                     * The network and the workload of a run, each value as its field shows it.
-                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                    export type Setup = {
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * The shortest delay of a message, in milliseconds.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        delayLow: string,
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * The longest.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        delayHigh: string,
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * The percentage of messages that are lost.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        loss: string,
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * The percentage of messages that arrive twice.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        duplicate: string,
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * True if no message overtakes another on its link.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        ordered: boolean,
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * The workload's id; empty if there is none.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        workload: string,
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * The shortest rest of a client between two operations, in milliseconds.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        restLow: string,
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * The longest.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        restHigh: string, };
-
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * The drawing of a role. Append only.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        export type Shape = "plain" | "double" | "dashed" | "dotted";
-
-                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                         * The description of a protocol: the page and the command line learn all they show from here.
-                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                        export type Sheet = {
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The name in scenarios, links and on the command line.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            id: string,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The name people read.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            title: string,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The paper it follows.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            source: string,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The strongest consistency that it promises with all rules on, and when it answers; one
-                                                                                                                                                                                                                                                             * sentence.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            guarantee: string,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The word for a period of leadership: term, ballot or view.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            period: string,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The number of nodes of a scenario that names none.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            nodes_default: number,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The fewest and the most nodes.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            nodes_range: [number, number],
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The kinds of message. Append only: links hold the index.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            messages: Array<MessageKind>,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The timers. Append only.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            timers: Array<TimerKind>,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The commands of an operator. Append only.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            commands: Array<CommandKind>,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The rules that its proof needs. Append only.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            rules: Array<Rule>,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The invariants checked after every action. Append only.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            invariants: Array<Invariant>,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The adjustable quantities. Append only.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            settings: Array<Setting>,
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The operations a client may call.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            operations: Array<OperationKind>, };
-
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * The status of a node.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            export type Status = "up" | "paused" | "down";
-
-                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                             * A sentence and the moment that it is about.
-                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                            export type Step = {
-                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                 * The moment, in actions from the beginning of the run.
-                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                at: number,
-                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                 * The sentence.
-                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                say: Words,
-                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                 * The question that is asked at the moment before, and answered by this one.
-                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                question: Question | null, };
-
-                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                 * The reason for one step.
-                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                export type StepReason = {
-                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                     * The number of actions up to the end of the step.
-                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                    at: number,
-                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                     * The node that acted.
-                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                    node: string | null,
-                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                     * The fields of that node that changed, with their new values.
-                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                    changes: Array<Field>,
-                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                     * The kinds of the messages that were sent.
-                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                    sent: Array<string>,
-                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                     * The rules that would have decided something, had they been on.
-                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                    missed: Array<string>,
-                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                     * The first later step that depends on it, from one; `None` where only the last state does.
-                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                    neededBy: number | null,
-                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                     * True if that step is impossible without it, false if it has another effect.
-                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                    enables: boolean, };
-
-                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                     * A run in every form that people and programs read.
-                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                    export type Story = {
-                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                         * Its text.
-                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                        text: string,
-                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                         * Its link.
-                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                        link: string,
-                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                         * Its actions, each as a line of the scenario.
-                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                        lines: Array<string>, };
-
-                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                         * The results of all runs.
-                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                        export type Survey = {
-                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                             * The latencies of the acknowledged writes in milliseconds, sorted.
-                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                            writesMs: Array<number>,
-                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                             * The latencies of the answered reads that followed at once, sorted.
-                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                            readsMs: Array<number>,
-                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                             * The reads, by the time since the write was acknowledged.
-                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                            staleness: Array<ReadsAfter>, };
-
-                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                             * Answers, counted.
-                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                            export type Tally = {
-                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                 * Those it has.
-                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                count: number,
-                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                 * Those it needs.
-                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                needed: number, };
-
-                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                 * The content of an item.
-                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                export type Task = { "lesson": Lesson } | { "challenge": Challenge } | { "exercise": Exercise };
-
-                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                 * Something wrong with a text.
-                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                export type TextProblem = {
-                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                     * The line, from one.
-                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                    line: number,
-                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                     * The column, from one.
-                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                    column: number,
-                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                     * The problem and its remedy.
-                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                    message: string, };
-
-                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                     * A running timer.
-                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                    export type TimerFrame = {
-                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                         * Its number.
-                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                        timer: number,
-                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                         * Its name.
-                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                        name: string,
-                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                         * The whole time that it runs, on the node's clock.
-                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                        spanMs: number,
-                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                         * When it is due; `None` where the clock stands still.
-                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                        dueMs: number | null, };
-
-                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                         * A timer.
-                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                        export type TimerKind = {
-                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                             * One word, as in `timeout n1 election`.
-                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                            name: string,
-                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                             * Its effect when it fires.
-                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                            text: string, };
-
-                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                             * Colour families of messages; meaning is always carried by a label too. Append only.
-                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                            export type Tone = "append" | "vote" | "client" | "control";
-
-                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                             * The cost of a partition.
-                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                            export type TradeoffView = {
-                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                 * Operations called during the split.
-                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                asked: number,
-                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                 * Those that were answered.
-                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                answered: number,
-                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                 * Reads answered during the split.
-                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                reads: number,
-                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                 * Those that saw every write acknowledged before them.
-                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                fresh: number, };
-
-                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                 * When and why an invariant became false.
-                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                export type ViolationView = {
-                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                     * After how many actions.
-                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                    index: number,
-                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                     * When.
-                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                    atMs: number,
-                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                     * Why.
-                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                    why: string,
-                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                     * The reason with its template, for other languages.
-                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                    said: Phrase, };
-
-                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                     * A text in every language that the page speaks; the reader refuses a chapter that lacks one.
-                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                    export type Words = {
-                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                         * English.
-                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                        en: string,
-                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                         * Simplified Chinese.
-                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                        zh: string, };
-
-                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                         * A workload that the protocol can carry.
-                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                        export type WorkloadView = {
-                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                             * Its name.
-                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                            id: string,
-                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                             * A description.
-                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                            text: string, };
-
-
-                                                                                                                                                                                                                                                                                                            // Written from the Rust types by their tests; do not edit.
-
-                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                             * An anomaly of transactions.
-                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                            export type AnomalyView = {
-                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                 * Its name, such as `G-single`.
-                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                name: string,
-                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                 * The narrower name that it has, too.
-                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                also: string | null,
-                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                 * The levels of isolation that it excludes.
-                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                excludes: Array<string>,
-                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                 * The circle: each transaction depends on the one before, and the first on the last. Empty where it
-                                                                                                                                                                                                                                                                                                                 * takes none.
-                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                circle: Array<DependencyView>,
-                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                 * The number of further dependencies before the last.
-                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                more: number, };
-
-                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                 * A transaction of a circle, and why the next one comes after it.
-                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                export type DependencyView = {
-                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                     * Its place in the history.
-                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                    place: number,
-                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                     * The client's name.
-                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                    client: string,
-                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                     * The transaction and its answer.
-                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                    text: string,
-                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                     * The line on which it is called.
-                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                    line: number,
-                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                     * Why the next one comes after it, and the first after the last.
-                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                    why: string,
-                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                     * The kind of that dependency.
-                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                    kind: string, };
-
-                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                     * One operation in a picture.
-                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                    export type DrawnBar = {
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * Its place in the history.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        place: number,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * The lane of its client, from the top.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        lane: number,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * The left end.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        from: number,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * The right end.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        to: number,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * The moment at which it takes effect, if it does and real time allows it, in tenths of pixels.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        point: number | null,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * Its number in the order, from 1.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        number: number | null,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * The text that fits on it.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        label: string,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * The operation and its answer.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        text: string,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * The line on which it is called.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        line: number,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * True if it never returned.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        open: boolean,
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * True if it is one of those that cannot be ordered.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        culprit: boolean, };
-
-                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                         * The facts of a history.
-                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                        export type Facts = {
-                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                             * The word of the format it was read in.
-                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                            format: string,
-                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                             * The word of the object it is about.
-                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                            object: string,
-                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                             * The number of operations.
-                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                            operations: number,
-                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                             * The number of clients.
-                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                            clients: number,
-                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                             * The models it is judged by, in this order.
-                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                            models: Array<string>, };
-
-                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                             * A file and the verdict on it.
-                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                            export type JudgedFile = {
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * The word of the format it was read in.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                format: string,
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * The word of the object it was taken to be about.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                object: string,
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * The number of operations.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                operations: number,
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * The number of clients.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                clients: number,
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * True if the guarantee holds; `None` where that could not be said.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                holds: boolean | null,
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * Why not, or why that could not be said.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                why: string,
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * The lines on which the operations are called that cannot be ordered.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                culprits: Array<number>, };
-
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * The operations that a picture leaves out.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                export type Left = { "kind": "nothing" } | { "kind": "other-keys" } & { key: string } | { "kind": "far",
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * The number of the first that is drawn.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                from: number,
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * The number of all operations.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                of: number, };
-
-                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                 * A model in words.
-                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                export type ModelView = {
-                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                     * Its word.
-                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                    id: string,
-                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                     * Its name.
-                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                    title: string,
-                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                     * The definition.
-                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                    definition: string,
-                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                     * The source of the definition.
-                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                    source: string,
-                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                     * The answers that it allows while the network is cut: `none`, `sticky` or `total`.
-                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                    availability: string, };
-
-                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                     * All models and how they hang together.
-                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                    export type Models = {
-                                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                                         * The models.
-                                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                                        models: Array<ModelView>,
-                                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                                         * Direct implications between models, by their ids.
-                                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                                        implications: Array<[string, string]>, };
-
-                                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                                         * An order of operations.
-                                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                                        export type OrderView = {
-                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                             * The client whose view it is, where it is not everybody's.
-                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                            client: string | null,
-                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                             * The session of that client.
-                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                            session: number,
-                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                             * The operations by their places.
-                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                            places: Array<number>, };
-
-                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                             * A picture as plain data; lengths are in pixels.
-                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                            export type PictureView = {
-                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                 * The clients, from the top.
-                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                lanes: Array<string>,
-                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                 * The width.
-                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                width: number,
-                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                 * The operations.
-                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                bars: Array<DrawnBar>,
-                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                 * The operations that are not drawn.
-                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                left: Left, };
-
-                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                 * The progress of judging.
-                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                export type Standing = {
-                                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                                     * The number of models that have a verdict.
-                                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                                    judged: number,
-                                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                                     * Of how many.
-                                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                                    of: number,
-                                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                                     * The model of the verdict, or that is being judged.
-                                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                                    model: string | null,
-                                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                                     * Its parts that are done.
-                                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                                    done: number,
-                                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                                     * Its parts in all.
-                                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                                    parts: number,
-                                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                                     * Orders tried in the present part.
-                                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                                    tried: number,
-                                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                                     * The verdict, where this call came to one.
-                                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                                    verdict: VerdictView | null, };
-
-                                                                                                                                                                                                                                                                                                                                                    /**
-                                                                                                                                                                                                                                                                                                                                                     * An operation in words.
-                                                                                                                                                                                                                                                                                                                                                     */
-                                                                                                                                                                                                                                                                                                                                                    export type Told = {
-                                                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                                                         * Its place in the history.
-                                                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                                                        place: number,
-                                                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                                                         * The client's name.
-                                                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                                                        client: string,
-                                                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                                                         * The operation and its answer.
-                                                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                                                        text: string,
-                                                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                                                         * The line on which it is called.
-                                                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                                                        line: number, };
-
-                                                                                                                                                                                                                                                                                                                                                        /**
-                                                                                                                                                                                                                                                                                                                                                         * A verdict as plain data.
-                                                                                                                                                                                                                                                                                                                                                         */
-                                                                                                                                                                                                                                                                                                                                                        export type VerdictView = {
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * `holds`, `violated`, `gave-up` or `not-applicable`.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            state: string,
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Why it does not hold, or why that is not known.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            why: string,
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The operations that cannot be ordered, by their calls.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            culprits: Array<Told>,
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The number of further culprits.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            more: number,
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The operation whose return shows it first, by its place.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            at: number | null,
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The orders that explain the answers: one for all, or one for each session. Of what is
-                                                                                                                                                                                                                                                                                                                                                             * violated the longest that could be made.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            orders: Array<OrderView>,
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The number of further orders.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            more_orders: number,
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The number of partial orders tried.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            tried: number,
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The anomaly of transactions that it is, where their dependencies show one.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            anomaly: AnomalyView | null, };
-
-
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * A search for the shortest run to something. See [`Exploration`].
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export class Explorer {
-                                                                                                                                                                                                                                                                                                                                                                private constructor();
-                                                                                                                                                                                                                                                                                                                                                                free(): void;
-                                                                                                                                                                                                                                                                                                                                                                [Symbol.dispose](): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Expands up to so many states; how far it is then, in a word.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                advance(states: number): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * A search from where the steps of a scenario end, for what the request's lines say.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                static fromText(text: string, request: string): Explorer;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * What the finished search means for a task's goal, or for a property that must always hold.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                grade(is_goal: boolean): "met" | "failed" | "undecided";
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * True if the protocol makes random choices, of which the search tries one outcome each.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                isRandomised(): boolean;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The run to what was found, under a title and with a note at its end if both are given, in English or
-                                                                                                                                                                                                                                                                                                                                                                 * in the language of these letters; null where nothing was found.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                story(language?: string | null, title?: string | null, note?: string | null): Story | null;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The progress so far.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                view(): ExplorationView;
-                                                                                                                                                                                                                                                                                                                                                            }
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * A history that is judged in slices. See [`history_files::Judging`].
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export class Judging {
-                                                                                                                                                                                                                                                                                                                                                                private constructor();
-                                                                                                                                                                                                                                                                                                                                                                free(): void;
-                                                                                                                                                                                                                                                                                                                                                                [Symbol.dispose](): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Goes on for about so many steps, or to the next verdict.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                advance(steps: number): Standing;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The facts of the history.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                facts(): Facts;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Reads a history. Format and object are guessed where they are absent; `models` names models with
-                                                                                                                                                                                                                                                                                                                                                                 * blanks between them, and empty all. The limits are those of each model.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                static fromText(text: string, format: string | null | undefined, object: string | null | undefined, models: string, steps: number, memory_bytes: number): Judging;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The same picture as HTML: the clients' names and an SVG, with classes and without styles.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                pictureMarkup(model: string): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The history drawn, with the verdict of that model.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                picture(model: string): PictureView;
-                                                                                                                                                                                                                                                                                                                                                            }
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * A session with a scenario. See [`Session`]; moments are numbers of actions.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export class Playground {
-                                                                                                                                                                                                                                                                                                                                                                private constructor();
-                                                                                                                                                                                                                                                                                                                                                                free(): void;
-                                                                                                                                                                                                                                                                                                                                                                [Symbol.dispose](): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The scenario as the page shows it.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                about(): About;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Applies an action now.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                act(action: {type: string, [name: string]: unknown}): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The result of an action that would happen now; nothing changes. Takes its word as in
-                                                                                                                                                                                                                                                                                                                                                                 * [`Playground::act`], the message, node or client that it is about, its timer, its operation. What
-                                                                                                                                                                                                                                                                                                                                                                 * belongs to a part takes no JavaScript object.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                after(word: string, about: number, timer: number, operation?: string | null): After;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * True if nothing is recorded ahead.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                atEnd(): boolean;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The bounds that were reached, in words.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                bounds(): string[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * All branches.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                branches(): BranchView[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Why an action is impossible now; null where it is possible.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                can(action: {type: string, [name: string]: unknown}): SessionError | null;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The scenario's text with one line of its header changed.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                changed(line: string): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The invariants and whether they hold.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                checks(): CheckState[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The clients.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                clients(): ClientFrame[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The present moment.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                cursor(): CursorView;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * For each node the nodes that it cannot reach.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                cuts(): number[][];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The action that leads from a moment to the next, in one line.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                describe(branch: number, index: number): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The diagram's records of the actions `from..to`, nine numbers each.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                diagram(branch: number, from: number, to: number): Int32Array;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The place where the replay of a link differed from the recorded run.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                divergence(): string | undefined;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The scenario's expectations.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                expectations(): ExpectationView[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The run as 16 hexadecimal digits.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                fingerprint(): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The text of the same scenario for another protocol.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                forProtocol(id: string): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The arithmetic that safety rests on.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                formulas(): Formula[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * One action forward; false where nothing is left.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                forward(): boolean;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Opens a link.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                static fromLink(link: string): Playground;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Opens the readable form; undefined where no protocol is named.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                static fromQuery(query: string): Playground | undefined;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Opens a scenario's text.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                static fromText(text: string): Playground;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The history up to the present moment, as lines of JSON.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                history(): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The known counterexamples, by rule of the protocol.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                hunts(): Hunt[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * A node now and before the last action.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                inspect(node: number): Inspection | null;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The present branch in the format `consensus-playground/run`, with its link if it has one.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                json(link?: string | null): object;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The known counterexamples of the protocol, each with its filled form.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                knownCounterexamples(): KnownCounterexample[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * A message in flight in words.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                label(id: number): LabelView | null;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The last action and its effects.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                last(): LastView;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The leaders of the present branch up to a step. Call it again until the answer is complete.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                leaderSpans(until: number): LeaderSpans;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The messages that a liar can make now, one a line; undefined for an honest node.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                lies(node: number): string | undefined;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * A link to the present branch, or only up to this moment.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                link(whole: boolean): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The English notes of the Mermaid diagram, for a caller that translates them.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                mermaidNotes(): string[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The present branch as a Mermaid sequence diagram. `notes` replaces those of `mermaidNotes`, with NUL
-                                                                                                                                                                                                                                                                                                                                                                 * between them.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                mermaid(notes?: string | null): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The messages in flight, nine numbers each.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                messages(): Int32Array;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Measurements over the whole cluster now.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                meters(): Meter[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The costs and results of the run so far.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                metrics(): MetricsView;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The rules that would have applied so far, had they been on.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                missed(): MissedView[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The scenario that the page's form for a new run describes.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                newRun(fields: string): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * When the next action would happen, in milliseconds.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                nextMs(): number | undefined;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The next action; null where nothing happens by itself.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                next(): NextView | null;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The nodes.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                nodes(): NodeFrame[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The narration at this moment, or null.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                note(): NoteView | null;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * All narration of the present branch.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                notes(): NoteView[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The client operations along a branch.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                operations(branch: number): OperationView[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The rules with which the same run keeps an invariant that it has broken.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                preventions(invariant: string): PreventionView[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The text that defines the protocol; undefined where the protocol is built in.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                program(): string | undefined;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The modules of a text's QR code, a square row by row; undefined where it is too long for one.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                static qrModules(text: string): Uint8Array | undefined;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The readable form, where it loses nothing.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                query(): string | undefined;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The next question about the future of this run; null if nothing notable happens soon.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                quiz(): Quiz | null;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The first moment from `from` to the present one at which all goals hold, each on a line; null where
-                                                                                                                                                                                                                                                                                                                                                                 * there is none.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                reached(goals: string, from: number): number | null;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Plays the run again with a rule on from a moment on, as a branch, and goes to its beginning.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                replayWith(rule: string, from: number): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * This run with another text for its protocol; `divergence` of what is returned says where it goes
-                                                                                                                                                                                                                                                                                                                                                                 * another way.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                rewritten(source: string): Playground;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The rules that hold now.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                rules(): RuleState[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Plays on until a moment in milliseconds; returns how many actions were applied.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                runUntil(ms: number): number;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The defaults of the page's search form, for a search from `searchStart` or from the present moment.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                searchForm(from_start: boolean): SearchForm;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The options of a search: budgets by kind of surprise, operations on offer, reductions.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                searchOptions(): SearchOptions;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The searches that the fields of a `SearchForm` ask for, on so many workers.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                searchPlan(fields: string, is_known: boolean, workers: number): SearchPlan;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The text for a search from the start of the run, with the rules off that are off now, and `rule` too.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                searchStart(rule?: string | null): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The text from which a search begins: the run up to this moment.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                searchText(): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Goes to a moment.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                seek(branch: number, index: number): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Names the actions by which a person changed the run: branch and index of the moment after each, oldest
-                                                                                                                                                                                                                                                                                                                                                                 * first. Texts and links then say where the run leaves its notes.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                setInterventions(moments: Uint32Array | number[]): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Replaces the note at a moment; two empty texts delete it. Texts and links contain it.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                setNote(branch: number, index: number, en: string, zh: string): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Tells where the page's clock stands between two actions.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                setNow(ms: number): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Lets things happen by themselves from now on (`by-time`), or not (`by-hand`).
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                setPace(word: string): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Replaces the title, in English and in Chinese; either may be empty. Texts and links contain it.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                setTitle(en: string, zh: string): void;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The network and the workload, as the fields of a form.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                setup(): Setup;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The protocol's description.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                sheet(): Sheet;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * For each node the moment at which it records its part of a snapshot, or 0; empty without snapshots.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                snapshotCut(): Uint32Array;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The status of each node at a moment: 0 up, 1 paused, 2 crashed.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                statuses(branch: number, index: number): Uint8Array;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The present branch as text.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                text(): string;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The cost of cutting the first `cut` nodes off.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                tradeoff(cut: number): TradeoffView;
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * Actions of the present branch, a line each.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                transcript(from: number, to: number): string[];
-                                                                                                                                                                                                                                                                                                                                                                /**
-                                                                                                                                                                                                                                                                                                                                                                 * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, or `setting.`
-                                                                                                                                                                                                                                                                                                                                                                 * and the id of a protocol's setting.
-                                                                                                                                                                                                                                                                                                                                                                 */
-                                                                                                                                                                                                                                                                                                                                                                withSetup(field: string, value: string): string;
-                                                                                                                                                                                                                                                                                                                                                            }
-
-                                                                                                                                                                                                                                                                                                                                                            declare function __wbg_reset_state(): void;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Reads a teacher's task, or a student's answer to it, from a protocol's text.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The mistake in the text, with its line.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function assignmentOf(source: string): Assignment;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Applies `count` actions of a scenario's run by time, for measuring; returns the fingerprint.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The fault in the text.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function benchmarkActions(text: string, count: number): string;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Reads a history and judges it so many times, for measuring; returns whether it is linearizable.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The fault in the text.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function benchmarkHistory(text: string, rounds: number): boolean | undefined;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The consistency models and which implies which.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function consistencyModels(): Models;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The exports of this instance for other modules: a protocol's own module is instantiated
-                                                                                                                                                                                                                                                                                                                                                             * with it. After a panic it is another.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function coreExports(): WebAssembly.ModuleImports;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Reads a chapter of the course.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The fault in the text, with its place.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function courseChapter(text: string): Chapter;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The request of the search behind a challenge's hint.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * A start or a solution that cannot be carried out.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function hintRequest(start: string, solution: string, goals: string): string;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The files that make the history of a folder, among paths with NUL between them; null if there is none.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function historyIn(paths: string): HistoryFiles | null;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Judges a history that others recorded, as `consensus-playground history` does. The words are those
-                                                                                                                                                                                                                                                                                                                                                             * of its options; format and object are guessed where they are absent.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The fault in the text, with its line.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function judgeHistory(text: string, format?: string | null, object?: string | null, guarantee?: string | null): JudgedFile;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Tells that the code that judges histories is there from now on.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function judgeLoaded(): void;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The message of the last panic, if there was one.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function lastPanic(): string | undefined;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Panics, so that what the page does then can be seen and tested.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function panicOnPurpose(): void;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Called in place of what belongs to a part that is not there: throws which one, before anything
-                                                                                                                                                                                                                                                                                                                                                             * else has happened.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function partMissing(part: number): void;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Tells that the code of a protocol is there from now on.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function protocolLoaded(id: string): void;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Reads a protocol's text while it is typed: its problem, and the names for completion. See
-                                                                                                                                                                                                                                                                                                                                                             * [`crate::page::session::protocol_text`].
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The code for it has to be fetched first.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function protocolText(source: string): ProtocolText;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The reasons for the `count` steps that the scenario `found` adds to the scenario `start`.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The mistake in a text.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function reasonsOf(start: string, found: string, count: number): StepReason[];
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The request of the search that decides the requirement at `index` of a task.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The mistake in the text, with its line; or there is no such requirement.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function requirementRequest(source: string, index: number): string;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * A shipped protocol's text by its name.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * There is none of that name, or the code with them has to be fetched first.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function shippedText(name: string): string;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Runs once when the module is loaded.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function start(): void;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Latency and staleness of a scenario's cluster over so many seeds.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The mistake in the text, or a protocol without a register.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function surveyOf(scenario: string, seeds: number): Survey;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Runs a scenario's text and prints its transcript, as `consensus-playground run` does.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * # Errors
-                                                                                                                                                                                                                                                                                                                                                             * The fault in the text.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function transcriptOf(text: string): string;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * The template of a text that the core has said, followed by its values; empty if it has none.
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function wordingOf(english: string): string[];
-
-                                                                                                                                                                                                                                                                                                                                                            export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
-
-                                                                                                                                                                                                                                                                                                                                                            export interface InitOutput {
-                                                                                                                                                                                                                                                                                                                                                                readonly memory: WebAssembly.Memory;
-                                                                                                                                                                                                                                                                                                                                                                readonly __wbg_explorer_free: (a: number, b: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly __wbg_judging_free: (a: number, b: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly __wbg_playground_free: (a: number, b: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly assignmentOf: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly benchmarkActions: (a: number, b: number, c: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly benchmarkHistory: (a: number, b: number, c: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly consistencyModels: () => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly coreExports: () => any;
-                                                                                                                                                                                                                                                                                                                                                                readonly courseChapter: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly explorer_advance: (a: number, b: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly explorer_grade: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly explorer_isRandomised: (a: number) => number;
-                                                                                                                                                                                                                                                                                                                                                                readonly explorer_story: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly explorer_view: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly hintRequest: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly historyIn: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly judgeHistory: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly judgeLoaded: () => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly judging_advance: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly judging_facts: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly judging_fromText: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number, j: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly judging_picture: (a: number, b: number, c: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly judging_pictureMarkup: (a: number, b: number, c: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly lastPanic: () => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly panicOnPurpose: () => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly partMissing: (a: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_about: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_act: (a: number, b: any) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_after: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_atEnd: (a: number) => number;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_bounds: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_branches: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_can: (a: number, b: any) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_changed: (a: number, b: number, c: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_checks: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_clients: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_cursor: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_cuts: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_describe: (a: number, b: number, c: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_diagram: (a: number, b: number, c: number, d: number) => any;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_divergence: (a: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_expectations: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_fingerprint: (a: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_forProtocol: (a: number, b: number, c: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_formulas: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_forward: (a: number) => number;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_fromLink: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_fromQuery: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_fromText: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_history: (a: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_hunts: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_inspect: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_json: (a: number, b: number, c: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_knownCounterexamples: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_label: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_last: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_leaderSpans: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_lies: (a: number, b: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_link: (a: number, b: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_mermaid: (a: number, b: number, c: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_mermaidNotes: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_messages: (a: number) => any;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_meters: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_metrics: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_missed: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_newRun: (a: number, b: number, c: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_next: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_nextMs: (a: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_nodes: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_note: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_notes: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_operations: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_preventions: (a: number, b: number, c: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_program: (a: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_qrModules: (a: number, b: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_query: (a: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_quiz: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_reached: (a: number, b: number, c: number, d: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_replayWith: (a: number, b: number, c: number, d: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_rewritten: (a: number, b: number, c: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_rules: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_runUntil: (a: number, b: number) => number;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_searchForm: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_searchOptions: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_searchPlan: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_searchStart: (a: number, b: number, c: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_searchText: (a: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_seek: (a: number, b: number, c: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_setInterventions: (a: number, b: number, c: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_setNote: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_setNow: (a: number, b: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_setPace: (a: number, b: number, c: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_setTitle: (a: number, b: number, c: number, d: number, e: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_setup: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_sheet: (a: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_snapshotCut: (a: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_statuses: (a: number, b: number, c: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_text: (a: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_tradeoff: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_transcript: (a: number, b: number, c: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly playground_withSetup: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly protocolLoaded: (a: number, b: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly protocolText: (a: number, b: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly reasonsOf: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly requirementRequest: (a: number, b: number, c: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly shippedText: (a: number, b: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly start: () => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly surveyOf: (a: number, b: number, c: number) => [number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly transcriptOf: (a: number, b: number) => [number, number, number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly wordingOf: (a: number, b: number) => [number, number];
-                                                                                                                                                                                                                                                                                                                                                                readonly __wbindgen_malloc: (a: number, b: number) => number;
-                                                                                                                                                                                                                                                                                                                                                                readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
-                                                                                                                                                                                                                                                                                                                                                                readonly __wbindgen_free: (a: number, b: number, c: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly __wbindgen_exn_store: (a: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly __externref_table_alloc: () => number;
-                                                                                                                                                                                                                                                                                                                                                                readonly __wbindgen_externrefs: WebAssembly.Table;
-                                                                                                                                                                                                                                                                                                                                                                readonly __externref_table_dealloc: (a: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly __externref_drop_slice: (a: number, b: number) => void;
-                                                                                                                                                                                                                                                                                                                                                                readonly __wbindgen_start: () => void;
-                                                                                                                                                                                                                                                                                                                                                            }
-
-                                                                                                                                                                                                                                                                                                                                                            export type SyncInitInput = BufferSource | WebAssembly.Module;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * Instantiates the given `module`, which can either be bytes or
-                                                                                                                                                                                                                                                                                                                                                             * a precompiled `WebAssembly.Module`.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * @param {{ module: SyncInitInput }} module - Passing `SyncInitInput` directly is deprecated.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * @returns {InitOutput}
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export function initSync(module: { module: SyncInitInput } | SyncInitInput): InitOutput;
-
-                                                                                                                                                                                                                                                                                                                                                            /**
-                                                                                                                                                                                                                                                                                                                                                             * If `module_or_path` is {RequestInfo} or {URL}, makes a request and
-                                                                                                                                                                                                                                                                                                                                                             * for everything else, calls `WebAssembly.instantiate` directly.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * @param {{ module_or_path: InitInput | Promise<InitInput> }} module_or_path - Passing `InitInput` directly is deprecated.
-                                                                                                                                                                                                                                                                                                                                                             *
-                                                                                                                                                                                                                                                                                                                                                             * @returns {Promise<InitOutput>}
-                                                                                                                                                                                                                                                                                                                                                             */
-                                                                                                                                                                                                                                                                                                                                                            export default function __wbg_init (module_or_path?: { module_or_path: InitInput | Promise<InitInput> } | InitInput | Promise<InitInput>): Promise<InitOutput>;
+    text: string,
+    /**
+     * The state, as 16 hexadecimal digits: the cluster's fingerprint, without clocks.
+     */
+    state: string,
+    /**
+     * True if that is the state in which it happens.
+     */
+    same: boolean,
+    /**
+     * The number of messages sent.
+     */
+    sent: number,
+    /**
+     * The invariants that it breaks.
+     */
+    violated: Array<string>,
+};
+
+/**
+ * A task, with the teacher's solution or a student's answer in its gaps.
+ */
+export type Assignment = {
+    /**
+     * Its name in the course, if it is part of one.
+     */
+    id: string | null,
+    /**
+     * The instruction; English stands in for missing Chinese.
+     */
+    about: Words,
+    /**
+     * A checksum of everything outside the gaps: the same for a task and all answers to it.
+     */
+    checksum: string,
+    /**
+     * The scenario from which the searches begin.
+     */
+    scenario: string,
+    /**
+     * The number of its nodes.
+     */
+    nodes: number,
+    /**
+     * True if the text makes random choices, of which the searches try one outcome each.
+     */
+    isRandomised: boolean,
+    /**
+     * The budget of each search, by kind of surprise.
+     */
+    budget: Array<[string, number]>,
+    /**
+     * The requirements, all of which must be met.
+     */
+    requirements: Array<Requirement>,
+    /**
+     * The protocol's text for students; `None` where this is a student's text.
+     */
+    handout: string | null,
+};
+
+/**
+ * A branch.
+ */
+export type BranchView = {
+    /**
+     * Its number.
+     */
+    id: number,
+    /**
+     * The branch it leaves.
+     */
+    parent: number | null,
+    /**
+     * After how many actions it leaves.
+     */
+    at: number,
+    /**
+     * The number of actions along it, those before the fork included.
+     */
+    length: number,
+    /**
+     * The clock at its end.
+     */
+    endMs: number,
+};
+
+/**
+ * One search, for one worker.
+ */
+export type BudgetLevel = {
+    /**
+     * The number of events of each kind.
+     */
+    budget: Array<[string, number]>,
+    /**
+     * Its seed, if workers run the same random search with a seed each.
+     */
+    seed: number | null,
+    /**
+     * The request's lines.
+     */
+    request: string,
+    /**
+     * The indices of the levels whose runs are all runs of this one, itself included.
+     */
+    covers: Array<number>,
+};
+
+/**
+ * A node's card.
+ */
+export type Card = {
+    /**
+     * Its activity: `leads`, `voted for n5`. Empty where its role says as much.
+     */
+    activity: string,
+    /**
+     * The answers that it counts, where it counts some.
+     */
+    tally: Tally | null,
+    /**
+     * The end of its log, or its copy of the data. Values side by side under one key have one index.
+     */
+    cells: Array<LogCell>,
+    /**
+     * The number of cells that are left out.
+     */
+    skipped: number,
+};
+
+/**
+ * Something that a learner is to bring about.
+ */
+export type Challenge = {
+    /**
+     * The scenario from whose end it begins.
+     */
+    start: string,
+    /**
+     * The goals to reach, one a line, all at once.
+     */
+    goal: string,
+    /**
+     * A hint.
+     */
+    hint: Words,
+    /**
+     * Steps that reach it from there.
+     */
+    solution: string,
+};
+
+/**
+ * Lessons and challenges about one thing.
+ */
+export type Chapter = {
+    /**
+     * Its name in addresses and in what a page remembers.
+     */
+    id: string,
+    /**
+     * Its title.
+     */
+    title: Words,
+    /**
+     * Its lessons and challenges, in order.
+     */
+    items: Array<Item>,
+};
+
+/**
+ * An invariant's state.
+ */
+export type CheckState = {
+    /**
+     * The invariant's id.
+     */
+    id: string,
+    /**
+     * When and why it became false.
+     */
+    violated: ViolationView | null,
+};
+
+/**
+ * A prediction.
+ */
+export type Choice = {
+    /**
+     * Its text.
+     */
+    say: Words,
+    /**
+     * When it is right: goals, one a line, all of which hold at the moment that answers the question.
+     */
+    when: string,
+};
+
+/**
+ * A client.
+ */
+export type ClientFrame = {
+    /**
+     * Its letter.
+     */
+    name: string,
+    /**
+     * The node it asks next.
+     */
+    contact: number,
+    /**
+     * The operation that it waits for.
+     */
+    open: OpenFrame | null,
+    /**
+     * Its last operation that ended.
+     */
+    last: LastFrame | null,
+};
+
+/**
+ * Something an operator can tell one node to do about another.
+ */
+export type CommandKind = {
+    /**
+     * The word in scenarios.
+     */
+    name: string,
+    /**
+     * Its effect.
+     */
+    text: string,
+};
+
+/**
+ * The present moment.
+ */
+export type CursorView = {
+    /**
+     * The branch.
+     */
+    branch: number,
+    /**
+     * The number of actions applied.
+     */
+    index: number,
+    /**
+     * The number of actions along the branch.
+     */
+    length: number,
+    /**
+     * The page's clock.
+     */
+    nowMs: number,
+    /**
+     * The number of branches.
+     */
+    branches: number,
+};
+
+/**
+ * A task of the course: see [`assignment`].
+ */
+export type Exercise = {
+    /**
+     * The teacher's text, followed by the item's name, title and instruction as directives.
+     */
+    program: string,
+};
+
+/**
+ * An expectation of the scenario.
+ */
+export type ExpectationView = {
+    /**
+     * After how many actions it is checked.
+     */
+    index: number,
+    /**
+     * As it is written.
+     */
+    text: string,
+    /**
+     * True if it is met; `None` where the present moment has not reached it.
+     */
+    ok: boolean | null,
+    /**
+     * The fact in its place.
+     */
+    why: string | null,
+};
+
+/**
+ * The progress of an exploration, as plain data.
+ */
+export type ExplorationView = {
+    /**
+     * [`Progress::word`].
+     */
+    progress: string,
+    /**
+     * States that differ.
+     */
+    distinct: number,
+    /**
+     * States generated.
+     */
+    generated: number,
+    /**
+     * The states on the longest of the shortest runs.
+     */
+    depth: number,
+    /**
+     * States that wait to be expanded.
+     */
+    frontier: number,
+    /**
+     * Bytes of the table of visited states.
+     */
+    tableBytes: number,
+    /**
+     * The transitions that were left out, in the order of [`PRUNED`].
+     */
+    pruned: Array<number>,
+    /**
+     * The expected number of states missed because two share a fingerprint, times a million.
+     */
+    collisionsMillionths: number,
+    /**
+     * The budget within which this is so.
+     */
+    budget: string,
+    /**
+     * In which order states are looked at, in a word.
+     */
+    search: string,
+    /**
+     * The number of different histories that were judged, and of those that stayed undecided as to
+     * what was looked for.
+     */
+    judged: [number, number],
+    /**
+     * The stable name of the property that is false, where one is.
+     */
+    property: string | null,
+    /**
+     * Why it is false, or what goal was reached; nothing where nothing was found.
+     */
+    why: string | null,
+};
+
+/**
+ * A named value.
+ */
+export type Field = {
+    /**
+     * The name, in the paper's words.
+     */
+    name: string,
+    /**
+     * The value in words.
+     */
+    value: string,
+};
+
+/**
+ * The arithmetic that a protocol's safety rests on, with the numbers of a cluster.
+ */
+export type Formula = {
+    /**
+     * As the paper writes it: `R + W > N`.
+     */
+    text: string,
+    /**
+     * With the numbers: `2 + 2 > 3`.
+     */
+    filled: string,
+    /**
+     * True if it holds.
+     */
+    holds: boolean,
+    /**
+     * The consequence of its holding, or of its not holding.
+     */
+    meaning: string,
+    /**
+     * The quorums it speaks of, by name and size. Drawn as sets of nodes that are as far apart as
+     * they can be: those that still meet are the nodes that carry the knowledge over.
+     */
+    quorums: Array<Quorum>,
+};
+
+/**
+ * The files of a folder that make its history.
+ */
+export type HistoryFiles = {
+    /**
+     * The name to show.
+     */
+    name: string,
+    /**
+     * The indices of the files, in the order in which they are read.
+     */
+    indices: Array<number>,
+    /**
+     * The text that follows each file.
+     */
+    separator: string,
+};
+
+/**
+ * A rule, and how a run that breaks without it is found.
+ */
+export type Hunt = {
+    /**
+     * The protocol's stable name.
+     */
+    protocol: string,
+    /**
+     * The rule's.
+     */
+    rule: string,
+    /**
+     * True if looking for it takes long enough to be left out of the ordinary tests.
+     */
+    isLarger: boolean,
+    /**
+     * The empty scenario from which a run is searched for, with the rule off.
+     */
+    text: string,
+    /**
+     * The lines of the request.
+     */
+    request: Array<string>,
+    /**
+     * The property that breaks; `None` where the request's goals are reached instead.
+     */
+    property: string | null,
+    /**
+     * The number of actions of the run; where the search is a walk, the most of them.
+     */
+    length: number,
+};
+
+/**
+ * A node now and before the last action.
+ */
+export type Inspection = {
+    /**
+     * Now.
+     */
+    now: NodeView,
+    /**
+     * Before; `None` at the beginning.
+     */
+    before: NodeView | null,
+};
+
+/**
+ * A safety property over the whole cluster.
+ */
+export type Invariant = {
+    /**
+     * Stable name in scenarios.
+     */
+    id: string,
+    /**
+     * Its source.
+     */
+    source: string,
+    /**
+     * Its text.
+     */
+    text: string,
+};
+
+/**
+ * A lesson or a challenge.
+ */
+export type Item = {
+    /**
+     * Its name in addresses and in what a page remembers.
+     */
+    id: string,
+    /**
+     * Its title.
+     */
+    title: Words,
+    /**
+     * Its subject, or the task.
+     */
+    about: Words,
+    /**
+     * Its content.
+     */
+    task: Task,
+};
+
+/**
+ * A search that is known to find what a rule prevents.
+ */
+export type KnownCounterexample = {
+    /**
+     * The entry of the table.
+     */
+    entry: Hunt,
+    /**
+     * Its request as a filled form.
+     */
+    form: SearchForm,
+    /**
+     * Its scenario's lines without the protocol; the rules that are off share the last one.
+     */
+    header: Array<string>,
+    /**
+     * The goals of its request.
+     */
+    goals: Array<string>,
+    /**
+     * The operations and actions that its request allows; empty for the defaults.
+     */
+    offers: Array<string>,
+};
+
+/**
+ * A message in words.
+ */
+export type LabelView = {
+    /**
+     * A few characters.
+     */
+    short: string,
+    /**
+     * Everything in it.
+     */
+    fields: Array<Field>,
+    /**
+     * The name of its kind.
+     */
+    kind: string,
+    /**
+     * The term, ballot, view or version that it is about; zero where it is about none.
+     */
+    period: number,
+};
+
+/**
+ * A text in several languages.
+ */
+export type LanguageWords = {
+    /**
+     * English.
+     */
+    en: string | null,
+    /**
+     * Simplified Chinese.
+     */
+    zh: string | null,
+};
+
+/**
+ * An operation that ended.
+ */
+export type LastFrame = {
+    /**
+     * The operation.
+     */
+    text: string,
+    /**
+     * The action in a few characters.
+     */
+    brief: string,
+    /**
+     * The result; `None` where the client gave up.
+     */
+    outcome: string | null,
+};
+
+/**
+ * The last action and its effects.
+ */
+export type LastView = {
+    /**
+     * The action in one line; empty at the beginning.
+     */
+    text: string,
+    /**
+     * The node that acted.
+     */
+    touched: number | null,
+    /**
+     * The rules that decided something.
+     */
+    applied: Array<string>,
+    /**
+     * The rules that would have, had they not been switched off.
+     */
+    missed: Array<string>,
+    /**
+     * Why an operator's command was refused.
+     */
+    refused: string | null,
+    /**
+     * The reason with its template, for other languages.
+     */
+    said: Phrase | null,
+    /**
+     * The messages sent.
+     */
+    sent: Array<number>,
+    /**
+     * The invariants that became false.
+     */
+    violated: Array<string>,
+};
+
+/**
+ * The steps during which one node leads in one period. Of several leaders that of the latest period counts.
+ */
+export type LeaderSpan = {
+    /**
+     * The node's name.
+     */
+    node: string,
+    /**
+     * Its activity (`leads`) if that is the same throughout, else its role (`coordinator`).
+     */
+    role: string,
+    /**
+     * The term, ballot or view.
+     */
+    period: number,
+    /**
+     * The first step.
+     */
+    from: number,
+    /**
+     * The last step.
+     */
+    to: number,
+};
+
+/**
+ * The leaders that are known so far.
+ */
+export type LeaderSpans = {
+    /**
+     * The spans, in order.
+     */
+    spans: Array<LeaderSpan>,
+    /**
+     * False if another call will find more.
+     */
+    isComplete: boolean,
+};
+
+/**
+ * A run that is told sentence by sentence.
+ */
+export type Lesson = {
+    /**
+     * The shipped scenario that is played.
+     */
+    scenario: string,
+    /**
+     * The sentences, by moment.
+     */
+    steps: Array<Step>,
+};
+
+/**
+ * One entry of a log.
+ */
+export type LogCell = {
+    /**
+     * Its place.
+     */
+    index: number,
+    /**
+     * The term, ballot or view it was made in.
+     */
+    period: number,
+    /**
+     * Its text.
+     */
+    text: string,
+    /**
+     * True if it is agreed for ever, as far as this node knows.
+     */
+    committed: boolean,
+};
+
+/**
+ * A log as a table.
+ */
+export type LogView = {
+    /**
+     * Its title.
+     */
+    title: string,
+    /**
+     * True if it survives a crash.
+     */
+    durable: boolean,
+    /**
+     * The entries in order; where there are very many, the last [`LOG_CELLS_MAX`].
+     */
+    cells: Array<LogCell>,
+    /**
+     * The number of entries before the first cell.
+     */
+    skipped: number,
+};
+
+/**
+ * A kind of message.
+ */
+export type MessageKind = {
+    /**
+     * The paper's name.
+     */
+    name: string,
+    /**
+     * Colour family.
+     */
+    tone: Tone,
+    /**
+     * True if it answers another message; drawn in outline.
+     */
+    reply: boolean,
+};
+
+/**
+ * Something measured over the whole cluster.
+ */
+export type Meter = {
+    /**
+     * The quantity: `nodes that agree`.
+     */
+    name: string,
+    /**
+     * The present amount.
+     */
+    value: number,
+    /**
+     * The largest possible amount; the meter is full then.
+     */
+    of: number,
+};
+
+/**
+ * The costs and results of a run so far.
+ */
+export type MetricsView = {
+    /**
+     * Messages sent, those of clients included.
+     */
+    messages: number,
+    /**
+     * Operations called.
+     */
+    called: number,
+    /**
+     * Operations answered.
+     */
+    answered: number,
+    /**
+     * The messages, one after the other, on the ways from calls to answers, summed.
+     */
+    hops: number,
+    /**
+     * The time from calls to answers, summed, in milliseconds.
+     */
+    latencyMs: number,
+    /**
+     * Reads that could be judged.
+     */
+    reads: number,
+    /**
+     * Those that missed a write acknowledged before them.
+     */
+    stale: number,
+    /**
+     * The most writes that one read was behind.
+     */
+    behindMost: number,
+};
+
+/**
+ * A rule that is off, or was, and what it would have decided.
+ */
+export type MissedView = {
+    /**
+     * The rule.
+     */
+    rule: string,
+    /**
+     * The number of times it would have applied.
+     */
+    count: number,
+    /**
+     * The last actions at which it would have, counted from one.
+     */
+    at: Array<number>,
+};
+
+/**
+ * A name that a text may use, as an editor offers it.
+ */
+export type Name = {
+    /**
+     * The name.
+     */
+    text: string,
+    /**
+     * `field`, `message`, `timer`, `rule`, `number` or `function`; of the language `builtin`, `method` or
+     * `word`.
+     */
+    kind: string,
+    /**
+     * Its usage: `Vote(term, granted)`.
+     */
+    form: string,
+};
+
+/**
+ * The next action.
+ */
+export type NextView = {
+    /**
+     * When.
+     */
+    atMs: number,
+    /**
+     * In one line, as [`LastView::text`] will say it.
+     */
+    text: string,
+    /**
+     * The message that arrives.
+     */
+    message: number | null,
+    /**
+     * The node whose timer runs out.
+     */
+    node: number | null,
+};
+
+/**
+ * A node.
+ */
+export type NodeFrame = {
+    /**
+     * Its name.
+     */
+    name: string,
+    /**
+     * Its status.
+     */
+    status: Status,
+    /**
+     * True if its writes are held back.
+     */
+    diskHeld: boolean,
+    /**
+     * The time on its clock.
+     */
+    clockMs: number,
+    /**
+     * Its clock's rate per mille.
+     */
+    clockRate: number,
+    /**
+     * Its running timers.
+     */
+    timers: Array<TimerFrame>,
+    /**
+     * Its state.
+     */
+    view: NodeView,
+    /**
+     * Its card.
+     */
+    card: Card,
+};
+
+/**
+ * A node in words and tables.
+ */
+export type NodeView = {
+    /**
+     * The role in one word.
+     */
+    role: string,
+    /**
+     * The role's shape on the stage.
+     */
+    shape: Shape,
+    /**
+     * The term, ballot or view it is in.
+     */
+    period: number,
+    /**
+     * The two or three facts that matter, short enough to stand in the node.
+     */
+    badges: Array<string>,
+    /**
+     * The state that survives a crash.
+     */
+    durable: Array<Field>,
+    /**
+     * The state that a crash forgets.
+     */
+    volatile: Array<Field>,
+    /**
+     * Its logs.
+     */
+    logs: Array<LogView>,
+    /**
+     * Its copy of the data, as key and value.
+     */
+    data: Array<Field>,
+};
+
+/**
+ * Narration.
+ */
+export type NoteView = {
+    /**
+     * After how many actions it begins.
+     */
+    index: number,
+    /**
+     * In English.
+     */
+    en: string | null,
+    /**
+     * In Chinese.
+     */
+    zh: string | null,
+};
+
+/**
+ * An operation that a client waits for.
+ */
+export type OpenFrame = {
+    /**
+     * Its id in the history.
+     */
+    id: number,
+    /**
+     * The operation.
+     */
+    text: string,
+    /**
+     * The action in a few characters.
+     */
+    brief: string,
+};
+
+/**
+ * A kind of operation: its word, and what belongs to it, in order. Forms are made from it.
+ */
+export type OperationKind = {
+    /**
+     * The word in scenarios.
+     */
+    name: string,
+    /**
+     * The parts after the word: `key`, `value`, `amount` and so on.
+     */
+    parts: Array<string>,
+};
+
+/**
+ * A client operation along a branch.
+ */
+export type OperationView = {
+    /**
+     * The client.
+     */
+    client: number,
+    /**
+     * The operation.
+     */
+    text: string,
+    /**
+     * After how many actions it was called.
+     */
+    callIndex: number,
+    /**
+     * When it was called.
+     */
+    callMs: number,
+    /**
+     * After how many actions it returned.
+     */
+    returnIndex: number | null,
+    /**
+     * When it returned.
+     */
+    returnMs: number | null,
+    /**
+     * The result.
+     */
+    outcome: string | null,
+    /**
+     * After how many actions the client gave up.
+     */
+    gaveUpIndex: number | null,
+};
+
+/**
+ * The pace of a scenario after its steps.
+ */
+export type Pace = "by-time" | "by-hand" | "at-random";
+
+/**
+ * A sentence or word, or something that is written the same in every language.
+ */
+export type Phrase = string | {
+    /**
+     * The English sentence with numbered holes.
+     */
+    template: string,
+    /**
+     * The values in the holes, by their numbers.
+     */
+    values: Array<Phrase>,
+};
+
+/**
+ * A rule that would have kept a promise.
+ */
+export type PreventionView = {
+    /**
+     * The rule.
+     */
+    rule: string,
+    /**
+     * After how many actions it must be on.
+     */
+    from: number,
+    /**
+     * The action at which it would have applied; `None` where it decides what a crash leaves.
+     */
+    at: number | null,
+};
+
+/**
+ * A protocol's text as it was read.
+ */
+export type ProtocolText = {
+    /**
+     * The first thing that is wrong with it; `None` where it can run.
+     */
+    problem: TextProblem | null,
+    /**
+     * The names in the text and in the language, for completion; empty while there is a problem, so that an
+     * editor goes on with those of before.
+     */
+    names: Array<Name>,
+};
+
+/**
+ * A prediction that is asked for.
+ */
+export type Question = {
+    /**
+     * The question.
+     */
+    ask: Words,
+    /**
+     * The predictions to choose from.
+     */
+    choices: Array<Choice>,
+};
+
+/**
+ * A question about the future of a run, valid while nobody interferes.
+ */
+export type Quiz = {
+    /**
+     * Its subject.
+     */
+    kind: QuizKind,
+    /**
+     * The client and the key of a read.
+     */
+    read: [string, string] | null,
+    /**
+     * The moment to ask at: after the faults and calls that nobody could foresee.
+     */
+    from: number,
+    /**
+     * The moment that answers it.
+     */
+    at: number,
+    /**
+     * Names of nodes, or results of the read.
+     */
+    choices: Array<string>,
+    /**
+     * The place of the choice that comes true.
+     */
+    right: number,
+};
+
+/**
+ * The subject of a question.
+ */
+export type QuizKind = "leader" | "read" | "change";
+
+/**
+ * A quorum by size.
+ */
+export type Quorum = {
+    /**
+     * Its purpose: `read`, `write`.
+     */
+    name: string,
+    /**
+     * The number of its nodes.
+     */
+    size: number,
+};
+
+/**
+ * The reads that began a certain time after the write was acknowledged.
+ */
+export type ReadsAfter = {
+    /**
+     * That time in milliseconds.
+     */
+    waitMs: number,
+    /**
+     * The number of answered reads.
+     */
+    reads: number,
+    /**
+     * The number of stale ones among them.
+     */
+    stale: number,
+};
+
+/**
+ * One search, and the end that it must come to.
+ */
+export type Requirement = {
+    /**
+     * The line that asks for it.
+     */
+    line: number,
+    /**
+     * True if some run must reach a goal, false if no run may break a property.
+     */
+    isGoal: boolean,
+    /**
+     * The goal or the property, as the task writes it.
+     */
+    subject: string,
+    /**
+     * The lines of the search's request, without the budget.
+     */
+    request: Array<string>,
+};
+
+/**
+ * A sentence of the paper that its proof needs, with a switch.
+ */
+export type Rule = {
+    /**
+     * Stable name in scenarios.
+     */
+    id: string,
+    /**
+     * Its source.
+     */
+    source: string,
+    /**
+     * Its text.
+     */
+    text: string,
+    /**
+     * The harm without it.
+     */
+    without: string,
+    /**
+     * The ids of the invariants it protects.
+     */
+    protects: Array<string>,
+};
+
+/**
+ * The state of a rule.
+ */
+export type RuleState = {
+    /**
+     * The rule's id.
+     */
+    id: string,
+    /**
+     * True if it holds, at some node at least.
+     */
+    on: boolean,
+    /**
+     * The nodes that do not keep it although it holds elsewhere.
+     */
+    offAt: Array<number>,
+};
+
+/**
+ * The fields of the form.
+ */
+export type SearchForm = {
+    /**
+     * `violation`, `leaders`, `candidates`, `expect`, or `property` and a property's word.
+     */
+    goal: string,
+    /**
+     * The goals of `expect`, one a line.
+     */
+    goalText: string,
+    /**
+     * The number of events of each kind.
+     */
+    budget: Array<[string, number]>,
+    /**
+     * The allowed operations and actions, one a line.
+     */
+    offers: string,
+    /**
+     * The timers that never fire.
+     */
+    silent: Array<string>,
+    /**
+     * The reductions that are off.
+     */
+    off: Array<string>,
+    /**
+     * True if clients send requests to leaders only.
+     */
+    asksLeaders: boolean,
+    /**
+     * True if stale messages are dropped.
+     */
+    isTimely: boolean,
+    /**
+     * The length of a wait, in milliseconds.
+     */
+    waitMs: string,
+    /**
+     * The strategy's word.
+     */
+    search: string,
+    /**
+     * The seed of a randomised strategy.
+     */
+    seed: string,
+    /**
+     * The most states of each search.
+     */
+    states: string,
+    /**
+     * The most actions of a run; empty for no limit.
+     */
+    depth: string,
+};
+
+/**
+ * The options of a search.
+ */
+export type SearchOptions = {
+    /**
+     * The kinds of surprise, and how many of each there are when nothing is said.
+     */
+    budget: Array<[string, number]>,
+    /**
+     * The operations on offer when nothing is said.
+     */
+    offers: Array<string>,
+    /**
+     * The names of the timers that may be silent, in the order of the protocol's sheet.
+     */
+    timers: Array<string>,
+    /**
+     * The usual length of a wait, in milliseconds.
+     */
+    waitMs: number,
+    /**
+     * The usual seed of random walks.
+     */
+    seed: number,
+    /**
+     * The most distinct states when nothing is said.
+     */
+    states: number,
+    /**
+     * In which order states can be looked at; the first one is usual.
+     */
+    searches: [string, string, string, string, string, string],
+    /**
+     * The properties that can be demanded of every state; the first one is usual.
+     */
+    properties: Array<string>,
+    /**
+     * The reductions.
+     */
+    reductions: Array<string>,
+    /**
+     * Those of them that are off when nothing is said.
+     */
+    unusual: Array<string>,
+};
+
+/**
+ * The searches that a form asks for.
+ */
+export type SearchPlan = {
+    /**
+     * The searches, smallest budget first.
+     */
+    levels: Array<BudgetLevel>,
+    /**
+     * The reductions that were switched off.
+     */
+    off: Array<string>,
+    /**
+     * True if the strategy takes a seed.
+     */
+    isSeeded: boolean,
+    /**
+     * True if more than the goal and the budget differs from the defaults.
+     */
+    hasDetails: boolean,
+};
+
+/**
+ * An error as the page shows it.
+ */
+export type SessionError = {
+    /**
+     * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched.
+     */
+    kind: string,
+    /**
+     * A stable word for the reason, for translation.
+     */
+    code: string,
+    /**
+     * One sentence that says what, where and what was expected.
+     */
+    message: string,
+    /**
+     * The line of a text, from one.
+     */
+    line: number | null,
+    /**
+     * The column of a text, from one.
+     */
+    column: number | null,
+};
+
+/**
+ * An adjustable quantity.
+ */
+export type Setting = {
+    /**
+     * Stable name in scenarios.
+     */
+    id: string,
+    /**
+     * A description, with its unit.
+     */
+    text: string,
+    /**
+     * The value where the scenario says nothing.
+     */
+    default: number,
+    /**
+     * The values that it may take.
+     */
+    range: SettingRange,
+};
+
+/**
+ * The values a setting may take.
+ */
+export type SettingRange = { "number": [number, number] } | { "choice": Array<string> };
+
+/**
+ * A setting's value.
+ */
+export type SettingValue = {
+    /**
+     * The setting.
+     */
+    id: string,
+    /**
+     * Its value as a word.
+     */
+    value: string,
+};
+
+/**
+ * The network and the workload of a run, each value as its field shows it.
+ */
+export type Setup = {
+    /**
+     * The shortest delay of a message, in milliseconds.
+     */
+    delayLow: string,
+    /**
+     * The longest.
+     */
+    delayHigh: string,
+    /**
+     * The percentage of messages that are lost.
+     */
+    loss: string,
+    /**
+     * The percentage of messages that arrive twice.
+     */
+    duplicate: string,
+    /**
+     * True if no message overtakes another on its link.
+     */
+    ordered: boolean,
+    /**
+     * The workload's id; empty if there is none.
+     */
+    workload: string,
+    /**
+     * The shortest rest of a client between two operations, in milliseconds.
+     */
+    restLow: string,
+    /**
+     * The longest.
+     */
+    restHigh: string,
+};
+
+/**
+ * The drawing of a role. Append only.
+ */
+export type Shape = "plain" | "double" | "dashed" | "dotted";
+
+/**
+ * The description of a protocol: the page and the command line learn all they show from here.
+ */
+export type Sheet = {
+    /**
+     * The name in scenarios, links and on the command line.
+     */
+    id: string,
+    /**
+     * The name people read.
+     */
+    title: string,
+    /**
+     * The paper it follows.
+     */
+    source: string,
+    /**
+     * The strongest consistency that it promises with all rules on, and when it answers; one
+     * sentence.
+     */
+    guarantee: string,
+    /**
+     * The word for a period of leadership: term, ballot or view.
+     */
+    period: string,
+    /**
+     * The number of nodes of a scenario that names none.
+     */
+    nodes_default: number,
+    /**
+     * The fewest and the most nodes.
+     */
+    nodes_range: [number, number],
+    /**
+     * The kinds of message. Append only: links hold the index.
+     */
+    messages: Array<MessageKind>,
+    /**
+     * The timers. Append only.
+     */
+    timers: Array<TimerKind>,
+    /**
+     * The commands of an operator. Append only.
+     */
+    commands: Array<CommandKind>,
+    /**
+     * The rules that its proof needs. Append only.
+     */
+    rules: Array<Rule>,
+    /**
+     * The invariants checked after every action. Append only.
+     */
+    invariants: Array<Invariant>,
+    /**
+     * The adjustable quantities. Append only.
+     */
+    settings: Array<Setting>,
+    /**
+     * The operations a client may call.
+     */
+    operations: Array<OperationKind>,
+};
+
+/**
+ * The status of a node.
+ */
+export type Status = "up" | "paused" | "down";
+
+/**
+ * A sentence and the moment that it is about.
+ */
+export type Step = {
+    /**
+     * The moment, in actions from the beginning of the run.
+     */
+    at: number,
+    /**
+     * The sentence.
+     */
+    say: Words,
+    /**
+     * The question that is asked at the moment before, and answered by this one.
+     */
+    question: Question | null,
+};
+
+/**
+ * The reason for one step.
+ */
+export type StepReason = {
+    /**
+     * The number of actions up to the end of the step.
+     */
+    at: number,
+    /**
+     * The node that acted.
+     */
+    node: string | null,
+    /**
+     * The fields of that node that changed, with their new values.
+     */
+    changes: Array<Field>,
+    /**
+     * The kinds of the messages that were sent.
+     */
+    sent: Array<string>,
+    /**
+     * The rules that would have decided something, had they been on.
+     */
+    missed: Array<string>,
+    /**
+     * The first later step that depends on it, from one; `None` where only the last state does.
+     */
+    neededBy: number | null,
+    /**
+     * True if that step is impossible without it, false if it has another effect.
+     */
+    enables: boolean,
+};
+
+/**
+ * A run in every form that people and programs read.
+ */
+export type Story = {
+    /**
+     * Its text.
+     */
+    text: string,
+    /**
+     * Its link.
+     */
+    link: string,
+    /**
+     * Its actions, each as a line of the scenario.
+     */
+    lines: Array<string>,
+};
+
+/**
+ * The results of all runs.
+ */
+export type Survey = {
+    /**
+     * The latencies of the acknowledged writes in milliseconds, sorted.
+     */
+    writesMs: Array<number>,
+    /**
+     * The latencies of the answered reads that followed at once, sorted.
+     */
+    readsMs: Array<number>,
+    /**
+     * The reads, by the time since the write was acknowledged.
+     */
+    staleness: Array<ReadsAfter>,
+};
+
+/**
+ * Answers, counted.
+ */
+export type Tally = {
+    /**
+     * Those it has.
+     */
+    count: number,
+    /**
+     * Those it needs.
+     */
+    needed: number,
+};
+
+/**
+ * The content of an item.
+ */
+export type Task = { "lesson": Lesson } | { "challenge": Challenge } | { "exercise": Exercise };
+
+/**
+ * Something wrong with a text.
+ */
+export type TextProblem = {
+    /**
+     * The line, from one.
+     */
+    line: number,
+    /**
+     * The column, from one.
+     */
+    column: number,
+    /**
+     * The problem and its remedy.
+     */
+    message: string,
+};
+
+/**
+ * A running timer.
+ */
+export type TimerFrame = {
+    /**
+     * Its number.
+     */
+    timer: number,
+    /**
+     * Its name.
+     */
+    name: string,
+    /**
+     * The whole time that it runs, on the node's clock.
+     */
+    spanMs: number,
+    /**
+     * When it is due; `None` where the clock stands still.
+     */
+    dueMs: number | null,
+};
+
+/**
+ * A timer.
+ */
+export type TimerKind = {
+    /**
+     * One word, as in `timeout n1 election`.
+     */
+    name: string,
+    /**
+     * Its effect when it fires.
+     */
+    text: string,
+};
+
+/**
+ * Colour families of messages; meaning is always carried by a label too. Append only.
+ */
+export type Tone = "append" | "vote" | "client" | "control";
+
+/**
+ * The cost of a partition.
+ */
+export type TradeoffView = {
+    /**
+     * Operations called during the split.
+     */
+    asked: number,
+    /**
+     * Those that were answered.
+     */
+    answered: number,
+    /**
+     * Reads answered during the split.
+     */
+    reads: number,
+    /**
+     * Those that saw every write acknowledged before them.
+     */
+    fresh: number,
+};
+
+/**
+ * When and why an invariant became false.
+ */
+export type ViolationView = {
+    /**
+     * After how many actions.
+     */
+    index: number,
+    /**
+     * When.
+     */
+    atMs: number,
+    /**
+     * Why.
+     */
+    why: string,
+    /**
+     * The reason with its template, for other languages.
+     */
+    said: Phrase,
+};
+
+/**
+ * A text in every language that the page speaks; the reader refuses a chapter that lacks one.
+ */
+export type Words = {
+    /**
+     * English.
+     */
+    en: string,
+    /**
+     * Simplified Chinese.
+     */
+    zh: string,
+};
+
+/**
+ * A workload that the protocol can carry.
+ */
+export type WorkloadView = {
+    /**
+     * Its name.
+     */
+    id: string,
+    /**
+     * A description.
+     */
+    text: string,
+};
+
+
+// Written from the Rust types by their tests; do not edit.
+
+/**
+ * An anomaly of transactions.
+ */
+export type AnomalyView = {
+    /**
+     * Its name, such as `G-single`.
+     */
+    name: string,
+    /**
+     * The narrower name that it has, too.
+     */
+    also: string | null,
+    /**
+     * The levels of isolation that it excludes.
+     */
+    excludes: Array<string>,
+    /**
+     * The circle: each transaction depends on the one before, and the first on the last. Empty where it
+     * takes none.
+     */
+    circle: Array<DependencyView>,
+    /**
+     * The number of further dependencies before the last.
+     */
+    more: number,
+};
+
+/**
+ * A transaction of a circle, and why the next one comes after it.
+ */
+export type DependencyView = {
+    /**
+     * Its place in the history.
+     */
+    place: number,
+    /**
+     * The client's name.
+     */
+    client: string,
+    /**
+     * The transaction and its answer.
+     */
+    text: string,
+    /**
+     * The line on which it is called.
+     */
+    line: number,
+    /**
+     * Why the next one comes after it, and the first after the last.
+     */
+    why: string,
+    /**
+     * The kind of that dependency.
+     */
+    kind: string,
+};
+
+/**
+ * One operation in a picture.
+ */
+export type DrawnBar = {
+    /**
+     * Its place in the history.
+     */
+    place: number,
+    /**
+     * The lane of its client, from the top.
+     */
+    lane: number,
+    /**
+     * The left end.
+     */
+    from: number,
+    /**
+     * The right end.
+     */
+    to: number,
+    /**
+     * The moment at which it takes effect, if it does and real time allows it, in tenths of pixels.
+     */
+    point: number | null,
+    /**
+     * Its number in the order, from 1.
+     */
+    number: number | null,
+    /**
+     * The text that fits on it.
+     */
+    label: string,
+    /**
+     * The operation and its answer.
+     */
+    text: string,
+    /**
+     * The line on which it is called.
+     */
+    line: number,
+    /**
+     * True if it never returned.
+     */
+    open: boolean,
+    /**
+     * True if it is one of those that cannot be ordered.
+     */
+    culprit: boolean,
+};
+
+/**
+ * The facts of a history.
+ */
+export type Facts = {
+    /**
+     * The word of the format it was read in.
+     */
+    format: string,
+    /**
+     * The word of the object it is about.
+     */
+    object: string,
+    /**
+     * The number of operations.
+     */
+    operations: number,
+    /**
+     * The number of clients.
+     */
+    clients: number,
+    /**
+     * The models it is judged by, in this order.
+     */
+    models: Array<string>,
+};
+
+/**
+ * A file and the verdict on it.
+ */
+export type JudgedFile = {
+    /**
+     * The word of the format it was read in.
+     */
+    format: string,
+    /**
+     * The word of the object it was taken to be about.
+     */
+    object: string,
+    /**
+     * The number of operations.
+     */
+    operations: number,
+    /**
+     * The number of clients.
+     */
+    clients: number,
+    /**
+     * True if the guarantee holds; `None` where that could not be said.
+     */
+    holds: boolean | null,
+    /**
+     * Why not, or why that could not be said.
+     */
+    why: string,
+    /**
+     * The lines on which the operations are called that cannot be ordered.
+     */
+    culprits: Array<number>,
+};
+
+/**
+ * The operations that a picture leaves out.
+ */
+export type Left = { "kind": "nothing" } | { "kind": "other-keys" } & { key: string } | { "kind": "far",
+/**
+ * The number of the first that is drawn.
+ */
+from: number,
+/**
+ * The number of all operations.
+ */
+of: number,
+};
+
+/**
+ * A model in words.
+ */
+export type ModelView = {
+    /**
+     * Its word.
+     */
+    id: string,
+    /**
+     * Its name.
+     */
+    title: string,
+    /**
+     * The definition.
+     */
+    definition: string,
+    /**
+     * The source of the definition.
+     */
+    source: string,
+    /**
+     * The answers that it allows while the network is cut: `none`, `sticky` or `total`.
+     */
+    availability: string,
+};
+
+/**
+ * All models and how they hang together.
+ */
+export type Models = {
+    /**
+     * The models.
+     */
+    models: Array<ModelView>,
+    /**
+     * Direct implications between models, by their ids.
+     */
+    implications: Array<[string, string]>,
+};
+
+/**
+ * An order of operations.
+ */
+export type OrderView = {
+    /**
+     * The client whose view it is, where it is not everybody's.
+     */
+    client: string | null,
+    /**
+     * The session of that client.
+     */
+    session: number,
+    /**
+     * The operations by their places.
+     */
+    places: Array<number>,
+};
+
+/**
+ * A picture as plain data; lengths are in pixels.
+ */
+export type PictureView = {
+    /**
+     * The clients, from the top.
+     */
+    lanes: Array<string>,
+    /**
+     * The width.
+     */
+    width: number,
+    /**
+     * The operations.
+     */
+    bars: Array<DrawnBar>,
+    /**
+     * The operations that are not drawn.
+     */
+    left: Left,
+};
+
+/**
+ * The progress of judging.
+ */
+export type Standing = {
+    /**
+     * The number of models that have a verdict.
+     */
+    judged: number,
+    /**
+     * Of how many.
+     */
+    of: number,
+    /**
+     * The model of the verdict, or that is being judged.
+     */
+    model: string | null,
+    /**
+     * Its parts that are done.
+     */
+    done: number,
+    /**
+     * Its parts in all.
+     */
+    parts: number,
+    /**
+     * Orders tried in the present part.
+     */
+    tried: number,
+    /**
+     * The verdict, where this call came to one.
+     */
+    verdict: VerdictView | null,
+};
+
+/**
+ * An operation in words.
+ */
+export type Told = {
+    /**
+     * Its place in the history.
+     */
+    place: number,
+    /**
+     * The client's name.
+     */
+    client: string,
+    /**
+     * The operation and its answer.
+     */
+    text: string,
+    /**
+     * The line on which it is called.
+     */
+    line: number,
+};
+
+/**
+ * A verdict as plain data.
+ */
+export type VerdictView = {
+    /**
+     * `holds`, `violated`, `gave-up` or `not-applicable`.
+     */
+    state: string,
+    /**
+     * Why it does not hold, or why that is not known.
+     */
+    why: string,
+    /**
+     * The operations that cannot be ordered, by their calls.
+     */
+    culprits: Array<Told>,
+    /**
+     * The number of further culprits.
+     */
+    more: number,
+    /**
+     * The operation whose return shows it first, by its place.
+     */
+    at: number | null,
+    /**
+     * The orders that explain the answers: one for all, or one for each session. Of what is
+     * violated the longest that could be made.
+     */
+    orders: Array<OrderView>,
+    /**
+     * The number of further orders.
+     */
+    more_orders: number,
+    /**
+     * The number of partial orders tried.
+     */
+    tried: number,
+    /**
+     * The anomaly of transactions that it is, where their dependencies show one.
+     */
+    anomaly: AnomalyView | null,
+};
+
+
+
+/**
+ * A search for the shortest run to something. See [`Exploration`].
+ */
+export class Explorer {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Expands up to so many states; how far it is then, in a word.
+     */
+    advance(states: number): string;
+    /**
+     * A search from where the steps of a scenario end, for what the request's lines say.
+     */
+    static fromText(text: string, request: string): Explorer;
+    /**
+     * What the finished search means for a task's goal, or for a property that must always hold.
+     */
+    grade(is_goal: boolean): "met" | "failed" | "undecided";
+    /**
+     * True if the protocol makes random choices, of which the search tries one outcome each.
+     */
+    isRandomised(): boolean;
+    /**
+     * The run to what was found, under a title and with a note at its end if both are given, in English or
+     * in the language of these letters; null where nothing was found.
+     */
+    story(language?: string | null, title?: string | null, note?: string | null): Story | null;
+    /**
+     * The progress so far.
+     */
+    view(): ExplorationView;
+}
+
+/**
+ * A history that is judged in slices. See [`history_files::Judging`].
+ */
+export class Judging {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Goes on for about so many steps, or to the next verdict.
+     */
+    advance(steps: number): Standing;
+    /**
+     * The facts of the history.
+     */
+    facts(): Facts;
+    /**
+     * Reads a history. Format and object are guessed where they are absent; `models` names models with
+     * blanks between them, and empty all. The limits are those of each model.
+     */
+    static fromText(text: string, format: string | null | undefined, object: string | null | undefined, models: string, steps: number, memory_bytes: number): Judging;
+    /**
+     * The same picture as HTML: the clients' names and an SVG, with classes and without styles.
+     */
+    pictureMarkup(model: string): string;
+    /**
+     * The history drawn, with the verdict of that model.
+     */
+    picture(model: string): PictureView;
+}
+
+/**
+ * A session with a scenario. See [`Session`]; moments are numbers of actions.
+ */
+export class Playground {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * The scenario as the page shows it.
+     */
+    about(): About;
+    /**
+     * Applies an action now.
+     */
+    act(action: {type: string, [name: string]: unknown}): void;
+    /**
+     * The result of an action that would happen now; nothing changes. Takes its word as in
+     * [`Playground::act`], the message, node or client that it is about, its timer, its operation. What
+     * belongs to a part takes no JavaScript object.
+     */
+    after(word: string, about: number, timer: number, operation?: string | null): After;
+    /**
+     * True if nothing is recorded ahead.
+     */
+    atEnd(): boolean;
+    /**
+     * The bounds that were reached, in words.
+     */
+    bounds(): string[];
+    /**
+     * All branches.
+     */
+    branches(): BranchView[];
+    /**
+     * Why an action is impossible now; null where it is possible.
+     */
+    can(action: {type: string, [name: string]: unknown}): SessionError | null;
+    /**
+     * The scenario's text with one line of its header changed.
+     */
+    changed(line: string): string;
+    /**
+     * The invariants and whether they hold.
+     */
+    checks(): CheckState[];
+    /**
+     * The clients.
+     */
+    clients(): ClientFrame[];
+    /**
+     * The present moment.
+     */
+    cursor(): CursorView;
+    /**
+     * For each node the nodes that it cannot reach.
+     */
+    cuts(): number[][];
+    /**
+     * The action that leads from a moment to the next, in one line.
+     */
+    describe(branch: number, index: number): string;
+    /**
+     * The diagram's records of the actions `from..to`, nine numbers each.
+     */
+    diagram(branch: number, from: number, to: number): Int32Array;
+    /**
+     * The place where the replay of a link differed from the recorded run.
+     */
+    divergence(): string | undefined;
+    /**
+     * The scenario's expectations.
+     */
+    expectations(): ExpectationView[];
+    /**
+     * The run as 16 hexadecimal digits.
+     */
+    fingerprint(): string;
+    /**
+     * The text of the same scenario for another protocol.
+     */
+    forProtocol(id: string): string;
+    /**
+     * The arithmetic that safety rests on.
+     */
+    formulas(): Formula[];
+    /**
+     * One action forward; false where nothing is left.
+     */
+    forward(): boolean;
+    /**
+     * Opens a link.
+     */
+    static fromLink(link: string): Playground;
+    /**
+     * Opens the readable form; undefined where no protocol is named.
+     */
+    static fromQuery(query: string): Playground | undefined;
+    /**
+     * Opens a scenario's text.
+     */
+    static fromText(text: string): Playground;
+    /**
+     * The history up to the present moment, as lines of JSON.
+     */
+    history(): string;
+    /**
+     * The known counterexamples, by rule of the protocol.
+     */
+    hunts(): Hunt[];
+    /**
+     * A node now and before the last action.
+     */
+    inspect(node: number): Inspection | null;
+    /**
+     * The present branch in the format `consensus-playground/run`, with its link if it has one.
+     */
+    json(link?: string | null): object;
+    /**
+     * The known counterexamples of the protocol, each with its filled form.
+     */
+    knownCounterexamples(): KnownCounterexample[];
+    /**
+     * A message in flight in words.
+     */
+    label(id: number): LabelView | null;
+    /**
+     * The last action and its effects.
+     */
+    last(): LastView;
+    /**
+     * The leaders of the present branch up to a step. Call it again until the answer is complete.
+     */
+    leaderSpans(until: number): LeaderSpans;
+    /**
+     * The messages that a liar can make now, one a line; undefined for an honest node.
+     */
+    lies(node: number): string | undefined;
+    /**
+     * A link to the present branch, or only up to this moment.
+     */
+    link(whole: boolean): string;
+    /**
+     * The English notes of the Mermaid diagram, for a caller that translates them.
+     */
+    mermaidNotes(): string[];
+    /**
+     * The present branch as a Mermaid sequence diagram. `notes` replaces those of `mermaidNotes`, with NUL
+     * between them.
+     */
+    mermaid(notes?: string | null): string;
+    /**
+     * The messages in flight, nine numbers each.
+     */
+    messages(): Int32Array;
+    /**
+     * Measurements over the whole cluster now.
+     */
+    meters(): Meter[];
+    /**
+     * The costs and results of the run so far.
+     */
+    metrics(): MetricsView;
+    /**
+     * The rules that would have applied so far, had they been on.
+     */
+    missed(): MissedView[];
+    /**
+     * The scenario that the page's form for a new run describes.
+     */
+    newRun(fields: string): string;
+    /**
+     * When the next action would happen, in milliseconds.
+     */
+    nextMs(): number | undefined;
+    /**
+     * The next action; null where nothing happens by itself.
+     */
+    next(): NextView | null;
+    /**
+     * The nodes.
+     */
+    nodes(): NodeFrame[];
+    /**
+     * The narration at this moment, or null.
+     */
+    note(): NoteView | null;
+    /**
+     * All narration of the present branch.
+     */
+    notes(): NoteView[];
+    /**
+     * The client operations along a branch.
+     */
+    operations(branch: number): OperationView[];
+    /**
+     * The rules with which the same run keeps an invariant that it has broken.
+     */
+    preventions(invariant: string): PreventionView[];
+    /**
+     * The text that defines the protocol; undefined where the protocol is built in.
+     */
+    program(): string | undefined;
+    /**
+     * The modules of a text's QR code, a square row by row; undefined where it is too long for one.
+     */
+    static qrModules(text: string): Uint8Array | undefined;
+    /**
+     * The readable form, where it loses nothing.
+     */
+    query(): string | undefined;
+    /**
+     * The next question about the future of this run; null if nothing notable happens soon.
+     */
+    quiz(): Quiz | null;
+    /**
+     * The first moment from `from` to the present one at which all goals hold, each on a line; null where
+     * there is none.
+     */
+    reached(goals: string, from: number): number | null;
+    /**
+     * Plays the run again with a rule on from a moment on, as a branch, and goes to its beginning.
+     */
+    replayWith(rule: string, from: number): void;
+    /**
+     * This run with another text for its protocol; `divergence` of what is returned says where it goes
+     * another way.
+     */
+    rewritten(source: string): Playground;
+    /**
+     * The rules that hold now.
+     */
+    rules(): RuleState[];
+    /**
+     * Plays on until a time in milliseconds; returns how many actions were applied.
+     */
+    runUntil(ms: number): number;
+    /**
+     * The defaults of the page's search form, for a search from `searchStart` or from the present moment.
+     */
+    searchForm(from_start: boolean): SearchForm;
+    /**
+     * The options of a search: budgets by kind of surprise, operations on offer, reductions.
+     */
+    searchOptions(): SearchOptions;
+    /**
+     * The searches that the fields of a `SearchForm` ask for, on so many workers.
+     */
+    searchPlan(fields: string, is_known: boolean, workers: number): SearchPlan;
+    /**
+     * The text for a search from the start of the run, with the rules off that are off now, and `rule` too.
+     */
+    searchStart(rule?: string | null): string;
+    /**
+     * The text from which a search begins: the run up to this moment.
+     */
+    searchText(): string;
+    /**
+     * Goes to a moment.
+     */
+    seek(branch: number, index: number): void;
+    /**
+     * Names the actions by which a person changed the run: branch and index of the moment after each, oldest
+     * first. Texts and links then say where the run leaves its notes.
+     */
+    setInterventions(moments: Uint32Array | number[]): void;
+    /**
+     * Replaces the note at a moment; two empty texts delete it. Texts and links contain it.
+     */
+    setNote(branch: number, index: number, en: string, zh: string): void;
+    /**
+     * Tells where the page's clock stands between two actions.
+     */
+    setNow(ms: number): void;
+    /**
+     * Lets things happen by themselves from now on (`by-time`), or not (`by-hand`).
+     */
+    setPace(word: string): void;
+    /**
+     * Replaces the title, in English and in Chinese; either may be empty. Texts and links contain it.
+     */
+    setTitle(en: string, zh: string): void;
+    /**
+     * The network and the workload, as the fields of a form.
+     */
+    setup(): Setup;
+    /**
+     * The protocol's description.
+     */
+    sheet(): Sheet;
+    /**
+     * For each node the moment at which it records its part of a snapshot, or 0; empty without snapshots.
+     */
+    snapshotCut(): Uint32Array;
+    /**
+     * The status of each node at a moment: 0 up, 1 paused, 2 crashed.
+     */
+    statuses(branch: number, index: number): Uint8Array;
+    /**
+     * The present branch as text.
+     */
+    text(): string;
+    /**
+     * The cost of cutting the first `cut` nodes off.
+     */
+    tradeoff(cut: number): TradeoffView;
+    /**
+     * Actions of the present branch, a line each.
+     */
+    transcript(from: number, to: number): string[];
+    /**
+     * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, or `setting.`
+     * and the id of a protocol's setting.
+     */
+    withSetup(field: string, value: string): string;
+}
+
+declare function __wbg_reset_state(): void;
+
+/**
+ * Reads a teacher's task, or a student's answer to it, from a protocol's text.
+ *
+ * # Errors
+ * The mistake in the text, with its line.
+ */
+export function assignmentOf(source: string): Assignment;
+
+/**
+ * Applies `count` actions of a scenario's run by time, for measuring; returns the fingerprint.
+ *
+ * # Errors
+ * The fault in the text.
+ */
+export function benchmarkActions(text: string, count: number): string;
+
+/**
+ * Reads a history and judges it so many times, for measuring; returns whether it is linearizable.
+ *
+ * # Errors
+ * The fault in the text.
+ */
+export function benchmarkHistory(text: string, rounds: number): boolean | undefined;
+
+/**
+ * The consistency models and which implies which.
+ */
+export function consistencyModels(): Models;
+
+/**
+ * The exports of this instance for other modules: a protocol's own module is instantiated
+ * with it. After a panic it is another.
+ */
+export function coreExports(): WebAssembly.ModuleImports;
+
+/**
+ * Reads a chapter of the course.
+ *
+ * # Errors
+ * The fault in the text, with its place.
+ */
+export function courseChapter(text: string): Chapter;
+
+/**
+ * The request of the search behind a challenge's hint.
+ *
+ * # Errors
+ * A start or a solution that cannot be carried out.
+ */
+export function hintRequest(start: string, solution: string, goals: string): string;
+
+/**
+ * The files that make the history of a folder, among paths with NUL between them; null if there is none.
+ */
+export function historyIn(paths: string): HistoryFiles | null;
+
+/**
+ * Judges a history that others recorded, as `consensus-playground history` does. The words are those
+ * of its options; format and object are guessed where they are absent.
+ *
+ * # Errors
+ * The fault in the text, with its line.
+ */
+export function judgeHistory(text: string, format?: string | null, object?: string | null, guarantee?: string | null): JudgedFile;
+
+/**
+ * Tells that the code that judges histories is there from now on.
+ */
+export function judgeLoaded(): void;
+
+/**
+ * The message of the last panic, if there was one.
+ */
+export function lastPanic(): string | undefined;
+
+/**
+ * Panics, so that what the page does then can be seen and tested.
+ */
+export function panicOnPurpose(): void;
+
+/**
+ * Called in place of what belongs to a part that is not there: throws which one, before anything
+ * else has happened.
+ */
+export function partMissing(part: number): void;
+
+/**
+ * Tells that the code of a protocol is there from now on.
+ */
+export function protocolLoaded(id: string): void;
+
+/**
+ * Reads a protocol's text while it is typed: its problem, and the names for completion. See
+ * [`crate::page::session::protocol_text`].
+ *
+ * # Errors
+ * The code for it has to be fetched first.
+ */
+export function protocolText(source: string): ProtocolText;
+
+/**
+ * The reasons for the `count` steps that the scenario `found` adds to the scenario `start`.
+ *
+ * # Errors
+ * The mistake in a text.
+ */
+export function reasonsOf(start: string, found: string, count: number): StepReason[];
+
+/**
+ * The request of the search that decides the requirement at `index` of a task.
+ *
+ * # Errors
+ * The mistake in the text, with its line; or there is no such requirement.
+ */
+export function requirementRequest(source: string, index: number): string;
+
+/**
+ * A shipped protocol's text by its name.
+ *
+ * # Errors
+ * There is none of that name, or the code with them has to be fetched first.
+ */
+export function shippedText(name: string): string;
+
+/**
+ * Runs once when the module is loaded.
+ */
+export function start(): void;
+
+/**
+ * Latency and staleness of a scenario's cluster over so many seeds.
+ *
+ * # Errors
+ * The mistake in the text, or a protocol without a register.
+ */
+export function surveyOf(scenario: string, seeds: number): Survey;
+
+/**
+ * Runs a scenario's text and prints its transcript, as `consensus-playground run` does.
+ *
+ * # Errors
+ * The fault in the text.
+ */
+export function transcriptOf(text: string): string;
+
+/**
+ * The template of a text that the core has said, followed by its values; empty if it has none.
+ */
+export function wordingOf(english: string): string[];
+
+export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
+
+export interface InitOutput {
+    readonly memory: WebAssembly.Memory;
+    readonly __wbg_explorer_free: (a: number, b: number) => void;
+    readonly __wbg_judging_free: (a: number, b: number) => void;
+    readonly __wbg_playground_free: (a: number, b: number) => void;
+    readonly assignmentOf: (a: number, b: number) => [number, number, number];
+    readonly benchmarkActions: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly benchmarkHistory: (a: number, b: number, c: number) => [number, number, number];
+    readonly consistencyModels: () => [number, number, number];
+    readonly coreExports: () => any;
+    readonly courseChapter: (a: number, b: number) => [number, number, number];
+    readonly explorer_advance: (a: number, b: number) => [number, number];
+    readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly explorer_grade: (a: number, b: number) => [number, number, number];
+    readonly explorer_isRandomised: (a: number) => number;
+    readonly explorer_story: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
+    readonly explorer_view: (a: number) => [number, number, number];
+    readonly hintRequest: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number, number];
+    readonly historyIn: (a: number, b: number) => [number, number, number];
+    readonly judgeHistory: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number) => [number, number, number];
+    readonly judgeLoaded: () => void;
+    readonly judging_advance: (a: number, b: number) => [number, number, number];
+    readonly judging_facts: (a: number) => [number, number, number];
+    readonly judging_fromText: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number, j: number) => [number, number, number];
+    readonly judging_picture: (a: number, b: number, c: number) => [number, number, number];
+    readonly judging_pictureMarkup: (a: number, b: number, c: number) => [number, number];
+    readonly lastPanic: () => [number, number];
+    readonly panicOnPurpose: () => void;
+    readonly partMissing: (a: number) => void;
+    readonly playground_about: (a: number) => [number, number, number];
+    readonly playground_act: (a: number, b: any) => [number, number];
+    readonly playground_after: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
+    readonly playground_atEnd: (a: number) => number;
+    readonly playground_bounds: (a: number) => [number, number, number];
+    readonly playground_branches: (a: number) => [number, number, number];
+    readonly playground_can: (a: number, b: any) => [number, number, number];
+    readonly playground_changed: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly playground_checks: (a: number) => [number, number, number];
+    readonly playground_clients: (a: number) => [number, number, number];
+    readonly playground_cursor: (a: number) => [number, number, number];
+    readonly playground_cuts: (a: number) => [number, number, number];
+    readonly playground_describe: (a: number, b: number, c: number) => [number, number];
+    readonly playground_diagram: (a: number, b: number, c: number, d: number) => any;
+    readonly playground_divergence: (a: number) => [number, number];
+    readonly playground_expectations: (a: number) => [number, number, number];
+    readonly playground_fingerprint: (a: number) => [number, number];
+    readonly playground_forProtocol: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly playground_formulas: (a: number) => [number, number, number];
+    readonly playground_forward: (a: number) => number;
+    readonly playground_fromLink: (a: number, b: number) => [number, number, number];
+    readonly playground_fromQuery: (a: number, b: number) => [number, number, number];
+    readonly playground_fromText: (a: number, b: number) => [number, number, number];
+    readonly playground_history: (a: number) => [number, number, number, number];
+    readonly playground_hunts: (a: number) => [number, number, number];
+    readonly playground_inspect: (a: number, b: number) => [number, number, number];
+    readonly playground_json: (a: number, b: number, c: number) => [number, number, number];
+    readonly playground_knownCounterexamples: (a: number) => [number, number, number];
+    readonly playground_label: (a: number, b: number) => [number, number, number];
+    readonly playground_last: (a: number) => [number, number, number];
+    readonly playground_leaderSpans: (a: number, b: number) => [number, number, number];
+    readonly playground_lies: (a: number, b: number) => [number, number, number, number];
+    readonly playground_link: (a: number, b: number) => [number, number, number, number];
+    readonly playground_mermaid: (a: number, b: number, c: number) => [number, number];
+    readonly playground_mermaidNotes: (a: number) => [number, number, number];
+    readonly playground_messages: (a: number) => any;
+    readonly playground_meters: (a: number) => [number, number, number];
+    readonly playground_metrics: (a: number) => [number, number, number];
+    readonly playground_missed: (a: number) => [number, number, number];
+    readonly playground_newRun: (a: number, b: number, c: number) => [number, number];
+    readonly playground_next: (a: number) => [number, number, number];
+    readonly playground_nextMs: (a: number) => [number, number];
+    readonly playground_nodes: (a: number) => [number, number, number];
+    readonly playground_note: (a: number) => [number, number, number];
+    readonly playground_notes: (a: number) => [number, number, number];
+    readonly playground_operations: (a: number, b: number) => [number, number, number];
+    readonly playground_preventions: (a: number, b: number, c: number) => [number, number, number];
+    readonly playground_program: (a: number) => [number, number];
+    readonly playground_qrModules: (a: number, b: number) => [number, number];
+    readonly playground_query: (a: number) => [number, number];
+    readonly playground_quiz: (a: number) => [number, number, number];
+    readonly playground_reached: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly playground_replayWith: (a: number, b: number, c: number, d: number) => [number, number];
+    readonly playground_rewritten: (a: number, b: number, c: number) => [number, number, number];
+    readonly playground_rules: (a: number) => [number, number, number];
+    readonly playground_runUntil: (a: number, b: number) => number;
+    readonly playground_searchForm: (a: number, b: number) => [number, number, number];
+    readonly playground_searchOptions: (a: number) => [number, number, number];
+    readonly playground_searchPlan: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly playground_searchStart: (a: number, b: number, c: number) => [number, number];
+    readonly playground_searchText: (a: number) => [number, number];
+    readonly playground_seek: (a: number, b: number, c: number) => void;
+    readonly playground_setInterventions: (a: number, b: number, c: number) => void;
+    readonly playground_setNote: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number];
+    readonly playground_setNow: (a: number, b: number) => void;
+    readonly playground_setPace: (a: number, b: number, c: number) => void;
+    readonly playground_setTitle: (a: number, b: number, c: number, d: number, e: number) => [number, number];
+    readonly playground_setup: (a: number) => [number, number, number];
+    readonly playground_sheet: (a: number) => [number, number, number];
+    readonly playground_snapshotCut: (a: number) => [number, number];
+    readonly playground_statuses: (a: number, b: number, c: number) => [number, number];
+    readonly playground_text: (a: number) => [number, number];
+    readonly playground_tradeoff: (a: number, b: number) => [number, number, number];
+    readonly playground_transcript: (a: number, b: number, c: number) => [number, number];
+    readonly playground_withSetup: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];
+    readonly protocolLoaded: (a: number, b: number) => void;
+    readonly protocolText: (a: number, b: number) => [number, number, number];
+    readonly reasonsOf: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly requirementRequest: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly shippedText: (a: number, b: number) => [number, number, number, number];
+    readonly start: () => void;
+    readonly surveyOf: (a: number, b: number, c: number) => [number, number, number];
+    readonly transcriptOf: (a: number, b: number) => [number, number, number, number];
+    readonly wordingOf: (a: number, b: number) => [number, number];
+    readonly __wbindgen_malloc: (a: number, b: number) => number;
+    readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
+    readonly __wbindgen_free: (a: number, b: number, c: number) => void;
+    readonly __wbindgen_exn_store: (a: number) => void;
+    readonly __externref_table_alloc: () => number;
+    readonly __wbindgen_externrefs: WebAssembly.Table;
+    readonly __externref_table_dealloc: (a: number) => void;
+    readonly __externref_drop_slice: (a: number, b: number) => void;
+    readonly __wbindgen_start: () => void;
+}
+
+export type SyncInitInput = BufferSource | WebAssembly.Module;
+
+/**
+ * Instantiates the given `module`, which can either be bytes or
+ * a precompiled `WebAssembly.Module`.
+ *
+ * @param {{ module: SyncInitInput }} module - Passing `SyncInitInput` directly is deprecated.
+ *
+ * @returns {InitOutput}
+ */
+export function initSync(module: { module: SyncInitInput } | SyncInitInput): InitOutput;
+
+/**
+ * If `module_or_path` is {RequestInfo} or {URL}, makes a request and
+ * for everything else, calls `WebAssembly.instantiate` directly.
+ *
+ * @param {{ module_or_path: InitInput | Promise<InitInput> }} module_or_path - Passing `InitInput` directly is deprecated.
+ *
+ * @returns {Promise<InitOutput>}
+ */
+export default function __wbg_init (module_or_path?: { module_or_path: InitInput | Promise<InitInput> } | InitInput | Promise<InitInput>): Promise<InitOutput>;

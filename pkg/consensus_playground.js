@@ -1336,7 +1336,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Plays on until a moment in milliseconds; returns how many actions were applied.
+     * Plays on until a time in milliseconds; returns how many actions were applied.
      * @param {number} ms
      * @returns {number}
      */
