@@ -282,7 +282,7 @@ test("every challenge's stored run is shown and reaches its goal, and counts as 
 });
 
 test("every lesson is led from its first sentence to its last, and is done then", async () => {
-  const { page, calm } = await lesson("copies", { ...STILL, hasAllFrames: true });
+  const { page, calm } = await lesson("copies");
   const ids = await listed(page, "[data-item]:not(:has(.course-kind))");
   assert.ok(ids.length >= 12, ids.join(" "));
   for (const id of ids) {

@@ -148,15 +148,20 @@ async function running(page) {
 }
 
 /** Waits until a version is kept by the browser, and serves. */
-async function kept(page, version) {
-  const isKept = () =>
-    page.evaluate(async (name) => {
-      const names = await caches.keys();
-      const { active, installing, waiting } = await navigator.serviceWorker.ready;
-      return names.some((each) => each.endsWith(name)) && active.state === "activated" && !installing && !waiting;
-    }, version);
-  await until(page, isKept);
-}
+const kept = (page, version) =>
+  page.evaluate(async (name) => {
+    const registration = await navigator.serviceWorker.ready;
+    for (;;) {
+      const { active, installing, waiting } = registration;
+      const changed = new Promise((resolve) => {
+        registration.onupdatefound = resolve;
+        for (const worker of [active, installing, waiting]) if (worker) worker.onstatechange = resolve;
+      });
+      const isCached = (await caches.keys()).some((each) => each.endsWith(name));
+      if (isCached && active.state === "activated" && !registration.installing && !registration.waiting) return;
+      await changed;
+    }
+  }, version);
 
 test("after the first visit it needs no network: neither the pages, nor those of scenarios and lessons, nor the frame", async () => {
   const context = await browser.newContext();

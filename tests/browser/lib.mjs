@@ -96,7 +96,7 @@ function skipFrames() {
  * Opens a page and keeps a list of complaints: console errors, uncaught errors, failed requests
  * and requests that leave the origin. With `clock` a test can let the page's time pass at once: `page.clock.runFor`.
  */
-export async function open(browser, address, query = "", { clock = false, hasAllFrames = false, ...options } = {}) {
+export async function open(browser, address, query = "", { clock = false, ...options } = {}) {
   const page = await browser.newPage({ viewport: { width: 1400, height: 900 }, ...options });
   if (clock) await page.clock.install();
   const complaints = [];
@@ -110,7 +110,7 @@ export async function open(browser, address, query = "", { clock = false, hasAll
     const { origin, protocol } = new URL(request.url());
     if (protocol.startsWith("http") && origin !== new URL(address).origin) complaints.push(`left: ${request.url()}`);
   });
-  if (!hasAllFrames) await page.addInitScript(skipFrames);
+  await page.addInitScript(skipFrames);
   await page.goto(address + query);
   await page.waitForSelector("body.ready, #trouble:not([hidden])", { state: "attached" });
   return { page, complaints, calm: () => assert.deepEqual(complaints, []) };

@@ -216,7 +216,7 @@ fn make(project: &Project) -> Result<Files> {
     setup::wasm_target(project)?;
     setup::npm_packages(project)?;
     let remap = Remap::new(project)?;
-    compile(project, &remap)?;
+    cargo(project, &remap, "build", &[])?;
 
     let shell = &project.shell;
     let work = project.target.join("xtask");
@@ -282,8 +282,14 @@ fn linked(project: &Project) -> Result<Vec<u8>> {
     Ok(project.shell.read_binary_file(path)?)
 }
 
-/// Compiles the library for the browser.
-fn compile(project: &Project, remap: &Remap) -> Result<()> {
+/// Runs Clippy on the code for the browser. With the options of the build, the two share their macros.
+pub fn lint(project: &Project) -> Result<()> {
+    setup::wasm_target(project)?;
+    cargo(project, &Remap::new(project)?, "clippy", &["--", "-D", "warnings"])
+}
+
+/// Runs a command of Cargo on the libraries for the browser.
+fn cargo(project: &Project, remap: &Remap, verb: &str, rest: &[&str]) -> Result<()> {
     // Set here, flags from the user's environment or configuration cannot change the bytes. Only the
     // newer form of symbols says which types a generic function is for. Relocations tell which number is an
     // address: the module is taken apart by them.
@@ -297,7 +303,8 @@ fn compile(project: &Project, remap: &Remap) -> Result<()> {
     ];
     let flags = format!("{}\x1f{}", remap.encoded_rustflags()?, flags.join("\x1f"));
     let packages = ["-p", "consensus-playground", "-p", "consensus-playground-traces"];
-    cmd!(project.shell, "cargo build {packages...} --profile wasm --lib --target {WASM} --locked")
+    cmd!(project.shell, "cargo {verb} {packages...} --profile wasm --lib --target {WASM} --locked")
+        .args(rest)
         .env("CARGO_ENCODED_RUSTFLAGS", flags)
         .env("CARGO_INCREMENTAL", "0")
         .run()?;

@@ -39,7 +39,7 @@ const QUICK: [Step; 5] = [Step::Fmt, Step::Types, Step::Clippy, Step::Native, St
 /// The steps that run in the background unless they were named: each with the step after which it starts, and
 /// its niceness. `pkg` is a long chain on one core, which must not be left for the end.
 const BACKGROUND: [(Step, Step, u8); 4] = [
-    (Step::Pkg, Step::Types, 0),
+    (Step::Pkg, Step::Clippy, 0),
     (Step::Wasm, Step::Types, 19),
     (Step::Generators, Step::Types, 19),
     (Step::Install, Step::Native, 19),

@@ -8,7 +8,7 @@ use xshell::cmd;
 
 use super::native::{self, Scope};
 use super::timing::Timing;
-use crate::project::{Project, WASM};
+use crate::project::Project;
 use crate::{dist, install, npm, pkg, setup};
 
 /// One check. They run, or are waited for, in this order: cheap ones first, and those whose failure explains
@@ -105,12 +105,11 @@ impl<'a> Runner<'a> {
 
     /// Does what must be done before a step runs beside the others.
     pub fn prepare_for(&self, step: Step) -> Result<()> {
-        match step {
-            Step::Pkg => setup::wasm_target(self.project),
-            // It overwrites the binary in the target folder.
-            Step::Install => self.binary().map(drop),
-            _ => Ok(()),
+        // It overwrites the binary in the target folder.
+        if step == Step::Install {
+            self.binary()?;
         }
+        Ok(())
     }
 
     /// Runs a step, and adds the times of its parts to `timings`.
@@ -125,10 +124,9 @@ impl<'a> Runner<'a> {
                 cmd!(shell, "node {oxfmt} --check").run()?;
             }
             Step::Clippy => {
-                setup::wasm_target(project)?;
                 cmd!(shell, "cargo clippy --workspace --all-targets --locked -- -D warnings")
                     .run()?;
-                cmd!(shell, "cargo clippy --lib --target {WASM} --locked -- -D warnings").run()?;
+                pkg::lint(project)?;
             }
             Step::Native => native::run(project, self.scope, timings)?,
             Step::Pkg => {
