@@ -20,8 +20,30 @@ const INTEGRATION: [&str; 3] = ["--bins", "--test", "*"];
 pub const QUICK: [(&str, &str); 4] =
     [("PLAYGROUND_QUICK", "1"), ("PROPTEST_CASES", "12"), ("MUTANTS", "2000"), ("PROGRAMS", "150")];
 
-/// Parts of the names of the tests that a quick run leaves out: they are slow, and have no seeds to cut.
-const SLOW: &[&str] = &["exhaustive::"];
+/// Parts of the names of the tests that a quick run leaves out: each takes five seconds or more, and would
+/// fail on a sample or has no seeds.
+const SLOW: &[&str] = &[
+    // Comparisons with brute force.
+    "exhaustive::",
+    "_are_judged_as_defined",
+    "one_state_of_each_class_is_looked_at",
+    "what_a_node_makes_of_a_message",
+    "what_nobody_wrote_is_blamed",
+    // Long runs, and searches for a rare seed.
+    "correct_runs_hold_whole_in_part",
+    "long_runs_end_as_they_did",
+    "without_confirmation_reads_are_stale",
+    "without_initialisation_empty_servers_lead",
+    // Limits of memory and time, and many processes.
+    "a_late_answer_is_told",
+    "a_long_history_keeps_within_the_memory",
+    "a_raft_survives_crashes",
+    "every_workload_tells_shared_state",
+    "the_commands_of_the_readme_end_soon",
+    "the_examples_in_",
+    "too_little_memory_leaves_a_partial_result",
+    "workers_count_what_one_thread_counts",
+];
 
 /// The tests to run.
 #[derive(Clone, Copy, PartialEq, Eq)]
