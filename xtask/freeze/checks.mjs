@@ -113,12 +113,15 @@ function shape(/** @type {Syntax} */ outer, /** @type {Json} */ item, /** @type 
 /** The public methods and constants of a type. */
 function members(/** @type {Syntax} */ outer, /** @type {string} */ owner, /** @type {Json[]} */ impls) {
   return impls.flatMap((impl) => {
-    const syntax = outer.with({ self: outer.type(impl.for) });
+    // The lifetime of `impl Search<'_>` needs a name where a free function returns the type.
+    const syntax = outer.with({ self: outer.with({ elided: "'owner" }).type(impl.for) });
+    const lifetimes = syntax.self.includes("'owner") ? [{ name: "'owner", kind: { lifetime: { outlives: [] } } }] : [];
+    const generics = { ...impl.generics, params: [...lifetimes, ...impl.generics.params] };
     const visible = itemsOf(syntax, impl.items).filter((member) => member.visibility === "public");
     return visible.map((member) => {
       const [name, path] = [`${owner}_${member.name}`, `<${syntax.self}>::${identifier(member.name)}`];
-      if (member.inner.function) return call(syntax, member, name, path, [impl.generics]);
-      return `${head(name, syntax.generics(impl.generics))} { ${typed(syntax, member.inner.assoc_const.type, `&${path}`)} }`;
+      if (member.inner.function) return call(syntax, member, name, path, [generics]);
+      return `${head(name, syntax.generics(generics))} { ${typed(syntax, member.inner.assoc_const.type, `&${path}`)} }`;
     });
   });
 }
