@@ -337,15 +337,19 @@ const CORRECTED: &[(&str, &str)] =
     &[("raft/log-lost-in-a-restart", "a crash took the whole log, not only what was not synced")];
 
 /// The runs of the shipped scenarios, as links that were made once, in a file for each version. A change
-/// of a protocol that makes one of them diverge breaks links that people have; until a version is
-/// released `UPDATE_GOLDENS=1 cargo test --test scenario` writes its file anew, and never another.
+/// of a protocol that makes one of them diverge breaks links that people have.
+/// `UPDATE_GOLDENS=1 cargo test --test scenario` adds new scenarios to the present version's file,
+/// and changes no link.
 #[test]
 fn runs_of_every_version_still_replay() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links/runs");
     let present = folder.join(concat!(env!("CARGO_PKG_VERSION"), ".txt"));
     if std::env::var_os("UPDATE_GOLDENS").is_some() {
+        let kept = std::fs::read_to_string(&present).unwrap_or_default();
+        let is_kept = |id: &str| kept.lines().any(|line| line.split('\t').next() == Some(id));
         let lines: Vec<String> = presets::all()
             .into_iter()
+            .filter(|preset| !is_kept(preset.id))
             .map(|preset| {
                 let scenario = text::parse(preset.text).unwrap();
                 let timeline = Timeline::open(scenario.clone()).unwrap();
@@ -355,7 +359,7 @@ fn runs_of_every_version_still_replay() {
                 format!("{}\t{}\n", preset.id, encode(&link))
             })
             .collect();
-        std::fs::write(&present, lines.concat()).unwrap();
+        std::fs::write(&present, kept + &lines.concat()).unwrap();
     }
     assert!(present.is_file(), "the present version has no file: see tests/links/runs/README.md");
     for entry in std::fs::read_dir(&folder).unwrap() {
