@@ -28,7 +28,7 @@ const names = async (where) => {
 
 test("a click on a node opens its menu, under a strict policy and on another origin; what is shown can be had back", async () => {
   const { origin } = new URL(server.address);
-  const policy = `default-src 'none'; script-src ${origin} 'wasm-unsafe-eval'; style-src ${origin}; connect-src ${origin}`;
+  const policy = `default-src 'none'; script-src ${origin} 'wasm-unsafe-eval'; style-src ${origin}; connect-src ${origin}; trusted-types 'none'; require-trusted-types-for 'script'`;
   const { page, fetched, calm } = await visit(
     "taken",
     `<${ELEMENT} scenario="${SCENARIO}" at="20" height="420"></${ELEMENT}>`,

@@ -1,127 +1,90 @@
-// The stage's two forms: a client's request, and the nodes that a partition cuts off.
+// The form in which a client sends a request. Embedded runs open it, so it does without lit-html (see popover.js).
 
 import { callCoreAsync } from "../core/engine.js";
+import { fill, h } from "../lib/dom.js";
 import { changeSetup } from "../run/change-setup.js";
 import { workloadChoices } from "../run/workloads.js";
-import { button, buttons, onSubmit, options, withValue } from "../ui/components.js";
-import { html, render } from "../ui/html.js";
 import { OperationForm } from "../ui/operation-form.js";
 import { closePopover, closing, note, openPanel, popTitle } from "../ui/popover.js";
 import { clientSentence } from "./names.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
-/** @typedef {import("../ui/popover.js").Anchor} Anchor */
 
-/** @param {string} id @param {string} label @param {unknown} input */
-const field = (id, label, input) => html`<div class="field"><label for=${id}>${label}</label>${input}</div>`;
+/** @param {string} label @param {HTMLElement} input */
+const field = (label, input) => h("div", { class: "field" }, h("label", { for: input.id }, label), input);
+const problemLine = () => h("p", { class: "problem", role: "alert" });
 
-/** @param {string | null} words */
-const problemLine = (words) => html`<p class="problem" role="alert">${words}</p>`;
-
-/** @param {RunPage} app @param {number} client @param {Anchor} anchor */
+/** @param {RunPage} app @param {number} client @param {import("../ui/popover.js").Anchor} anchor */
 export function openClientForm(app, client, anchor) {
-  const { name, contact, open } = app.run.frame.clients[client];
-  const title = app.t("client.title", { name });
-  const head = [popTitle(title), note(clientSentence(app, client))];
-  const form = new OperationForm(app, client, "client");
-  const hasWorkloads = app.run.about.workloads.length > 0 && app.panels;
-  let [workload, workloadProblem] = ["", ""];
-
-  function submit() {
-    const action = form.action();
-    if (app.run.refusal(action) !== null) return update();
-    form.markSent();
-    closePopover();
-    app.run.act(action);
-  }
-
-  /** A workload is part of the setup, so choosing one restarts the run. */
-  function workloadSwitch() {
-    const choose = async (/** @type {string} */ id) => {
-      const reason = await changeSetup(app, "workload", id);
-      if (reason === null) return closePopover();
-      workloadProblem = reason;
-      update();
-    };
-    return html`
-      <div class="form workload-switch">
-        <label for="client-workload">${app.t("client.byThemselves")}</label>
-        <select id="client-workload" @change=${withValue(choose)}>${options(workloadChoices(app), workload)}</select>
-        ${note(app.t("client.startsAnew"))}${problemLine(workloadProblem)}
-      </div>`;
-  }
-
-  function view() {
-    if (app.run.sheet.operations.length === 0) return [head, note(app.t("client.noOperations"))];
-    const reason = app.run.refusal(form.action());
-    const act = (/** @type {string} */ type) => closing(() => app.run.act({ type, client }));
-    const ownChoice = app.t("client.itsChoice", { name: app.run.frame.nodes[contact]?.name ?? "?" });
-    return html`
-      ${head}
-      <form class="form" @input=${update} @submit=${onSubmit(submit)}>
-        ${field("client-operation", app.t("client.operation"), form.operationSelect())}
-        <div class="parts">${form.partInputs(field)}</div>
-        ${field("client-node", app.t("client.node"), form.nodeSelect(ownChoice))}
-        ${problemLine(reason)}
-        ${buttons(
-          html`<button type="submit" class="primary" aria-disabled=${String(reason !== null)}>${app.t("client.ask")}</button>`,
-          open && [button(app.t("client.retry"), act("retry")), button(app.t("client.giveUp"), act("give-up"))],
-        )}
-      </form>
-      ${hasWorkloads && workloadSwitch()}`;
-  }
-
-  function update() {
-    render(view(), panel);
-  }
-
-  const panel = openPanel(anchor, { title, className: "pop-form" }, view());
-  if (hasWorkloads) {
-    callCoreAsync(() => (workload = app.run.playground.setup().workload)).then(update, (error) =>
-      app.reportError(error),
-    );
-  }
-  return panel;
+  const { frame, sheet, about } = app.run;
+  const title = app.t("client.title", { name: frame.clients[client].name });
+  const body =
+    sheet.operations.length === 0
+      ? [note(app.t("client.noOperations"))]
+      : [requestForm(app, client), about.workloads.length > 0 && app.panels && workloadSwitch(app)];
+  return openPanel(anchor, { title, className: "pop-form" }, [
+    popTitle(title),
+    note(clientSentence(app, client)),
+    ...body,
+  ]);
 }
 
-/**
- * @param {RunPage} app
- * @param {Anchor} anchor
- * @param {() => void} drawLine starts the mode in which a line over the stage cuts
- */
-export function openPartitionForm(app, anchor, drawLine) {
-  const title = app.t("partition.title");
-  const { nodes } = app.run.frame;
-  const healAll = { type: "heal-all" };
-
-  /** @param {HTMLFormElement} form */
-  function submit(form) {
-    const side = new FormData(form).getAll("side").map(Number);
-    if (side.length === 0 || side.length === nodes.length) return render(view(app.t("partition.chooseSome")), panel);
+/** @param {RunPage} app @param {number} client */
+function requestForm(app, client) {
+  const { run } = app;
+  const { contact, open } = run.frame.clients[client];
+  const form = new OperationForm(app, client, "client");
+  const [parts, problem] = [h("div", { class: "parts" }), problemLine()];
+  const send = h("button", { type: "submit", class: "primary" }, app.t("client.ask"));
+  const showParts = () => fill(parts, form.partInputs(field));
+  const check = () => {
+    const reason = run.refusal(form.action());
+    problem.textContent = reason;
+    send.setAttribute("aria-disabled", String(reason !== null));
+    return reason === null;
+  };
+  const onsubmit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    if (!check()) return;
+    const action = form.action();
+    form.markSent();
     closePopover();
-    app.run.act({ type: "partition", side });
-  }
+    run.act(action);
+  };
+  const actButton = (/** @type {string} */ words, /** @type {string} */ type) =>
+    h("button", { type: "button", class: "edge", onclick: closing(() => run.act({ type, client })) }, words);
+  const operation = form.operationSelect();
+  operation.addEventListener("input", showParts);
+  const node = form.nodeSelect(app.t("client.itsChoice", { name: run.frame.nodes[contact]?.name ?? "?" }));
+  const others = open && [actButton(app.t("client.retry"), "retry"), actButton(app.t("client.giveUp"), "give-up")];
+  showParts();
+  check();
+  return h(
+    "form",
+    { class: "form", oninput: check, onsubmit },
+    field(app.t("client.operation"), operation),
+    parts,
+    field(app.t("client.node"), node),
+    problem,
+    h("div", { class: "buttons" }, send, others),
+  );
+}
 
-  /** @param {string} problem @returns {import("../ui/html.js").Template} */
-  const view = (problem) => html`
-    ${popTitle(title)}
-    <form class="form" @input=${() => render(view(""), panel)} @submit=${onSubmit(submit)}>
-      ${note(app.t("partition.how"))}
-      <fieldset class="checks">
-        <legend>${app.t("partition.side")}</legend>
-        ${nodes.map(({ name }, node) => html`<label class="check"><input type="checkbox" name="side" value=${node}>${name}</label>`)}
-      </fieldset>
-      ${problemLine(problem)}
-      ${buttons(
-        html`<button type="submit" class="primary">${app.t("partition.cut")}</button>`,
-        button(app.t("partition.draw"), closing(drawLine)),
-        button(
-          app.t("partition.healAll"),
-          closing(() => app.run.act(healAll)),
-          { reason: app.run.refusal(healAll) },
-        ),
-      )}
-    </form>`;
-  const panel = openPanel(anchor, { title, className: "pop-form" }, view(""));
-  return panel;
+/** A workload is part of the setup, so choosing one restarts the run. @param {RunPage} app */
+function workloadSwitch(app) {
+  const problem = problemLine();
+  const choices = workloadChoices(app).map(({ value, words }) => h("option", { value }, words));
+  const select = h("select", { id: "client-workload" }, choices);
+  const showPresent = () =>
+    callCoreAsync(() => (select.value = app.run.playground.setup().workload)).catch((error) => app.reportError(error));
+  select.addEventListener("change", async () => {
+    problem.textContent = await changeSetup(app, "workload", select.value).then((reason) => {
+      if (reason === null) closePopover();
+      else void showPresent();
+      return reason;
+    });
+  });
+  void showPresent();
+  const label = h("label", { for: select.id }, app.t("client.byThemselves"));
+  return h("div", { class: "form workload-switch" }, label, select, note(app.t("client.startsAnew")), problem);
 }

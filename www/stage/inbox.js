@@ -213,7 +213,7 @@ export class Inboxes {
     const anchor = opener.getBoundingClientRect();
     this.overlays.open(({ openPanel }) => {
       const head = [h("div", { class: "pop-title" }, title), h("p", { class: "pop-note" }, this.app.t("inbox.how"))];
-      openPanel(anchor, { title }, [head, list]);
+      openPanel(anchor, { title }, [...head, list]);
     });
   }
 

@@ -6,5 +6,5 @@ import english from "../locale/en.opened.js";
 addWords(english, () => import("../locale/zh.opened.js"));
 
 export { closePopover, openPanel, popoverIsOpen, standIn } from "../ui/popover.js";
-export { openClientForm } from "./forms.js";
+export { openClientForm } from "./client-form.js";
 export { openMessageMenu, openNodeMenu, openTimerMenu } from "./menus.js";

@@ -3,9 +3,8 @@
 import { endpointName } from "./names.js";
 import { isCoreError } from "../core/errors.js";
 import { fetchMore, isMoreThere } from "../core/engine.js";
-import { icon } from "../ui/components.js";
-import { html } from "../ui/html.js";
-import { closing, note, openMenu } from "../ui/popover.js";
+import { h, icon } from "../lib/dom.js";
+import { menuItem, note, openMenu } from "../ui/popover.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
@@ -40,9 +39,8 @@ export function openMessageMenu(app, id, anchor, onclose) {
   const { messages } = app.run.frame;
   const from = endpointName(app.run, messages[row + MESSAGE.from]);
   const to = endpointName(app.run, messages[row + MESSAGE.to]);
-  const fields = label.fields.map(
-    (/** @type {import("../core/types.js").Field} */ { name, value }) =>
-      html`<tr><th scope="row">${name}</th><td>${value}</td></tr>`,
+  const fields = label.fields.map(({ name, value }) =>
+    h("tr", null, h("th", { scope: "row" }, name), h("td", null, value)),
   );
   const state = messages[row + MESSAGE.lost]
     ? app.t("message.lost")
@@ -54,7 +52,7 @@ export function openMessageMenu(app, id, anchor, onclose) {
     {
       title: `${from} → ${to} · ${label.kind}`,
       onclose,
-      detail: html`<div>${state && note(state)}<table class="fields"><tbody>${fields}</tbody></table></div>`,
+      detail: h("div", null, state && note(state), h("table", { class: "fields" }, h("tbody", null, fields))),
     },
     [
       actionRow(app, app.t("message.deliver"), "inbox", { type: "deliver", message: id }),
@@ -171,7 +169,7 @@ function commandRow(app, node, command, words) {
  * @returns {MenuItem[]}
  */
 function forgeryRows(app, node) {
-  /** @type {import("../ui/html.js").Template[]} */
+  /** @type {HTMLElement[]} */
   let rows;
   try {
     /** @type {string[]} */
@@ -195,15 +193,17 @@ function targetRow(app, label, about, base) {
   const targets = app.run.frame.nodes.map((target, argument) => {
     const action = { ...base, argument };
     const reason = app.run.refusal(action);
-    return html`
-      <button type="button" role="menuitem" class="target" tabindex="-1" aria-disabled=${reason !== null} title=${reason}
-        aria-label="${label} ${target.name}" @click=${reason === null && closing(() => app.run.act(action))}>
-        ${target.name}
-      </button>`;
+    const item = menuItem({ reason, run: () => app.run.act(action) });
+    return h(
+      "button",
+      { ...item, class: "target", title: reason, "aria-label": `${label} ${target.name}` },
+      target.name,
+    );
   });
-  return html`
-    <div class="command" role="presentation">
-      <div class="command-words">${icon("command")}<span>${label}<small>${about}</small></span></div>
-      <div class="targets" role="presentation">${targets}</div>
-    </div>`;
+  return h(
+    "div",
+    { class: "command", role: "presentation" },
+    h("div", { class: "command-words" }, icon("command"), h("span", null, label, h("small", null, about))),
+    h("div", { class: "targets", role: "presentation" }, targets),
+  );
 }

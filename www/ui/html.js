@@ -3,9 +3,9 @@
 // state that must say "false" takes `String(value)`.
 //
 // The Content Security Policy forbids the attribute `style`: bind the property, as in `.style=${"width: 5%"}`.
-// Nothing in the first load of the main page or of an embed may import this module.
+// Nothing in the first load of the main page, and nothing in an embed, may import this module.
 
-import { html as litHtml, nothing, svg as litSvg } from "../vendor/lit-html.js";
+import { html as litHtml, nothing, render, svg as litSvg } from "../vendor/lit-html.js";
 
 export { guard, keyed, live, noChange, render, repeat } from "../vendor/lit-html.js";
 
@@ -37,3 +37,10 @@ export const html = (strings, ...values) => litHtml(withoutLineBreaks(strings), 
 
 /** For the elements inside an `<svg>`. @type {typeof html} */
 export const svg = (strings, ...values) => litSvg(withoutLineBreaks(strings), ...values.map(orNothing));
+
+/** The nodes of a template that is shown once and never updated, such as a row of a menu. @param {Template} template */
+export function nodesOf(template) {
+  const fragment = document.createDocumentFragment();
+  render(template, fragment);
+  return fragment;
+}

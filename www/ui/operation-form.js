@@ -1,15 +1,26 @@
 // The state and the fields of a client's request, which the stage's form and the inspector lay out in their own ways.
 
+import { fill, h } from "../lib/dom.js";
 import { lastValue, offeredOperation, partsOf, partWords, phrase, rememberAsked } from "../run/operations.js";
-import { options, verbatim, withValue } from "./components.js";
-import { html, live } from "./html.js";
 
-/** @typedef {import("./html.js").Template} Template */
+/** Replaces the options of a select if they differ, and keeps the choice. @param {HTMLSelectElement} select @param {string[][]} options words and values */
+function setOptions(select, options) {
+  if (String(options) === String([...select.options].map(({ label, value }) => [label, value]))) return select;
+  const chosen = select.value;
+  fill(
+    select,
+    options.map(([words, value]) => new Option(words, value, false, value === chosen)),
+  );
+  return select;
+}
 
+/** Its fields are elements that it keeps, so what was typed stays when they are laid out anew. */
 export class OperationForm {
-  #name = "";
+  #operation = h("select", { "data-first": true });
   /** The node to send to; empty for the client's own choice. */
-  #node = "";
+  #node = h("select");
+  /** @type {Map<string, HTMLInputElement>} */
+  #inputs = new Map();
   /** What was typed, by part. It stays when another operation is chosen. @type {Map<string, string>} */
   #values = new Map();
   #valueOf = (/** @type {string} */ part) => this.#values.get(part) ?? lastValue(part);
@@ -19,51 +30,63 @@ export class OperationForm {
     this.app = app;
     this.client = client;
     this.prefix = prefix;
-  }
-
-  get #operation() {
-    const isOffered = this.app.run.sheet.operations.some(({ name }) => name === this.#name);
-    return isOffered ? this.#name : (this.#name = offeredOperation(this.app));
+    this.#operation.id = `${prefix}-operation`;
+    this.#node.id = `${prefix}-node`;
+    this.operationSelect().value = offeredOperation(app);
   }
 
   /** @returns {import("../core/types.js").Action} */
   action() {
-    const node = this.#node === "" ? null : Number(this.#node);
-    return { type: "invoke", client: this.client, node, operation: phrase(this.app, this.#operation, this.#valueOf) };
+    const node = this.#node.value === "" ? null : Number(this.#node.value);
+    return {
+      type: "invoke",
+      client: this.client,
+      node,
+      operation: phrase(this.app, this.#operation.value, this.#valueOf),
+    };
   }
 
   /** Remembers the request that was sent, from which the next one's defaults follow. */
   markSent() {
-    rememberAsked(this.app, this.#operation, this.#valueOf);
+    rememberAsked(this.app, this.#operation.value, this.#valueOf);
     this.#values.clear();
   }
 
   operationSelect() {
-    const names = this.app.run.sheet.operations.map(({ name }) => name);
-    return html`
-      <select id="${this.prefix}-operation" data-first @input=${withValue((name) => (this.#name = name))}>
-        ${options(verbatim(names), this.#operation)}
-      </select>`;
+    return setOptions(
+      this.#operation,
+      this.app.run.sheet.operations.map(({ name }) => [name, name]),
+    );
   }
 
-  /** An input for each part of the operation. @param {(id: string, label: string, input: Template) => Template} row */
+  /**
+   * An input for each part of the operation.
+   * @template Row
+   * @param {(label: string, input: HTMLInputElement) => Row} row
+   */
   partInputs(row) {
-    return partsOf(this.app, this.#operation).map((part) => {
-      const id = `${this.prefix}-${part}`;
-      const input = html`
-        <input type="text" id=${id} maxlength=${part === "amount" ? 7 : 32} inputmode=${part === "amount" && "numeric"}
-          autocomplete="off" autocapitalize="off" spellcheck="false" .value=${live(this.#valueOf(part))}
-          @input=${withValue((value) => this.#values.set(part, value))}>`;
-      return row(id, partWords(this.app, part), input);
+    return partsOf(this.app, this.#operation.value).map((part) => {
+      const input = this.#inputs.get(part) ?? this.#createInput(part);
+      if (input.value !== this.#valueOf(part)) input.value = this.#valueOf(part);
+      return row(partWords(this.app, part), input);
     });
+  }
+
+  /** @param {string} part */
+  #createInput(part) {
+    const limits = part === "amount" ? { maxlength: 7, inputmode: "numeric" } : { maxlength: 32 };
+    const verbatim = { autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
+    const input = h("input", { type: "text", id: `${this.prefix}-${part}`, ...limits, ...verbatim });
+    input.addEventListener("input", () => this.#values.set(part, input.value));
+    this.#inputs.set(part, input);
+    return input;
   }
 
   /** @param {string} words for the client's own choice */
   nodeSelect(words) {
-    const nodes = this.app.run.frame.nodes.map(({ name }, node) => ({ value: String(node), words: name }));
-    return html`
-      <select id="${this.prefix}-node" @input=${withValue((node) => (this.#node = node))}>
-        ${options([{ value: "", words }, ...nodes], this.#node)}
-      </select>`;
+    return setOptions(this.#node, [
+      [words, ""],
+      ...this.app.run.frame.nodes.map(({ name }, node) => [name, String(node)]),
+    ]);
   }
 }

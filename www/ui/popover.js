@@ -1,17 +1,17 @@
 // Small native popovers: menus of actions with the impossible ones greyed in place, and panels with
 // a little content. They stand beside what they are about and never cover the whole picture.
+//
+// Embedded runs open these, too, so nothing here uses lit-html: a host page's `trusted-types` may forbid its policy.
 
-import { activeBeside, h } from "../lib/dom.js";
+import { activeBeside, fill, h, icon } from "../lib/dom.js";
 import { afterClick } from "../lib/press.js";
-import { icon, stopShortcuts } from "./components.js";
-import { html, render } from "./html.js";
 
 /**
  * @typedef {{left: number, top: number, right: number, bottom: number}} Anchor in viewport px
  * @typedef {{label: string, icon?: string, hint?: string, reason?: string | null, run: () => void,
  *   checked?: boolean}} MenuRow
- * @typedef {MenuRow | {heading: string} | {content: Content}} MenuItem
- * @typedef {import("./html.js").Content} Content
+ * @typedef {MenuRow | {heading: string} | {content: Node}} MenuItem
+ * @typedef {import("../lib/dom.js").Child} Child
  */
 
 /** @type {{panel: HTMLElement, opener: Element | null, close: () => void} | null} */
@@ -98,17 +98,18 @@ export function anchorOf(element) {
 }
 
 /**
- * Opens a panel and focuses its first field. To update it, render into the element that is returned.
+ * Opens a panel and focuses its first field.
  * @param {Anchor} anchor
  * @param {{title: string, className?: string, onclose?: () => void}} options
- * @param {Content} content
+ * @param {Child[] | ((panel: HTMLElement) => unknown)} content its elements, or a function that renders them
  * @returns {HTMLElement}
  */
 export function openPanel(anchor, { title, className = "", onclose }, content) {
   closePopover();
   const opener = activeBeside(ground);
   const panel = h("div", { popover: "manual", role: "dialog", "aria-label": title, class: `pop ${className}` });
-  render(content, panel);
+  if (Array.isArray(content)) fill(panel, content);
+  else content(panel);
   const resume = playback?.hold();
   const close = () => {
     if (open?.panel !== panel) return;
@@ -121,7 +122,8 @@ export function openPanel(anchor, { title, className = "", onclose }, content) {
     if (hadFocus && opener instanceof HTMLElement && opener.isConnected) opener.focus({ preventScroll: true });
     onclose?.();
   };
-  panel.addEventListener("keydown", stopShortcuts);
+  // The page's shortcuts must not act while the user types or moves through a menu.
+  panel.addEventListener("keydown", (event) => event.stopPropagation());
   panel.addEventListener("click", submits);
   ground.append(panel);
   panel.showPopover();
@@ -134,10 +136,10 @@ export function openPanel(anchor, { title, className = "", onclose }, content) {
 }
 
 /** @param {string} text */
-export const popTitle = (text) => html`<div class="pop-title">${text}</div>`;
+export const popTitle = (text) => h("div", { class: "pop-title" }, text);
 
-/** @param {Content} text */
-export const note = (text) => html`<p class="pop-note">${text}</p>`;
+/** @param {Child} text */
+export const note = (text) => h("p", { class: "pop-note" }, text);
 
 /** A listener that closes the popover and then acts. @param {() => unknown} run */
 export const closing = (run) => () => {
@@ -147,29 +149,34 @@ export const closing = (run) => () => {
 
 /**
  * @param {Anchor} anchor
- * @param {{title: string, detail?: Content, onclose?: () => void}} options
+ * @param {{title: string, detail?: Child, onclose?: () => void}} options
  * @param {MenuItem[]} items
  */
 export function openMenu(anchor, { title, detail, onclose }, items) {
   const rows = items.map((item) => {
-    if ("heading" in item) return html`<div class="menu-heading" role="presentation">${item.heading}</div>`;
+    if ("heading" in item) return h("div", { class: "menu-heading", role: "presentation" }, item.heading);
     return "content" in item ? item.content : menuRow(item);
   });
-  const menu = html`<div role="menu" aria-label=${title} class="menu" @keydown=${onMenuKey}>${rows}</div>`;
-  return openPanel(anchor, { title, onclose }, html`${popTitle(title)}${detail}${menu}`);
+  const menu = h("div", { role: "menu", "aria-label": title, class: "menu", onkeydown: onMenuKey }, rows);
+  return openPanel(anchor, { title, onclose }, [popTitle(title), detail, menu]);
+}
+
+/** The attributes of a menu's item, which stays focusable if there is a reason against it. @param {Pick<MenuRow, "reason" | "run">} row */
+export function menuItem({ reason, run }) {
+  const state = typeof reason === "string" ? { "aria-disabled": "true" } : { onclick: closing(run) };
+  return { type: "button", role: "menuitem", tabindex: "-1", ...state };
 }
 
 /** @param {MenuRow} row */
-function menuRow({ label, icon: iconName, hint, reason, run, checked }) {
-  const isDisabled = typeof reason === "string";
-  const remark = reason ?? hint;
-  return html`
-    <button type="button" role="menuitem" class="menu-row" tabindex="-1" aria-disabled=${isDisabled}
-      @click=${!isDisabled && closing(run)}>
-      ${iconName ? icon(iconName) : html`<span class="icon-room"></span>`}
-      <span class="menu-words">${label}${remark && html`<small>${remark}</small>`}</span>
-      ${checked && icon("check")}
-    </button>`;
+function menuRow(row) {
+  const remark = row.reason ?? row.hint;
+  return h(
+    "button",
+    { ...menuItem(row), class: "menu-row" },
+    row.icon ? icon(row.icon) : h("span", { class: "icon-room" }),
+    h("span", { class: "menu-words" }, row.label, remark && h("small", null, remark)),
+    row.checked && icon("check"),
+  );
 }
 
 /** Arrows move through a menu and wrap around; Home and End go to its ends. @param {KeyboardEvent} event */

@@ -6,7 +6,7 @@ import { closePopover, moveFocus, note, openPanel, popTitle, standBelow } from "
 import { chapters } from "./chapters.js";
 import { Guide } from "./guide.js";
 import { icon } from "../../ui/components.js";
-import { html } from "../../ui/html.js";
+import { html, nodesOf } from "../../ui/html.js";
 import { callCoreAsync } from "../../core/engine.js";
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.course.js";
@@ -125,7 +125,7 @@ export async function openList(app, button, onError) {
   const panel = openPanel(button.getBoundingClientRect(), { title, className: "pop-chooser pop-course" }, [
     popTitle(title),
     note(`${app.t("course.about")} ${app.t("course.done", { done: known, all: items.length })}`),
-    html`<div class="course-list">${sections}</div>`,
+    nodesOf(html`<div class="course-list">${sections}</div>`),
   ]);
   panel.addEventListener("keydown", (event) => moveFocus(event, panel, "[data-item]"));
   standBelow(panel, button);

@@ -71,7 +71,7 @@ export function clientView(app, form, update) {
     return html`
       <form class="invoke" @change=${update} @submit=${onSubmit(() => app.run.act(form.action()) && form.markSent())}>
         <label>${app.t("inspector.operation")}${form.operationSelect()}</label>
-        ${form.partInputs((_, label, input) => html`<label>${label}${input}</label>`)}
+        ${form.partInputs((label, input) => html`<label>${label}${input}</label>`)}
         <label>${app.t("inspector.askNode")}${form.nodeSelect(app.t("inspector.askLast"))}</label>
         <button type="submit" class="edge strong" aria-disabled=${Boolean(reason)} title=${reason} aria-description=${reason}>
           ${app.t("action.invoke")}

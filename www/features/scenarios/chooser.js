@@ -136,10 +136,11 @@ export async function openChooser(app, opener, onError, openCourse) {
     render(view(), panel);
   }
 
+  /** @type {HTMLElement} */
   const panel = openPanel(
     opener.getBoundingClientRect(),
     { title: app.t("header.choose"), className: "pop-chooser" },
-    view(),
+    (host) => render(view(), host),
   );
   panel.addEventListener("keydown", (event) => {
     if (event.isComposing) return;

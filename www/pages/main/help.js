@@ -1,6 +1,6 @@
 // The help: every key and gesture, in a panel below its button.
 
-import { html } from "../../ui/html.js";
+import { html, nodesOf } from "../../ui/html.js";
 import { note, openPanel, popTitle, standBelow } from "../../ui/popover.js";
 
 /** @import { Key } from "../../locale/keys.js" */
@@ -41,7 +41,9 @@ export function openHelp(app, button) {
     <ul class="help-list">${[1, 2, 3, 4].map((number) => html`<li>${app.t(`help.pointer${number}`)}</li>`)}</ul>
     <table class="keys"><tbody>${rows}</tbody></table>
     ${note(app.t("help.debug"))}`;
-  const panel = openPanel(button.getBoundingClientRect(), { title: app.t("help.title"), className: "pop-help" }, view);
+  const panel = openPanel(button.getBoundingClientRect(), { title: app.t("help.title"), className: "pop-help" }, [
+    nodesOf(view),
+  ]);
   standBelow(panel, button);
   panel.tabIndex = -1;
   panel.focus({ preventScroll: true });

@@ -7,7 +7,7 @@ import { openHelp } from "./help.js";
 import { openSpeedMenu } from "./speed-menu.js";
 import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
 import { icon } from "../../ui/components.js";
-import { html } from "../../ui/html.js";
+import { html, nodesOf } from "../../ui/html.js";
 import { comparisonAddress } from "../../ui/parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -19,7 +19,7 @@ import { comparisonAddress } from "../../ui/parts.js";
  */
 export function openOverflowMenu(app, button, onError) {
   const panel = openMenu(button.getBoundingClientRect(), { title: app.t("header.more") }, [
-    { content: compareRow(app) },
+    { content: nodesOf(compareRow(app)) },
     {
       label: app.t("header.course"),
       icon: "steps",

@@ -30,7 +30,7 @@ export * from "../../stage/menus-and-forms.js";
 export { createRunDiagram } from "../../diagram/run-source.js";
 export { openChooser } from "../../features/scenarios/chooser.js";
 export { openNotesForm } from "../../features/scenarios/notes-form.js";
-export { openPartitionForm } from "../../stage/forms.js";
+export { openPartitionForm } from "../../stage/partition-form.js";
 export { anchorOf, standBelow } from "../../ui/popover.js";
 export { openCourse, openLesson } from "./course-loader.js";
 export { openHelp } from "./help.js";

@@ -1,7 +1,7 @@
 // The speed of a run, and whether things happen by themselves: one menu beside the step button.
 
 import { SPEEDS } from "../../run/run-playback.js";
-import { html } from "../../ui/html.js";
+import { html, nodesOf } from "../../ui/html.js";
 import { closing, openMenu, standBelow } from "../../ui/popover.js";
 import { SPEED_WORDS } from "./transport.js";
 
@@ -26,7 +26,9 @@ export function openSpeedMenu(app, button) {
     },
   });
   const panel = openMenu(button.getBoundingClientRect(), { title: app.t("bar.speed") }, [
-    { content: html`<div class="targets speeds" role="group" aria-label=${app.t("bar.speed")}>${speeds}</div>` },
+    {
+      content: nodesOf(html`<div class="targets speeds" role="group" aria-label=${app.t("bar.speed")}>${speeds}</div>`),
+    },
     { heading: app.t("bar.pace") },
     mode("by-time", "byTime"),
     mode("by-hand", "byHand"),
