@@ -48,7 +48,7 @@ takeDrops((dropped, { dataTransfer }) => {
 
 async function boot() {
   createToasts(part("toasts"), app);
-  const showError = createErrorDialog(part("trouble"), app, errorNotices(app));
+  const showError = createErrorDialog(part("error"), app, errorNotices(app));
   // English stands in if they cannot be fetched.
   const words = Promise.all([fetchWords(app.language).catch(() => {}), attachTranslator(app, app)]).then(() =>
     applyLanguage(app.language),

@@ -142,7 +142,7 @@ test("the language is the first of the browser's that there is, and changes unde
 
 test("what is wrong is said in Chinese, too", async () => {
   const { page } = await open(browser, server.address, "#v1.abc", CHINESE);
-  assert.match(await page.locator("#trouble").textContent(), /链接刚开头就被截断/);
+  assert.match(await page.locator("#error").textContent(), /链接刚开头就被截断/);
   await openText(page, "protocol raft\nnodes 5\n");
   const refused = await page.evaluate(() =>
     probe.openText("protocol raft\nnodes many\n").catch(({ message }) => probe.translate(message)),

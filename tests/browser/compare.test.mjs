@@ -163,8 +163,8 @@ test("a wrong link or protocol is said in words, and nothing else is opened", as
   await page.close();
   const trouble = async (query, words) => {
     const { page: broken } = await compare(query);
-    await broken.locator("#trouble:not([hidden])").waitFor();
-    assert.match(await broken.locator("#trouble").innerText(), words);
+    await broken.locator("#error:not([hidden])").waitFor();
+    assert.match(await broken.locator("#error").innerText(), words);
     assert.deepEqual(await sides(broken), [null, null]);
     return broken;
   };

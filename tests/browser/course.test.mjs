@@ -365,14 +365,14 @@ test("the other language takes the place of the sentence and the question", asyn
 
 test("a lesson that is not there says so, and so does a course that cannot be fetched", async () => {
   const { page } = await open(browser, server.address, "?lesson=nothing", STILL);
-  await page.locator("#trouble").waitFor();
-  assert.match(await page.locator("#trouble").innerText(), /There is no lesson “nothing”/);
+  await page.locator("#error").waitFor();
+  assert.match(await page.locator("#error").innerText(), /There is no lesson “nothing”/);
   await page.close();
   const context = await browser.newContext(STILL);
   await context.route("**/course/ORDER", (route) => route.abort());
   const other = await context.newPage();
   await other.goto(`${server.address}?lesson=copies`);
-  await other.locator("#trouble").getByRole("heading", { name: "No connection" }).waitFor();
+  await other.locator("#error").getByRole("heading", { name: "No connection" }).waitFor();
   await context.close();
 });
 

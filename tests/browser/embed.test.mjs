@@ -189,7 +189,7 @@ test("code blocks become runs where they stand, also those that come later; bad 
   assert.deepEqual([(await stateOf(page)).protocol, (await stateOf(page)).length > 10], ["raft", true]);
   await page.locator(ELEMENT).nth(3).scrollIntoViewIfNeeded();
   await page.locator("#bad").waitFor({ state: "visible" });
-  assert.match(await page.locator(ELEMENT).nth(3).locator(".trouble").innerText(), /line 2, column 7/);
+  assert.match(await page.locator(ELEMENT).nth(3).locator(".error").innerText(), /line 2, column 7/);
   await page.evaluate((source) => {
     document.body.insertAdjacentHTML("afterbegin", `<div class="language-consensus"><pre><code></code></pre></div>`);
     document.querySelector(".language-consensus code").textContent = source;

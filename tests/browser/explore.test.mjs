@@ -493,7 +493,7 @@ test("workers that die leave a partial result and a page as it was", async () =>
   assert.match(await panel(page).innerText(), /broken on purpose/);
   await noWorkers(page);
   assert.deepEqual(await state(page), mine);
-  assert.equal(await page.locator("#trouble:not([hidden])").count(), 0);
+  assert.equal(await page.locator("#error:not([hidden])").count(), 0);
   await stepForward(page);
   assert.equal((await state(page)).index, mine.index + 1);
   await page.close();

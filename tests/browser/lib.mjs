@@ -112,7 +112,7 @@ export async function open(browser, address, query = "", { clock = false, ...opt
   });
   await page.addInitScript(skipFrames);
   await page.goto(address + query);
-  await page.waitForSelector("body.ready, #trouble:not([hidden])", { state: "attached" });
+  await page.waitForSelector("body.ready, #error:not([hidden])", { state: "attached" });
   return { page, complaints, calm: () => assert.deepEqual(complaints, []) };
 }
 

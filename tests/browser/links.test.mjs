@@ -79,7 +79,7 @@ test("what chats and mail programs do to a link is undone, or said", async () =>
   for (const hash of harmless) {
     await page.goto("about:blank");
     await page.goto(`${server.address}#${hash}`);
-    await page.waitForFunction(() => probe.frame || document.querySelector("#trouble:not([hidden])"));
+    await page.waitForFunction(() => probe.frame || document.querySelector("#error:not([hidden])"));
     assert.equal(
       await page.evaluate(() => probe.core?.fingerprint()),
       fingerprint,
@@ -91,7 +91,7 @@ test("what chats and mail programs do to a link is undone, or said", async () =>
     await page.goto("about:blank");
     await page.goto(`${server.address}#${link.slice(0, -missing)}`);
     await page
-      .locator("#trouble")
+      .locator("#error")
       .getByText(new RegExp(`cut off: ${missing} characters? (is|are) missing`))
       .waitFor();
     assert.equal(await page.evaluate(() => probe.frame), null);

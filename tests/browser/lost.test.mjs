@@ -31,7 +31,7 @@ for (const language of ["en", "zh"]) {
   test(`what a page begins with, ${language}`, async () => {
     for (const files of ["**/consensus_playground_bg.wasm", "**/protocol_*.wasm", "**/figure-8.txt"]) {
       const { page, on, close } = await without(files, "?scenario=raft/figure-8", language);
-      const trouble = page.locator("#trouble");
+      const trouble = page.locator("#error");
       await trouble.getByRole("heading", { name: lost }).waitFor();
       assert.doesNotMatch(await trouble.innerText(), DEFECT, files);
       // Still without one, it says so again.
@@ -48,7 +48,7 @@ for (const language of ["en", "zh"]) {
 
   test(`a scenario of another protocol, a lesson, a panel and the comparison, ${language}`, async () => {
     const { page, on, off, close } = await without(/protocol_abd|\/course\/|part_course|page\/share\.js/, "", language);
-    const trouble = page.locator("#trouble");
+    const trouble = page.locator("#error");
     await ready(page);
     const before = await scenarioOf(page);
     await page.locator(".chooser").click();
@@ -78,10 +78,10 @@ for (const language of ["en", "zh"]) {
     await close();
 
     const compared = await without(/protocol_/, "compare.html", language);
-    await compared.page.locator("#trouble").getByRole("heading", { name: lost }).waitFor();
-    assert.doesNotMatch(await compared.page.locator("#trouble").innerText(), DEFECT);
+    await compared.page.locator("#error").getByRole("heading", { name: lost }).waitFor();
+    assert.doesNotMatch(await compared.page.locator("#error").innerText(), DEFECT);
     compared.on();
-    await compared.page.locator("#trouble").getByRole("button", { name: again }).click();
+    await compared.page.locator("#error").getByRole("button", { name: again }).click();
     await comparisonReady(compared.page);
     await compared.close();
   });

@@ -17,7 +17,7 @@ test("a damaged link says so, shows no other scenario, and loses nothing", async
     },
     link.slice(0, -4),
   );
-  const trouble = page.locator("#trouble");
+  const trouble = page.locator("#error");
   await trouble.waitFor();
   assert.match(await trouble.innerText(), /link/i);
   await page.getByRole("button", { name: /stay/i }).click();
@@ -28,7 +28,7 @@ test("a damaged link says so, shows no other scenario, and loses nothing", async
 
 test("a damaged link at the start offers a way on", async () => {
   const { page } = await open(browser, server.address, "#v1.AAAA");
-  const trouble = page.locator("#trouble");
+  const trouble = page.locator("#error");
   await trouble.waitFor();
   await trouble.getByRole("button").first().click();
   await ready(page);
@@ -40,7 +40,7 @@ test("after a panic in the core the page says what happened and goes on where it
   await seek(page, 9);
   const mine = await state(page);
   await page.evaluate(() => probe.panic());
-  const trouble = page.locator("#trouble");
+  const trouble = page.locator("#error");
   await trouble.waitFor();
   assert.match(await trouble.innerText(), /The simulation had an internal error\s+This is a bug in the playground/);
   assert.match(await trouble.innerText(), /asked to panic/);
@@ -63,7 +63,7 @@ test("what a panic says stays English, marked as such; what the page says of it 
   ]) {
     const { page } = await open(browser, server.address, query);
     await page.evaluate(() => probe.panic());
-    const trouble = page.locator("#trouble");
+    const trouble = page.locator("#error");
     await trouble.locator("pre").waitFor();
     assert.match(await trouble.innerText(), said, query);
     assert.match(await trouble.locator('pre[lang="en"]').innerText(), /asked to panic/, query);

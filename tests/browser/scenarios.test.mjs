@@ -21,7 +21,7 @@ test("every shipped scenario opens and goes to its end without an error", async 
         isNarrated ||= Boolean(probe.frame.note?.en && probe.frame.note.zh);
         await pendingWork.idle();
       }
-      const isTroubled = document.querySelector("#trouble:not([hidden])") !== null;
+      const isTroubled = document.querySelector("#error:not([hidden])") !== null;
       return { open: probe.scenarioId, atEnd: probe.frame.cursor.index === length, isNarrated, isTroubled };
     }, id);
     assert.deepEqual(seen, { open: id, atEnd: true, isNarrated: true, isTroubled: false }, id);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import zh from "../../www/locale/zh.judge.js";
+import zh from "../../www/locale/zh.history.js";
 import {
   Judging,
   Playground,

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { FOR_PEOPLE, Translator, filled } from "../../www/i18n/messages.js";
-import zh from "../../www/locale/zh.judge.js";
+import zh from "../../www/locale/zh.history.js";
 import {
   Judging,
   Playground,

@@ -151,7 +151,7 @@ class Strip {
     slider.setAttribute("aria-label", app.t("strip.label"));
   }
 
-  // ---- hands
+  // ---- input
 
   #listen() {
     const { app, slider } = this;
@@ -330,7 +330,7 @@ class Strip {
       context.globalAlpha = 1;
       context.fillStyle = colours.ink;
       const time = period > 0 ? `${app.run.sheet.period} ${period}` : "";
-      const words = [app.t("strip.reign", { node, role, time }), time, String(period || "")]
+      const words = [app.t("strip.leader", { node, role, time }), time, String(period || "")]
         .map((text) => text.trim())
         .find((text) => text && context.measureText(text).width < width - 9);
       if (words) context.fillText(words, left + 5, BAR.y + BAR.height / 2 + 0.5);

@@ -70,7 +70,7 @@ export class Player {
     });
     this.head = h("div", { class: "head", part: "head" }, this.title, this.away);
     this.diagnostics = h("ul", { class: "complaints", part: "complaints", role: "alert", hidden: true });
-    this.error = h("div", { class: "trouble", part: "trouble", role: "alert", hidden: true });
+    this.error = h("div", { class: "error", part: "trouble", role: "alert", hidden: true });
     this.picture = h("div", { class: "stage", part: "stage" });
     this.sentence = h("p", { class: "sentence", part: "sentence", "aria-live": "polite" });
     this.back = h("button", {
@@ -413,15 +413,15 @@ export class Player {
     const isOurs = isCoreError(error),
       isAway = isLost(error);
     const message = isAway
-      ? app.t("trouble.lostWhat")
+      ? app.t("error.lostWhat")
       : isOurs
         ? app.say(error.message)
         : (app.engine.lastPanic() ?? (error instanceof Error ? error.message : String(error)));
     const place =
-      isOurs && error.line ? ` (${app.t("trouble.place", { line: error.line, column: error.column ?? 1 })})` : "";
+      isOurs && error.line ? ` (${app.t("error.place", { line: error.line, column: error.column ?? 1 })})` : "";
     fill(
       this.error,
-      h("h2", null, app.t(isAway ? "trouble.lost" : isOurs ? "embed.notOpened" : "trouble.panic")),
+      h("h2", null, app.t(isAway ? "error.lost" : isOurs ? "embed.notOpened" : "error.panic")),
       h(
         "p",
         { lang: isOurs || isAway ? null : "en" },
@@ -432,7 +432,7 @@ export class Player {
         : h(
             "button",
             { type: "button", onclick: () => void this.open() },
-            app.t(isAway ? "trouble.again" : "embed.again"),
+            app.t(isAway ? "error.again" : "embed.again"),
           ),
     );
     this.#setFailed(true);

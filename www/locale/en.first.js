@@ -2,8 +2,8 @@
 
 export default {
   "page.lost": "no connection",
-  "trouble.lost": "No connection",
-  "trouble.lostWhat":
+  "error.lost": "No connection",
+  "error.lostWhat":
     "The playground could not fetch what it needs for this: there is no network, or a new version is being put up. Nothing is lost.",
-  "trouble.again": "Try again",
+  "error.again": "Try again",
 };

@@ -9,11 +9,11 @@
  *   | keyof typeof import("./en.explore.js").default
  *   | keyof typeof import("./en.forms.js").default
  *   | keyof typeof import("./en.js").default
- *   | keyof typeof import("./en.judge.js").default
+ *   | keyof typeof import("./en.history.js").default
  *   | keyof typeof import("./en.more.js").default
- *   | keyof typeof import("./en.opened.js").default
+ *   | keyof typeof import("./en.overlays.js").default
  *   | keyof typeof import("./en.programs.js").default
- *   | keyof typeof import("./en.protocol.js").default
+ *   | keyof typeof import("./en.editor.js").default
  *   | keyof typeof import("./en.share.js").default
  *   | keyof typeof import("./en.steps.js").default
  *   | keyof typeof import("./en.workloads.js").default

@@ -3,7 +3,7 @@
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.first.js").default>} */
 export default {
   "page.lost": "没有网络连接",
-  "trouble.lost": "没有网络连接",
-  "trouble.lostWhat": "演练场未能取得所需的内容：没有网络，或者正在更新版本。什么都没有丢失。",
-  "trouble.again": "重试",
+  "error.lost": "没有网络连接",
+  "error.lostWhat": "演练场未能取得所需的内容：没有网络，或者正在更新版本。什么都没有丢失。",
+  "error.again": "重试",
 };

@@ -96,7 +96,7 @@ export class Run extends Simulation {
     const ticket = ++this.#ticket;
     const text = await scenarioText(id).catch((error) => Promise.reject(withRetry(error, retry)));
     if (ticket !== this.#ticket) return false;
-    if (text === null) throw { kind: "link", code: "no-such-scenario", message: page.t("trouble.noScenario", { id }) };
+    if (text === null) throw { kind: "link", code: "no-such-scenario", message: page.t("error.noScenario", { id }) };
     const make = () => page.engine.Playground.fromText(text);
     const isOpen = await this.#open(make, { scenarioId: id, text, plays: at === null }, retry);
     if (isOpen && at !== null) page.playback.goTo({ index: at });

@@ -164,9 +164,9 @@ export function actionWords(page, action) {
     (list ?? []).map((node) => nodes[node]?.name ?? "").join(page.t("page.and"));
   if (action.type === "rule") {
     const rule = sheet.rules.find(({ id }) => id === action.rule)?.text ?? "";
-    return page.t(action.on ? "deed.ruleOn" : "deed.ruleOff", { rule });
+    return page.t(action.on ? "userAction.ruleOn" : "userAction.ruleOff", { rule });
   }
-  return page.t(DESCRIBED.has(action.type) ? `deed.${action.type}` : "deed.other", {
+  return page.t(DESCRIBED.has(action.type) ? `userAction.${action.type}` : "userAction.other", {
     node: nodes[action.node]?.name ?? "",
     client: clients[action.client]?.name ?? "",
     from: named(action.from ?? action.side),

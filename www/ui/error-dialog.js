@@ -24,15 +24,15 @@ export function createErrorDialog(host, page, notices) {
   /** @param {unknown} error @returns {Promise<Notice>} */
   const noticeOf = async (error) => {
     /** @type {Choice | false} */
-    const stay = !page.isEmpty && [page.t("trouble.stay"), () => {}];
+    const stay = !page.isEmpty && [page.t("error.stay"), () => {}];
     if (isLost(error)) {
-      const content = [h("p", null, page.t("trouble.lostWhat"))];
-      return { title: page.t("trouble.lost"), content, choices: [[page.t("trouble.again"), () => retry(error)], stay] };
+      const content = [h("p", null, page.t("error.lostWhat"))];
+      return { title: page.t("error.lost"), content, choices: [[page.t("error.again"), () => retry(error)], stay] };
     }
     if (!isCoreError(error)) return notices.panic(h("pre", { class: "panic", lang: "en" }, panicMessage(error)));
     const message = page.say(error.message);
     const { title, content, choices } = notices.refusal(error, message.slice(0, 1).toUpperCase() + message.slice(1));
-    const nothingOpened = h("p", { class: "soft" }, page.t("trouble.nothingOpened"));
+    const nothingOpened = h("p", { class: "soft" }, page.t("error.nothingOpened"));
     return { title, content: [...content, nothingOpened], choices: [...choices, stay] };
   };
   /** @param {unknown} error */
@@ -63,7 +63,7 @@ export function createErrorDialog(host, page, notices) {
         h("button", { type: "button", class: index === 0 ? "primary" : "edge", onclick: () => choose(run) }, words),
       );
     const heading = h("h2", null, icon("warning", 20), title);
-    fill(host, h("div", { class: "trouble-card" }, heading, content, h("div", { class: "buttons" }, buttons)));
+    fill(host, h("div", { class: "error-card" }, heading, content, h("div", { class: "buttons" }, buttons)));
     host.hidden = false;
     buttons[0].focus({ preventScroll: true });
   };

@@ -2,10 +2,10 @@
 // shown.
 
 import { addWords } from "../../i18n/i18n.js";
-import english from "../../locale/en.protocol.js";
+import english from "../../locale/en.editor.js";
 import { addStyles } from "../../lib/workers.js";
 
-addWords(english, () => import("../../locale/zh.protocol.js"));
+addWords(english, () => import("../../locale/zh.editor.js"));
 addStyles("features/editor/editor.css");
 
 export { create } from "./panel.js";

@@ -5,7 +5,7 @@ import { whyOf } from "../../core/errors.js";
 import { addWords, lookUp } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/workers.js";
-import english from "../../locale/en.judge.js";
+import english from "../../locale/en.history.js";
 import { button, buttons, heading, quiet, withValue } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, render } from "../../ui/html.js";
@@ -21,7 +21,7 @@ import { Record } from "./record.js";
 /** @typedef {import("./checker.js").Models} Models */
 /** @typedef {import("./checker.js").Verdict} Verdict */
 
-addWords(english, () => import("../../locale/zh.judge.js"));
+addWords(english, () => import("../../locale/zh.history.js"));
 
 /** For some files the core answers one of these questions in place of all models. */
 const QUESTIONS = ["rule", "level", "idle"];

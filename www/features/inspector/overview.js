@@ -56,7 +56,7 @@ function isInCaption(app) {
   const { last } = app.undo;
   const { note, cursor } = app.run.frame;
   const isLast = last?.branch === cursor.branch && last.index === cursor.index && note?.index !== cursor.index;
-  return isLast && !app.run.headline && actionWords(app, last.action) !== app.t("deed.other");
+  return isLast && !app.run.headline && actionWords(app, last.action) !== app.t("userAction.other");
 }
 
 /** The last action, the rules that decided it, and those that would have if they were on. @param {App} app */

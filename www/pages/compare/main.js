@@ -40,9 +40,9 @@ async function boot() {
   };
   /** @type {(title: string, ...content: HTMLElement[]) => import("../../ui/error-dialog.js").Notice} */
   const notice = (title, ...content) => ({ title, content, choices: [[page.t("compare.openDefault"), leaveAddress]] });
-  const showError = createErrorDialog(part("trouble"), page, {
+  const showError = createErrorDialog(part("error"), page, {
     refusal: (_, message) => notice(page.t("compare.cannotOpen"), h("p", null, message)),
-    panic: (message) => notice(page.t("trouble.panic"), h("p", null, page.t("compare.panicWhat")), message),
+    panic: (message) => notice(page.t("error.panic"), h("p", null, page.t("compare.panicWhat")), message),
   });
   // English stands in if they cannot be fetched.
   const words = Promise.all([fetchWords(page.language).catch(() => {}), attachTranslator(page, page)]).then(() =>

@@ -33,7 +33,7 @@ export function readAddress(page) {
       cut: wholeNumber(page, query, "cut"),
     };
   }
-  if (location.hash.length > 1) throw wrong(page.t("trouble.notALink"));
+  if (location.hash.length > 1) throw wrong(page.t("error.notALink"));
   const ready = query.get("ready");
   if (ready !== null) {
     if (READY.every(({ id }) => id !== ready)) throw wrong(page.t("compare.noReady", { id: ready }));

@@ -18,11 +18,11 @@ export function errorNotices(app) {
   };
   return {
     refusal: ({ kind, line, column }, message) => ({
-      title: app.t(kind === "text" ? "trouble.text" : "trouble.link"),
-      content: [h("p", null, message, line ? ` (${app.t("trouble.place", { line, column: column ?? 1 })})` : "")],
+      title: app.t(kind === "text" ? "error.text" : "error.link"),
+      content: [h("p", null, message, line ? ` (${app.t("error.place", { line, column: column ?? 1 })})` : "")],
       choices: [
-        [app.t("trouble.openDefault"), leaveAddress],
-        savedRuns.list().length > 0 && [app.t("trouble.restore"), () => savedRuns.restore()],
+        [app.t("error.openDefault"), leaveAddress],
+        savedRuns.list().length > 0 && [app.t("error.restore"), () => savedRuns.restore()],
       ],
     }),
     async panic(message) {
@@ -39,17 +39,14 @@ export function errorNotices(app) {
         console.error(again);
       }
       return {
-        title: app.t("trouble.panic"),
+        title: app.t("error.panic"),
         content: [
-          h("p", null, app.t("trouble.panicWhat")),
+          h("p", null, app.t("error.panicWhat")),
           message,
-          link && copyBox(app.t("trouble.momentBefore"), `${pageAddress()}#${link.replace(/^#/, "")}`),
-          text && copyBox(app.t("trouble.text2"), text),
+          link && copyBox(app.t("error.momentBefore"), `${pageAddress()}#${link.replace(/^#/, "")}`),
+          text && copyBox(app.t("error.text2"), text),
         ],
-        choices: [
-          Boolean(link || text) && [app.t("trouble.goOn"), resume],
-          [app.t("trouble.openDefault"), openDefault],
-        ],
+        choices: [Boolean(link || text) && [app.t("error.goOn"), resume], [app.t("error.openDefault"), openDefault]],
       };
     },
   };

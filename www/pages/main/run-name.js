@@ -33,8 +33,8 @@ export function createRunName(host, app, overlays, onError) {
     undo.hidden = app.undo.count === 0;
   };
   const relabel = () => {
-    fill(undo, icon("restart", 14), app.t("deed.undo"));
-    undo.title = app.t("deed.undoHint");
+    fill(undo, icon("restart", 14), app.t("userAction.undo"));
+    undo.title = app.t("userAction.undoHint");
     showUndo();
     if (!app.run.sheet) return;
     const name =

@@ -95,7 +95,7 @@ export function createTabs(host, app) {
       (error) => {
         entry.state = "failed";
         const problem = html`<p class="problem">${app.t("tabs.failed", { why: whyOf(app, error) })}</p>`;
-        render([problem, button(app.t("trouble.again"), () => show(entry.id))], body);
+        render([problem, button(app.t("error.again"), () => show(entry.id))], body);
       },
     );
   }

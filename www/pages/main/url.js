@@ -49,7 +49,7 @@ async function openFromAddress(app, overlays) {
     if (!(await run.openScenario(id, hasStep ? Number(at) : null)) || !hasStep) return;
     if (resumes) playback.play();
     else playback.invite();
-  } else if (location.hash.length > 1) throw { kind: "link", code: "not-a-link", message: app.t("trouble.notALink") };
+  } else if (location.hash.length > 1) throw { kind: "link", code: "not-a-link", message: app.t("error.notALink") };
   else await run.openScenario(DEFAULT_SCENARIO);
 }
 

@@ -1,6 +1,6 @@
 // The words of the consistency panel, in Simplified Chinese.
 
-/** @satisfies {import("./keys.js").Chinese<typeof import("./en.judge.js").default>} */
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.history.js").default>} */
 export default {
   "consistency.run": "这次运行的一致性",
   "consistency.runHint": "到当前步为止客户端看到的一切，按每种模型检查。",

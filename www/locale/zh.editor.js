@@ -1,6 +1,6 @@
 // The words of the panel with a protocol's source code, in Chinese.
 
-/** @satisfies {import("./keys.js").Chinese<typeof import("./en.protocol.js").default>} */
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.editor.js").default>} */
 export default {
   "protocol.editor": "协议的源代码。Tab 键缩进；要用键盘离开，先按 Escape，再按 Tab。",
   "protocol.begin": "改动一处：所显示的运行会按新代码重新发生。",

@@ -1,6 +1,6 @@
 // The words of what opens only when it is asked for, in simplified Chinese.
 
-/** @satisfies {import("./keys.js").Chinese<typeof import("./en.opened.js").default>} */
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.overlays.js").default>} */
 export default {
   "header.compare": "对比",
   "header.compareHint": "两种协议并排：同样的客户端，同样的故障",
