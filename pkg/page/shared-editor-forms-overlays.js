@@ -1,1 +1,1 @@
-import{g as t}from"./shared.js";var r=null;function o(){return r??=t("words/terms.json").then(n=>{if(n===null)throw new Error("words/terms.json is missing");return JSON.parse(n)}),r.catch(()=>r=null),r}export{o as a};
+import{h as t}from"./shared.js";var r=null;function o(){return r??=t("words/terms.json").then(n=>{if(n===null)throw new Error("words/terms.json is missing");return JSON.parse(n)}),r.catch(()=>r=null),r}export{o as a};

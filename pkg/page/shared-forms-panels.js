@@ -1,1 +1,27 @@
-import{G as i}from"./shared.js";var v=64;function x(e,{low:n,high:t,less:c,more:r}){let l=i("input",{type:"number",id:e.id,min:n,max:t??void 0,step:"1",inputmode:"numeric","aria-describedby":`${e.id}-about`,onchange:()=>e.commit(l.value)}),u=(s,f,b)=>i("button",{type:"button",class:"edge step","aria-label":`${e.label}: ${b}`,title:b,onclick:()=>{let p=Number(l.value)+s;p<n||t!==null&&p>t||(l.value=String(p),e.commit(l.value))}},f),a=t===null||t-n<=v,o=a?[u(-1,"−",c),u(1,"+",r)]:[],m=i("span",{class:a?"stepper":""},o[0],l,o[1]);return d(e,m,l,s=>{l.value=s,o[0]?.setAttribute("aria-disabled",String(Number(s)<=n)),o[1]?.setAttribute("aria-disabled",String(t!==null&&Number(s)>=t))})}function $(e,n){let t=i("select",{id:e.id,"aria-describedby":`${e.id}-about`,onchange:()=>e.commit(t.value)},n.map(({value:c,words:r})=>i("option",{value:c},r)));return d(e,t,t,c=>{t.value=c})}function k(e,n=null){let t=i("input",{type:"text",id:e.id,inputmode:"decimal",autocomplete:"off",spellcheck:"false","aria-describedby":`${e.id}-about`,onchange:()=>e.commit(t.value.trim())}),c=i("span",{class:"stepper"},n?i("button",{type:"button",class:"edge",onclick:n.run},n.name):null,t);return d(e,c,t,r=>{t.value=r})}function A(e){let n=i("input",{type:"checkbox",id:e.id,"aria-describedby":`${e.id}-about`,onchange:()=>e.commit(n.checked?"true":"")});return d(e,i("label",{class:"tick",for:e.id},n),n,t=>{n.checked=t!==""})}function d({id:e,label:n,text:t,unit:c},r,l,u){let a=i("p",{class:"problem",role:"alert"}),o=i("p",{class:"effect",role:"status"});return{element:i("div",{class:"setting"},i("label",{for:e},n,c?i("small",{class:"quiet"},` ${c}`):null),r,i("p",{class:"quiet about",id:`${e}-about`,hidden:!t},t??""),a,o),show:u,effect:s=>{o.textContent=s},problem:s=>{a.textContent=s,s?l.setAttribute("aria-invalid","true"):l.removeAttribute("aria-invalid")}}}export{x as a,$ as b,k as c,A as d};
+import{a as M}from"./shared-compare-explore-forms-overlays-panels.js";import{a as s,f as F,n as h,q as w,r as B,t as p,v as E,w as x}from"./shared-compare-course-editor-explore-forms-overlays-panels-scenario-share.js";import{J as S,m as v}from"./shared.js";function P(t,o=document.body){let e=S("dialog",{...t,onkeydown:E,onclose:()=>e.remove()});return o.appendChild(e)}function j({run:{sheet:t,frame:o}}){return t.invariants.map(e=>({...e,violated:o.checks.find(({id:n})=>n===e.id)?.violated??null})).sort((e,n)=>+(n.violated!==null)-+(e.violated!==null))}function z(t){let{frame:o,sheet:e,playground:n}=t.run,[i]=o.last.violated,a=o.checks.find(r=>r.id===i)?.violated?.why??"",l=e.invariants.find(r=>r.id===i)?.text??"",c=v()?n.preventions(i)[0]:void 0,b=o.rules.filter(({on:r,offAt:f})=>!r||f.length>0).map(r=>r.id),u=e.rules.find(r=>c?r.id===c.rule:b.includes(r.id)&&r.protects.includes(i)),m=u||!v()?[]:n.formulas().filter(({holds:r})=>!r);return{invariant:l,why:a,rule:u,prevention:c,formulas:m}}var q=64,D=1e4;function V(t,o,e,n){let{id:i,label:a,value:l,commit:c,problem:b}=o,u=d=>d>=e&&d<=(n??1/0),m=(d,N,y)=>{let I=()=>{let g=document.getElementById(i),k=Number(g.value)+d;u(k)&&c(g.value=String(k))},T=!u(Number(l)+d);return h(N,I,{look:"edge step",label:`${a}: ${y}`,title:y,disabled:T})},r=n===null||n-e<=q,f=s`
+    <span class=${r&&"stepper"}>
+      ${r&&m(-1,"−",t.less)}
+      <input type="number" id=${i} min=${e} max=${n} step="1" inputmode="numeric" aria-describedby="${i}-about"
+        aria-invalid=${!!b} .value=${x(i,l)} @change=${p(c)}>
+      ${r&&m(1,"+",t.more)}
+    </span>`;return $(o,f)}function _(t,o){let{id:e,value:n,commit:i,problem:a}=t,l=s`
+    <select id=${e} aria-describedby="${e}-about" aria-invalid=${!!a} @change=${p(i)}>
+      ${w(o,n)}
+    </select>`;return $(t,l)}function A(t,o){let{id:e,value:n,commit:i,problem:a}=t,l=s`
+    <span class="stepper">
+      ${o}
+      <input type="text" id=${e} inputmode="decimal" autocomplete="off" spellcheck="false"
+        aria-describedby="${e}-about" aria-invalid=${!!a} .value=${x(e,n)}
+        @change=${p(c=>i(c.trim()))}>
+    </span>`;return $(t,l)}function L(t,o){return A(t,h(o,()=>t.commit(String(1+Math.floor(Math.random()*D)))))}function Q(t){let{id:o,value:e,commit:n,problem:i}=t,a=s`
+    <label class="tick" for=${o}>
+      <input type="checkbox" id=${o} aria-describedby="${o}-about" aria-invalid=${!!i}
+        .checked=${F(e!=="")} @change=${p((l,{checked:c})=>n(c?"true":""))}>
+    </label>`;return $(t,a)}function U(t,o,{id:e,text:n,range:i},a){let l={...a,label:M(e,o),text:n};return i.choice?_(l,B(i.choice)):V(t,l,...i.number??[0,0])}function $({id:t,label:o,text:e,unit:n,problem:i,effect:a},l){return s`
+    <div class="setting">
+      <label for=${t}>${o}${n&&s`<small class="quiet"> ${n}</small>`}</label>
+      ${l}
+      <p class="quiet about" id="${t}-about" ?hidden=${!e}>${e}</p>
+      <p class="problem" role="alert">${i}</p>
+      <p class="effect" role="status">${a}</p>
+    </div>`}export{P as a,j as b,z as c,V as d,_ as e,A as f,L as g,Q as h,U as i};
