@@ -130,6 +130,8 @@ export class UndoStack {
     if (run.frame.cursor.branches === 1) {
       try {
         await fetchMore();
+        // The note that links add at a user's first action must not become part of the run.
+        run.playground.setInterventions([]);
         /** @type {import("../core/types.js").Playground} */
         const playground = engine.Playground.fromLink(run.playground.link(false));
         playground.translator = run.playground.translator;
