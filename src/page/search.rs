@@ -64,7 +64,7 @@ pub(crate) struct SearchForm {
 pub(crate) struct SearchPlan {
     /// The searches, smallest budget first.
     levels: Vec<BudgetLevel>,
-    /// The reductions that were switched off, by the names that users read.
+    /// The reductions that were switched off.
     off: Vec<&'static str>,
     /// True if the strategy takes a seed.
     is_seeded: bool,
