@@ -257,7 +257,7 @@ fn what_is_wrong_is_said_with_its_line() {
         ("[] 5", "line 1: expected nothing after"),
         ("[]", "line 1: expected operations of clients"),
         ("[5]", "line 1: expected a map such as"),
-        ("{\"client\":1,\"do\":\"read\"}", "line 1: expected the moment of the call"),
+        ("{\"client\":1,\"do\":\"read\"}", "line 1: expected the time of the call"),
         ("{\"call\":1,\"do\":\"read\"}", "line 1: expected the field client"),
         (
             &(json.to_owned() + "{\"client\":1,\"call\":3,\"do\":\"fly\"}"),
@@ -308,7 +308,7 @@ fn the_page_has_a_word_for_each_format_and_object() {
     let locale = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/locale");
     for language in ["en", "zh"] {
         let words =
-            std::fs::read_to_string(locale.join(language.to_owned() + ".judge.js")).unwrap();
+            std::fs::read_to_string(locale.join(language.to_owned() + ".history.js")).unwrap();
         let formats = FORMATS.iter().map(|(_, name, _)| ("format", name));
         for (kind, name) in formats.chain(OBJECTS.iter().map(|(_, name)| ("object", name))) {
             assert!(words.contains(&format!("\"{kind}.{name}\":")), "{language}: {kind}.{name}");
