@@ -28,9 +28,14 @@ pub fn staleness(records: &[OperationRecord]) -> Staleness {
     let mut writes: SortedMap<&str, Vec<Write<'_>>> = SortedMap::new();
     let mut unclear: SortedSet<&str> = SortedSet::new();
     for record in records {
-        let return_step = record.completion.as_ref().map(|done| done.return_step);
+        let done = record.completion.as_ref();
+        let return_step = done.map(|done| done.return_step);
+        let has_failed =
+            done.is_some_and(|done| matches!(done.outcome, Outcome::Refused | Outcome::Aborted));
         match &record.operation {
             Operation::Get { .. } => {}
+            // It changed nothing, so no read can miss it.
+            Operation::Put { .. } if has_failed => {}
             Operation::Put { key, value } => {
                 let write = Write { value, call_step: record.call_step, return_step };
                 writes.entry(key).or_default().push(write);
@@ -108,6 +113,8 @@ mod tests {
                     (true, "absent") => Outcome::Absent,
                     (true, "1|2") => Outcome::Siblings(vec!["1".into(), "2".into()]),
                     (true, value) => Outcome::Found(value.into()),
+                    (false, "refused") => Outcome::Refused,
+                    (false, "aborted") => Outcome::Aborted,
                     (false, _) => Outcome::Done,
                 };
                 let done = Completion { outcome, return_ms: 0, return_step: *return_step, hops: 4 };
@@ -133,6 +140,16 @@ mod tests {
             ("get x", 9, Some((10, "absent"))),
         ]);
         assert_eq!(found, Staleness { reads: 2, stale: 2, behind_most: 3 });
+    }
+
+    #[test]
+    fn a_refused_or_aborted_write_makes_no_read_stale() {
+        let found = judge(&[
+            ("put x 1", 1, Some((2, "refused"))),
+            ("put x 2", 3, Some((4, "aborted"))),
+            ("get x", 5, Some((6, "absent"))),
+        ]);
+        assert_eq!(found, Staleness { reads: 1, stale: 0, behind_most: 0 });
     }
 
     #[test]
