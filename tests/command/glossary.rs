@@ -27,6 +27,8 @@ const RETIRED: &[(&str, &str)] = &[
     ("current moment", "step, or time"),
     ("present moment", "step, or time"),
     ("this moment", "step, or time"),
+    ("at place", "index, or slot"),
+    ("to place", "index, or slot"),
     ("shipped", "built-in"),
     ("preset*", "built-in"),
 ];

@@ -230,7 +230,7 @@ fn check_prefix(cluster: &World<'_>, touched: NodeId, report: Report<'_>) {
                 BACKUP_IS_A_PREFIX,
                 phrase!(
                     "{0} is a backup of {1} in view {2} and holds {3} updates, but they agree \
-                     only up to place {4}.",
+                     only up to index {4}.",
                     backup,
                     primary,
                     view.number,
@@ -262,7 +262,7 @@ fn check_answers(
             report(
                 READS_ARE_CURRENT,
                 phrase!(
-                    "{0} answers {1} as of place {2} in view {3}, but place {4} had been told to \
+                    "{0} answers {1} as of index {2} in view {3}, but index {4} had been told to \
                      someone before {5} sent its request.",
                     id,
                     client,
@@ -294,7 +294,7 @@ fn check_answers(
             report(
                 ACKNOWLEDGED_IS_ON_BACKUPS,
                 phrase!(
-                    "{0} answers “{1}” at place {2}, but only {3} backups of view {4} have it; {5} should.",
+                    "{0} answers “{1}” at index {2}, but only {3} backups of view {4} have it; {5} should.",
                     id,
                     update.request.operation,
                     place,
@@ -350,7 +350,7 @@ fn check_survives(ghost: &mut Ghost, cluster: &World<'_>, id: NodeId, report: Re
             report(
                 ACKNOWLEDGED_SURVIVES,
                 phrase!(
-                    "{0} answered the update at place {1} in view {2}, but {3}, the primary of \
+                    "{0} answered the update at index {1} in view {2}, but {3}, the primary of \
                      view {4}, does not have it.",
                     it.by,
                     it.place,
@@ -377,7 +377,7 @@ fn check_once(node: &Node, id: NodeId, report: Report<'_>) {
         report(
             EXACTLY_ONCE,
             phrase!(
-                "{0} executes “{1}” of {2} at place {3}, but it took effect at place {4} already.",
+                "{0} executes “{1}” of {2} at index {3}, but it took effect at index {4} already.",
                 id,
                 update.request.operation,
                 update.request.client,
@@ -406,7 +406,7 @@ fn check_backup_read(
         report(
             BACKUP_READS_ARE_BOUNDED,
             phrase!(
-                "{0} answers a read in view {1} from {2} updates, but the one at place {3} had \
+                "{0} answers a read in view {1} from {2} updates, but the one at index {3} had \
                  been answered in view {4}.",
                 id,
                 number,

@@ -131,7 +131,7 @@ impl Message {
                     [update] => format!("{} {}", after + 1, update.change),
                     _ => format!("{}–{}", after + 1, after + updates.len() as u64),
                 };
-                let mut fields = vec![Field::new("view", view), Field::new("after place", after)];
+                let mut fields = vec![Field::new("view", view), Field::new("after index", after)];
                 fields.extend((after + 1..).zip(updates).map(|(place, update)| {
                     Field::new(worded!("update {0}", place), &update.change)
                 }));
@@ -139,7 +139,7 @@ impl Message {
             }
             Message::Acknowledge { view, place, .. } => MessageLabel {
                 short: worded!("has {0}", place),
-                fields: vec![Field::new("view", view), Field::new("holds up to place", place)],
+                fields: vec![Field::new("view", view), Field::new("holds up to index", place)],
             },
             Message::Inquire { view } => MessageLabel {
                 short: "has what?".to_owned(),
@@ -150,7 +150,7 @@ impl Message {
                 fields: vec![
                     Field::new("view", view),
                     Field::new("acknowledged view", held.acknowledged),
-                    Field::new("holds up to place", held.place),
+                    Field::new("holds up to index", held.place),
                 ],
             },
         }

@@ -29,8 +29,8 @@ pub fn disk_from(words: &[&str], nodes: u16) -> Result<Disk, String> {
         match *word {
             "term" => disk.term = number(rest.next(), "a term after `term`")?,
             "vote" => disk.voted_for = Some(node_name(rest.next(), nodes, "after `vote`")?),
-            "commit" => disk.commit.0 = number(rest.next(), "a place in the log after `commit`")?,
-            "snapshot" => snapshot = number(rest.next(), "a place in the log after `snapshot`")?,
+            "commit" => disk.commit.0 = number(rest.next(), "a log index after `commit`")?,
+            "snapshot" => snapshot = number(rest.next(), "a log index after `snapshot`")?,
             "log" => {
                 for entry in rest.by_ref() {
                     disk.log.push(Arc::new(entry_from(entry, nodes)?));
@@ -47,7 +47,7 @@ pub fn disk_from(words: &[&str], nodes: u16) -> Result<Disk, String> {
     }
     if snapshot.max(disk.commit.0) > disk.log.last_index() {
         return Err(
-            "`commit` and `snapshot` to name no place after the last entry of the log".to_owned()
+            "`commit` and `snapshot` to name no index after the last entry of the log".to_owned()
         );
     }
     if snapshot > 0 {

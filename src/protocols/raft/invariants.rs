@@ -42,7 +42,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "log-matching",
         source: "Raft figure 3",
-        text: "Two logs with an entry of the same place and term agree in all entries up to it.",
+        text: "Two logs with an entry of the same index and term agree in all entries up to it.",
     },
     Invariant {
         id: "leader-completeness",
@@ -52,7 +52,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "state-machine-safety",
         source: "Raft figure 3",
-        text: "No two nodes ever commit, and so execute, different entries at the same place.",
+        text: "No two nodes ever commit, and so execute, different entries at the same index.",
     },
     Invariant {
         id: "term-monotone",
@@ -72,7 +72,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "reads-are-current",
         source: "Raft §8",
-        text: "An answer comes from no earlier place in the log than was acknowledged before the \
+        text: "An answer comes from no earlier index in the log than was acknowledged before the \
                request was sent.",
     },
     Invariant {
@@ -219,7 +219,7 @@ fn check_log_matching(cluster: &Cluster<'_, Raft>, id: NodeId, report: Report<'_
             report(
                 LOG_MATCHING,
                 phrase!(
-                    "{0} and {1} both have an entry of term {2} at place {3}, but differ at place {4}.",
+                    "{0} and {1} both have an entry of term {2} at index {3}, but differ at index {4}.",
                     id,
                     other,
                     log.term_at(index).unwrap_or(0),
@@ -293,7 +293,7 @@ fn check_committed(
         report(
             STATE_MACHINE_SAFETY,
             phrase!(
-                "At place {0} {1} commits “{2}”, where “{3}” was committed before.",
+                "At index {0} {1} commits “{2}”, where “{3}” was committed before.",
                 index,
                 id,
                 mine,
@@ -360,7 +360,7 @@ fn check_completeness(ghost: &Ghost, id: NodeId, node: Option<&Node>, report: Re
         report(
             LEADER_COMPLETENESS,
             phrase!(
-                "{0} leads term {1} without “{2}”, which was committed at place {3} in term {4}.",
+                "{0} leads term {1} without “{2}”, which was committed at index {3} in term {4}.",
                 id,
                 term,
                 committed.entry,
@@ -384,7 +384,7 @@ fn check_durable(ghost: &Ghost, cluster: &Cluster<'_, Raft>, report: Report<'_>)
             report(
                 DURABLE_COMMITTED,
                 phrase!(
-                    "“{0}” is committed at place {1}, but only {2} of {3} disks hold it.",
+                    "“{0}” is committed at index {1}, but only {2} of {3} disks hold it.",
                     last.entry,
                     index,
                     holders,
@@ -405,7 +405,7 @@ fn check_exactly_once(
         report(
             EXACTLY_ONCE,
             phrase!(
-                "{0} executes the same request at place {1} and again at place {2}.",
+                "{0} executes the same request at index {1} and again at index {2}.",
                 id,
                 first,
                 again
@@ -419,7 +419,7 @@ fn check_reads(cluster: &Cluster<'_, Raft>, id: NodeId, report: Report<'_>) {
         report(
             READS_ARE_CURRENT,
             phrase!(
-                "{0} answers client {1} from place {2} of the log, but place {3} had been \
+                "{0} answers client {1} from index {2} of the log, but index {3} had been \
                  acknowledged before the request was sent.",
                 id,
                 client,

@@ -27,7 +27,7 @@ rules! {
         protects ["durable-committed", "leader-completeness"];
     5 LOG_MATCHING_CHECK "log-matching-check" "Raft §5.3"
         "A follower takes new entries only if it has the entry just before them, of the same term."
-        without "Logs get holes and diverge: one place holds different commands."
+        without "Logs get holes and diverge: one index holds different commands."
         protects ["log-matching", "state-machine-safety"];
     6 TRUNCATE_ONLY_ON_CONFLICT "truncate-only-on-conflict" "Raft figure 2, §5.3"
         "A follower deletes entries only where one conflicts with the leader's."
