@@ -49,7 +49,56 @@ impl Background {
 
 impl Drop for Background {
     fn drop(&mut self) {
-        // An error means that it has ended already.
-        let _ = self.process.kill();
+        if matches!(self.process.try_wait(), Ok(None)) {
+            stop_tree(&mut self.process);
+        }
+    }
+}
+
+/// Stops a process and all that it started. A process group of its own would do too, but would not get Ctrl-C.
+fn stop_tree(process: &mut Child) {
+    let descendants = descendants(process.id());
+    // An error means that it has ended already, or that this system has no `kill`.
+    let _ = process.kill();
+    let _ = Command::new("kill").args(descendants).stderr(Stdio::null()).status();
+}
+
+/// The ids of the processes below one; none on a system without `ps`.
+fn descendants(root: u32) -> Vec<String> {
+    let listed = Command::new("ps").args(["-A", "-o", "pid=", "-o", "ppid="]).output();
+    let table = listed.map(|output| output.stdout).unwrap_or_default();
+    let table = String::from_utf8_lossy(&table);
+    let pairs: Vec<_> = table.lines().filter_map(|line| line.trim().split_once(' ')).collect();
+    let (mut found, mut next) = (vec![root.to_string()], 0);
+    while let Some(parent) = found.get(next).cloned() {
+        let children = pairs.iter().filter(|(_, other)| other.trim() == parent);
+        found.extend(children.map(|(child, _)| child.to_string()));
+        next += 1;
+    }
+    found.split_off(1)
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+    use std::io::{BufRead, BufReader, Read};
+
+    #[test]
+    fn a_stopped_step_leaves_no_process_behind() {
+        if Command::new("ps").output().is_err() {
+            return eprintln!("skipped: there is no ps");
+        }
+        let mut step = Command::new("sh");
+        step.args(["-c", "(sleep 20 & echo started; wait; echo survived) & wait"])
+            .stdout(Stdio::piped());
+        let mut step = step.spawn().unwrap();
+        let mut output = BufReader::new(step.stdout.take().unwrap());
+        let mut text = String::new();
+        output.read_line(&mut text).unwrap();
+        stop_tree(&mut step);
+        step.wait().unwrap();
+        // The pipe ends when its last writer does.
+        output.read_to_string(&mut text).unwrap();
+        assert_eq!(text, "started\n");
     }
 }
