@@ -1,15 +1,15 @@
 // Builds examples/ with the generators of documentation that they are for: `node xtask/examples.mjs HOME
 // PACKAGE`. They are installed into HOME first: MkDocs and Sphinx by pip, VitePress and Vite by npm, mdBook
-// by Cargo; what is there already is used again. PACKAGE is the folder of the npm package, which is checked
+// by micromamba or Cargo; what is there already is used again. PACKAGE is the folder of the npm package, which is checked
 // by those who know its pitfalls, packed, and installed into an application. HOME/examples/ holds the result.
 // Without PACKAGE the generators are only installed.
 
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { root } from "./replace.mjs";
 
-const MDBOOK = "0.5.4";
+const MDBOOK = "0.5.2";
 const isWindows = process.platform === "win32";
 const [home, packed] = process.argv.slice(2).map((path) => resolve(path));
 const sources = join(root, "examples"),
@@ -55,6 +55,7 @@ install("python", readFileSync(requirements, "utf8"), () => {
     "pip",
     "install",
     "--quiet",
+    "--no-compile",
     "--disable-pip-version-check",
     "--requirement",
     requirements,
@@ -64,25 +65,21 @@ install("npm", readFileSync(join(sources, "package-lock.json"), "utf8"), () => {
   for (const name of ["package.json", "package-lock.json"]) cpSync(join(sources, name), join(home, name));
   run("VitePress and Vite by npm", "npm", ["ci", "--no-audit", "--no-fund"]);
 });
-install("mdbook", MDBOOK, () =>
+install("mdbook", MDBOOK, () => {
+  const folder = join(home, "mdbook");
+  rmSync(folder, { recursive: true, force: true });
+  // conda-forge's build saves minutes of compiling, but nobody has to have micromamba.
+  const channel = ["--override-channels", "--channel", "conda-forge"];
+  const create = ["create", "--yes", "--prefix", folder, ...channel, `mdbook=${MDBOOK}`];
+  if (spawnSync("micromamba", create, { stdio: "ignore" }).status === 0) return console.log("mdBook by micromamba");
   run(
     "mdBook by Cargo",
     "cargo",
-    [
-      "install",
-      "mdbook",
-      "--version",
-      MDBOOK,
-      "--locked",
-      "--debug",
-      "--no-default-features",
-      "--root",
-      join(home, "mdbook"),
-    ],
+    ["install", "mdbook", "--version", MDBOOK, "--locked", "--debug", "--no-default-features", "--root", folder],
     // Nobody debugs it, and without that it is built in half the time.
     { env: { CARGO_PROFILE_DEV_DEBUG: "0", CARGO_TARGET_DIR: join(home, "mdbook-target") } },
-  ),
-);
+  );
+});
 rmSync(join(home, "mdbook-target"), { recursive: true, force: true });
 
 if (packed === undefined) process.exit(0);
