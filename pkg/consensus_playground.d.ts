@@ -2311,6 +2311,10 @@ export class Playground {
      */
     describe(branch: number, index: number): string;
     /**
+     * A scenario's text with the fields `title`, `title.zh`, `about` and `about.zh` in its header.
+     */
+    static described(text: string, fields: string): string;
+    /**
      * The diagram's records of the actions `from..to`, nine numbers each.
      */
     diagram(branch: number, from: number, to: number): Int32Array;
@@ -2326,6 +2330,10 @@ export class Playground {
      * The run as 16 hexadecimal digits.
      */
     fingerprint(): string;
+    /**
+     * The text of this scenario for another protocol, as the other run of a comparison.
+     */
+    forComparison(id: string): string;
     /**
      * The text of the same scenario for another protocol.
      */
@@ -2559,8 +2567,8 @@ export class Playground {
      */
     transcript(from: number, to: number): string[];
     /**
-     * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, or `setting.`
-     * and the id of a protocol's setting.
+     * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, `network`,
+     * `rest`, `busyWorkload`, or `setting.` and the id of a protocol's setting.
      */
     withSetup(field: string, value: string): string;
 }
@@ -2761,10 +2769,12 @@ export interface InitOutput {
     readonly playground_cursor: (a: number) => [number, number, number];
     readonly playground_cuts: (a: number) => [number, number, number];
     readonly playground_describe: (a: number, b: number, c: number) => [number, number];
+    readonly playground_described: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly playground_diagram: (a: number, b: number, c: number, d: number) => any;
     readonly playground_divergence: (a: number) => [number, number];
     readonly playground_expectations: (a: number) => [number, number, number];
     readonly playground_fingerprint: (a: number) => [number, number];
+    readonly playground_forComparison: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_forProtocol: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_formulas: (a: number) => [number, number, number];
     readonly playground_forward: (a: number) => number;

@@ -571,6 +571,44 @@ export class Playground {
         }
     }
     /**
+     * A scenario's text with the fields `title`, `title.zh`, `about` and `about.zh` in its header.
+     * @param {string} text
+     * @param {string} fields
+     * @returns {string}
+     */
+    static described(text, fields) {
+        let deferred4_0;
+        let deferred4_1;
+        try {
+            let ptr0, len0, ptr1, len1;
+            try {
+                ptr0 = passStringToWasm0(text, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+                len0 = WASM_VECTOR_LEN;
+                ptr1 = passStringToWasm0(fields, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+                len1 = WASM_VECTOR_LEN;
+            } catch (e) {
+                if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+                if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+                throw e;
+            }
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_described(ptr0, len0, ptr1, len1);
+            var ptr3 = ret[0];
+            var len3 = ret[1];
+            if (ret[3]) {
+                ptr3 = 0; len3 = 0;
+                throw takeFromExternrefTable0(ret[2]);
+            }
+            deferred4_0 = ptr3;
+            deferred4_1 = len3;
+            return getStringFromWasm0(ptr3, len3);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred4_0, deferred4_1, 1);
+        }
+    }
+    /**
      * The diagram's records of the actions `from..to`, nine numbers each.
      * @param {number} branch
      * @param {number} from
@@ -640,6 +678,37 @@ export class Playground {
         } finally {
             __wbg_call_guard();
             wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
+        }
+    }
+    /**
+     * The text of this scenario for another protocol, as the other run of a comparison.
+     * @param {string} id
+     * @returns {string}
+     */
+    forComparison(id) {
+        let deferred3_0;
+        let deferred3_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            const ptr0 = passStringToWasm0(id, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            const len0 = WASM_VECTOR_LEN;
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_forComparison(this.__wbg_ptr, ptr0, len0);
+            var ptr2 = ret[0];
+            var len2 = ret[1];
+            if (ret[3]) {
+                ptr2 = 0; len2 = 0;
+                throw takeFromExternrefTable0(ret[2]);
+            }
+            deferred3_0 = ptr2;
+            deferred3_1 = len2;
+            return getStringFromWasm0(ptr2, len2);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred3_0, deferred3_1, 1);
         }
     }
     /**
@@ -1681,8 +1750,8 @@ export class Playground {
         return v1;
     }
     /**
-     * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, or `setting.`
-     * and the id of a protocol's setting.
+     * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, `network`,
+     * `rest`, `busyWorkload`, or `setting.` and the id of a protocol's setting.
      * @param {string} field
      * @param {string} value
      * @returns {string}

@@ -113,6 +113,10 @@ fn a_history_is_checked_against_models_and_isolation_levels() {
 
     let error = check_history(&format!("{stale}{{\"client\":"), "causal").unwrap_err();
     assert_eq!((error.kind(), error.line()), (ErrorKind::History, Some(3)));
+    for nothing in ["", "\n \n", "[]", "no history"] {
+        let verdict = check_history(nothing, "linearizable");
+        assert!(verdict.is_err(), "{nothing:?}: {verdict:?}");
+    }
     let error = check_history(stale, "luck").unwrap_err().to_string();
     assert!(
         error.contains("“luck”; expected one of: linearizable, ") && error.contains("read-atomic")

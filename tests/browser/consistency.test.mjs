@@ -285,7 +285,7 @@ test("a dropped history is judged and drawn, and the run stays", async () => {
   await page.close();
 });
 
-test("a circle of transactions is drawn with its reasons, in the reader's language", async () => {
+test("a cycle of transactions is drawn with its reasons, in the reader's language", async () => {
   const skew = readFileSync("tests/history_files/write-skew.edn", "utf8");
   for (const [language, why, kind, excludes] of [
     ["en", "client 0 read x before client 1 wrote it", "anti-dependency", /^G2-item \(write skew\) excludes update-/],
@@ -294,14 +294,14 @@ test("a circle of transactions is drawn with its reasons, in the reader's langua
     const { page, calm } = await open(browser, server.address, `?scenario=quorum/stale-read&lang=${language}`);
     await drop(page, "skew.edn", skew);
     const panel = panelOf(page);
-    await panel.locator(".circle").waitFor();
+    await panel.locator(".cycle").waitFor();
     await settled(page);
-    const transactions = panel.locator(".circle li button");
+    const transactions = panel.locator(".cycle li button");
     assert.match(await transactions.nth(0).innerText(), /^0: read x → \[\]; append y 1/);
     assert.equal(await transactions.count(), 2);
     assert.ok((await panel.locator(".verdict").innerText()).includes(why));
-    assert.equal(await panel.locator(".circle li p").innerText(), `${why} ${kind}`);
-    assert.match(await panel.locator(".circle .back").innerText(), new RegExp(kind));
+    assert.equal(await panel.locator(".cycle li p").innerText(), `${why} ${kind}`);
+    assert.match(await panel.locator(".cycle .back").innerText(), new RegExp(kind));
     assert.match(await panel.locator("[data-key=excludes]").innerText(), excludes);
     // The picture comes from the worker after the verdict.
     await panel.locator('.operation.culprit[data-said*="read y"]').waitFor();
@@ -336,7 +336,7 @@ test("a test is judged by its own rule with its options, and transactions by any
   await panel.getByLabel("checked against").selectOption("read-atomic");
   await panel.locator(".verdict.holds").waitFor();
   await panel.getByLabel("checked against").selectOption("repeatable-read");
-  await panel.locator(".circle").waitFor();
+  await panel.locator(".cycle").waitFor();
   calm();
   await page.close();
 });

@@ -61,7 +61,7 @@ test("a rule is switched off, the run that breaks it is found, played, and linke
   await rule.getByRole("switch").click();
   // The way to what breaks stands beside it, and the rule is chosen where it leads.
   await rule.getByRole("button", { name: "Find a counterexample without it" }).click();
-  const hunts = panel(page).locator(".explore-hunts");
+  const hunts = panel(page).locator(".explore-counterexamples");
   assert.equal(await hunts.getByLabel("Without").inputValue(), "vote-once-per-term");
   assert.match(
     await hunts.innerText(),
@@ -101,7 +101,7 @@ test("a rule is switched off, the run that breaks it is found, played, and linke
 
 test("figure 8 of Raft, with all that it takes, is found by one button", async (context) => {
   const { page, calm } = await exploring("protocol raft\nnodes 5\n");
-  const hunts = panel(page).locator(".explore-hunts");
+  const hunts = panel(page).locator(".explore-counterexamples");
   await hunts.getByLabel("Without").selectOption("commit-only-own-term");
   assert.match(
     await hunts.innerText(),
@@ -132,7 +132,10 @@ test("figure 8 of Raft, with all that it takes, is found by one button", async (
 test("the work that a found run takes the place of is kept, and one click away", async () => {
   const { page, calm } = await exploring("protocol raft\nnodes 5\ntitle Mine\n");
   await act(page, { type: "crash", node: 1 });
-  await panel(page).locator(".explore-hunts").getByRole("button", { name: "Find this run and play it" }).click();
+  await panel(page)
+    .locator(".explore-counterexamples")
+    .getByRole("button", { name: "Find this run and play it" })
+    .click();
   await result(page, /^Found/);
   await page.getByRole("button", { name: "Back to my last run" }).click();
   await titled(page, "Mine");
@@ -145,7 +148,7 @@ test("the work that a found run takes the place of is kept, and one click away",
 
 test("of a rule that no invariant protects it is told, in the page's language, what is reached without it, and the run is found", async () => {
   const { page, calm } = await exploring("protocol quorum\n", { query: "?lang=zh", tab: "探索" });
-  const hunts = panel(page).locator(".explore-hunts");
+  const hunts = panel(page).locator(".explore-counterexamples");
   await hunts.getByLabel("关闭").selectOption("read-repair");
   assert.match(
     await hunts.innerText(),
@@ -328,7 +331,7 @@ test("a found run can be had with all that changes in it, and what was counted s
     timeout: 60_000,
   });
   assert.equal(await runTitle(reader.page).textContent(), "A run that violates “durable committed”");
-  assert.match(await reasonShown(reader.page), /^“T1 blank” is committed at place 1, but only 1 of 3 disks hold it\./);
+  assert.match(await reasonShown(reader.page), /^“T1 blank” is committed at index 1, but only 1 of 3 disks hold it\./);
   reader.calm();
   await reader.page.close();
   const counted = await panel(page).locator(".explore-facts").innerText();

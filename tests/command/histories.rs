@@ -140,15 +140,15 @@ fn the_page_of_a_verdict_draws_the_circle_of_transactions() {
     let (file, html) = (page.path("skew.edn"), page.path("skew.html"));
     ends(1, &["history", &file, "--guarantee", "serializable", "--html", &html], None);
     let html = std::fs::read_to_string(html).unwrap();
-    let circle = html.split("<div class=\"circle\">").nth(1).unwrap().split("</div>\n").next();
-    let circle = circle.unwrap();
-    assert_eq!(circle.matches("<li>").count(), 2, "{circle}");
+    let cycle = html.split("<div class=\"cycle\">").nth(1).unwrap().split("</div>\n").next();
+    let cycle = cycle.unwrap();
+    assert_eq!(cycle.matches("<li>").count(), 2, "{cycle}");
     for part in [
         "<b>client 1</b> <code>read y → []; append x 1</code> <small>line 2</small>",
         "<p>client 0 read x before client 1 wrote it <small>anti-dependency</small></p>",
         "<p class=\"back\">client 1 read y before client 0 wrote it",
     ] {
-        assert!(circle.contains(part), "{part}: {circle}");
+        assert!(cycle.contains(part), "{part}: {cycle}");
     }
     assert!(html.contains("G2-item (write skew) excludes "), "{html}");
 }

@@ -228,7 +228,7 @@ test("a recording plays on the same clock, and the diagram reads its messages, f
   const { OwnRun } = await import("../../www/pages/programs/run.js");
   const { Recording } = await import("../../www/pages/programs/recording.js");
   const { diagramSource } = await import("../../www/pages/programs/diagram-source.js");
-  const { A, B, CODE, Code, ROW, SENT } = await import("../../www/diagram/rows.js");
+  const { A, B, CODE, Code, ROW, SENT } = await import("../../www/core/action-rows.js");
   const recording = new Recording();
   const events = [
     { trace: 1, nodes: ["n0", "n1"], clients: 1 },

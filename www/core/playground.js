@@ -3,6 +3,7 @@
 
 import { Playground as Core, lastPanic, panicOnPurpose } from "../../pkg/consensus_playground.js";
 import { callCore, fetchMore, templateOf } from "./engine.js";
+import { fieldsOf } from "./fields.js";
 
 export class Playground {
   /** Null on an English page. @type {import("../i18n/messages.js").Translator | null} */
@@ -17,6 +18,9 @@ export class Playground {
   static fromText = (/** @type {string} */ text) => new Playground(callCore(() => Core.fromText(text)));
   static fromLink = (/** @type {string} */ link) => new Playground(callCore(() => Core.fromLink(link)));
   static qrModules = (/** @type {string} */ text) => callCore(() => Core.qrModules(text));
+
+  /** A scenario's text with a title and a summary. @param {string} text @param {object} words */
+  static described = (text, words) => callCore(() => Core.described(text, fieldsOf(words)));
 
   /** Undefined if the query names no protocol. @param {string} query */
   static fromQuery(query) {
@@ -89,8 +93,8 @@ export class Playground {
   setNote = this.#method("setNote");
   setup = this.#method("setup");
   withSetup = this.#method("withSetup");
-  changed = this.#method("changed");
   newRun = this.#method("newRun");
+  forComparison = this.#method("forComparison");
   forProtocol = this.#method("forProtocol");
   program = this.#method("program");
   lies = this.#method("lies");

@@ -22,7 +22,7 @@ import { EDGE, ZOOM_MAX, momentAt, stepWidth, windowOf, xOf, zoomAround } from "
  * @typedef {object} DiagramSource the run that a diagram draws
  * @property {Pick<import("../stage/stage.js").StageSource, "frame" | "sheet" | "selection" | "byHand"> & {hasSource?: boolean}} run its present step
  * @property {() => Pick<Playground, "diagram" | "statuses" | "operations" | "notes" | "branches" | "describe">} records
- *   its actions; rows.js has their format
+ *   its actions; core/action-rows.js has their format
  * @property {() => number} nowMs the time of the playhead
  * @property {(line: import("./scene.js").Line) => import("../core/types.js").MessageLabel | null | undefined} label
  *   of a message; undefined while it is not known

@@ -1,7 +1,7 @@
 // The contents of the window, as a list of plain shapes with the action each belongs to.
 // Drawing and hit-testing both read it.
 
-import { A, B, CODE, Code, MESSAGE, SENT, VIOLATED } from "./rows.js";
+import { A, B, CODE, Code, MESSAGE, SENT, VIOLATED } from "../core/action-rows.js";
 import { clientY, endpointY, laneY } from "./layout.js";
 import { xOf } from "./time-scale.js";
 import { CLIENT_BASE, MESSAGE as FLYING, MESSAGE_STRIDE } from "../core/types.js";

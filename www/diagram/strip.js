@@ -4,7 +4,8 @@
 import { fill, h, icon } from "../lib/dom.js";
 import { colourOfPeriod, readColours } from "../lib/theme.js";
 import { CLIENT_BASE } from "../core/types.js";
-import { A, B, CODE, Code, Rows, SENT } from "./rows.js";
+import { A, B, CODE, Code, SENT } from "../core/action-rows.js";
+import { Rows } from "./rows.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {{open(show: (module: typeof import("./run-source.js")) => void): void}} DiagramLoader */
@@ -66,11 +67,11 @@ class Strip {
     this.rows = new Rows(app.run.playground);
     this.colours = readColours();
     this.canvas = h("canvas", { "aria-hidden": "true" });
-    this.ways = h("div", { class: "strip-ways", role: "group" });
+    this.branches = h("div", { class: "strip-branches", role: "group" });
     this.slider = h("div", { class: "strip-slider", role: "slider", tabindex: "0", "aria-valuemin": "0" }, this.canvas);
     this.button = h("button", { type: "button", class: "plain strip-open", "aria-expanded": "false" });
     this.button.addEventListener("click", () => this.toggle());
-    this.strip = h("div", { class: "strip" }, this.slider, this.ways);
+    this.strip = h("div", { class: "strip" }, this.slider, this.branches);
     fill(host, this.strip, this.button);
     new ResizeObserver(() => this.ask()).observe(this.slider);
     this.#listen();
@@ -162,7 +163,7 @@ class Strip {
       const room = Math.max(1, box.width - 2 * PAD);
       const at = ((event.clientX - box.left - PAD) / room) * this.#extent;
       const { branch, index } = app.run.frame.cursor;
-      const broken = isPress ? this.#brokenNear(at, (NEAR_PX / room) * this.#extent) : undefined;
+      const broken = isPress ? this.#violationNear(at, (NEAR_PX / room) * this.#extent) : undefined;
       const wanted = broken ?? Math.max(0, Math.min(this.#length(), Math.round(at)));
       if (wanted !== index) app.playback.seek(branch, wanted);
     };
@@ -195,7 +196,7 @@ class Strip {
       if (step) app.playback.step(/** @type {1 | -1} */ (step));
       else app.playback.seek(branch, Math.min(this.#length(), to ?? 0));
     });
-    this.ways.addEventListener("click", (event) => {
+    this.branches.addEventListener("click", (event) => {
       const button = /** @type {HTMLElement} */ (event.target).closest("button");
       if (button) app.playback.seek(Number(button.dataset.branch), app.run.frame.cursor.index);
     });
@@ -206,12 +207,12 @@ class Strip {
     return Math.min(this.app.run.frame.cursor.length, this.app.lesson.revealedUntil);
   }
 
-  /** The moment at which a promise broke, if one is as near. @param {number} at @param {number} reach */
-  #brokenNear(at, reach) {
+  /** The step of a violation within a distance. @param {number} at @param {number} distance */
+  #violationNear(at, distance) {
     const { violations } = this.rows.eventful(this.app.run.frame.cursor.branch, this.#length());
     return violations
       .map((action) => action + 1)
-      .filter((moment) => Math.abs(moment - at) <= reach)
+      .filter((moment) => Math.abs(moment - at) <= distance)
       .sort((one, other) => Math.abs(one - at) - Math.abs(other - at))[0];
   }
 
@@ -391,9 +392,9 @@ class Strip {
     const others = all.filter(({ id }) => id !== present).slice(-BRANCHES_NAMED);
     const mine = all.find(({ id }) => id === present);
     const taken = { until: 0 };
-    this.ways.setAttribute("aria-label", app.t("timeline.branches"));
+    this.branches.setAttribute("aria-label", app.t("timeline.branches"));
     fill(
-      this.ways,
+      this.branches,
       others
         .map((branch) => ({ id: branch.id, at: branch.parent === present || !mine?.at ? branch.at : mine.at }))
         .sort((one, other) => one.at - other.at)

@@ -23,13 +23,13 @@ export default {
   "compare.problemHint": "Choose another protocol here, or a ready comparison above.",
   "compare.withoutSteps": "Compare the cluster without its steps",
   "compare.addWorkload": "Let clients send requests",
-  "compare.settingsUsual": "usual settings",
+  "compare.settingsUsual": "default settings",
   "compare.settingsDiffer": "{count|setting|settings} changed",
   "compare.rulesOff": "{count|rule|rules} off",
 
-  "compare.figure.messages": "messages per answer",
+  "compare.figure.messages": "messages per operation",
   "compare.figure.messagesHint": "All messages sent, those of clients included, divided by the operations answered.",
-  "compare.figure.trips": "round trips per answer",
+  "compare.figure.trips": "round trips per operation",
   "compare.figure.tripsHint": "Half the length of the message chain from a call to its answer, on average.",
   "compare.figure.latency": "mean latency",
   "compare.figure.latencyHint": "From call to answer, the mean over all operations answered.",
@@ -42,7 +42,7 @@ export default {
   "compare.unit.ms": "ms",
   "compare.of": "of {count}",
   "compare.figuresSentence":
-    "{name}: {answered} of {called} operations answered, {messages} messages and {trips} round trips per answer, {latency} ms on average; {stale} of {reads} reads stale.",
+    "{name}: {answered} of {called} operations answered, {messages} messages and {trips} round trips per operation, {latency} ms on average; {stale} of {reads} reads stale.",
 
   "compare.start": "Both to the start (Home)",
   "compare.crash": "Crash…",
@@ -65,7 +65,7 @@ export default {
   "compare.field.seed": "seed",
   "compare.field.network": "network",
   "compare.field.workload": "workload",
-  "compare.field.pace": "a client rests (ms)",
+  "compare.field.pace": "think time (ms)",
 
   "compare.cap": "What a partition costs",
   "compare.capIntro":

@@ -44,7 +44,7 @@ export default {
 
   "card.label": "A violated invariant",
   "card.broken": "Invariant violated: {why}",
-  "card.promised": "What must always hold",
+  "card.invariant": "What must always hold",
   "card.happened": "What happened",
   "card.told": "Client {name} sent “{text}” and got the answer “{outcome}”.",
   "card.ruleOff": "The rule that was switched off",

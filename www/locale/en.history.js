@@ -71,7 +71,7 @@ export default {
   "consistency.state.open": "not known yet",
   "consistency.jump": "Go to the first violation",
   "consistency.culprits": "These cannot be ordered:",
-  "consistency.circle": "Each of these transactions comes after the one above, and the first after the last:",
+  "consistency.cycle": "Each of these transactions comes after the one above, and the first after the last:",
   "consistency.excludes": "{name} excludes {list}.",
   "consistency.alsoCalled": "{name} ({also})",
   "consistency.more": "… {count} more",

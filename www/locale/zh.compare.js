@@ -26,7 +26,7 @@ export default {
   "compare.settingsDiffer": "改动了 {count} 项设置",
   "compare.rulesOff": "关闭了 {count} 条规则",
 
-  "compare.figure.messages": "每个答复的消息数",
+  "compare.figure.messages": "每个操作的消息数",
   "compare.figure.messagesHint": "发出的全部消息（包括客户端的）除以得到答复的操作数。",
   "compare.figure.trips": "每个答复的往返次数",
   "compare.figure.tripsHint": "从发出请求到收到答复，前后相继的消息数的一半；取平均值。",
@@ -63,7 +63,7 @@ export default {
   "compare.field.seed": "种子",
   "compare.field.network": "网络",
   "compare.field.workload": "负载",
-  "compare.field.pace": "客户端间歇（毫秒）",
+  "compare.field.pace": "思考时间（毫秒）",
 
   "compare.cap": "网络分区的代价",
   "compare.capIntro":

@@ -45,7 +45,7 @@ export default {
 
   "card.label": "被违反的不变式",
   "card.broken": "不变式被违反：{why}",
-  "card.promised": "必须始终成立的条件",
+  "card.invariant": "必须始终成立的条件",
   "card.happened": "发生了什么",
   "card.told": "客户端 {name} 请求“{text}”，得到答复“{outcome}”。",
   "card.ruleOff": "被关闭的规则",

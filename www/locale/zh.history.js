@@ -70,7 +70,7 @@ export default {
   "consistency.state.open": "尚无结论",
   "consistency.jump": "跳到最先违反的一步",
   "consistency.culprits": "这些操作无法排成一个顺序：",
-  "consistency.circle": "这些事务每一个都在上面那个之后，而第一个又在最后一个之后：",
+  "consistency.cycle": "这些事务每一个都在上面那个之后，而第一个又在最后一个之后：",
   "consistency.excludes": "{name} 排除了：{list}。",
   "consistency.alsoCalled": "{name}（{also}）",
   "consistency.more": "…还有 {count} 个",

@@ -1,6 +1,7 @@
 // Playback of one run: by time, or a beat for each action in a manual run; with time to read each note, and with
 // stepping and seeking.
 
+import { CODE, Code, MESSAGE } from "../core/action-rows.js";
 import { isCoreError } from "../core/errors.js";
 import { prefersReducedMotion } from "../lib/theme.js";
 import { Playback, RATE, ease } from "./playback.js";
@@ -19,10 +20,6 @@ const READING_PACE = 0.15;
 
 /** No note has this index. */
 const NOT_READ = -2;
-
-const DELIVER = 1;
-const CODE = 1;
-const MESSAGE_ID = 5;
 
 /** @extends {Playback<import("./run-page.js").RunPage>} */
 export class RunPlayback extends Playback {
@@ -238,7 +235,7 @@ export class RunPlayback extends Playback {
     const { frame, playground } = this.page.run;
     const { branch, index } = frame.cursor;
     const row = playground.diagram(branch, index, index + 1);
-    const message = row.length > MESSAGE_ID && row[CODE] === DELIVER ? row[MESSAGE_ID] : null;
+    const message = row[CODE] === Code.DELIVER ? row[MESSAGE] : null;
     this.beat = { message, progress: 0 };
     // A fault needs no flight before it: it begins its beat nearly at once.
     this.#beatMs = message === null ? BEAT_MS * FLIGHT * 0.6 : 0;

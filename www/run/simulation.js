@@ -1,11 +1,10 @@
 // A run in the core, with the page's copy of its present frame. Everything that draws reads only this copy.
 
+import { CODE, Code, MESSAGE, ROW } from "../core/action-rows.js";
 import { frameOf } from "../core/frame.js";
+import { plain } from "../core/names.js";
 
 /** @typedef {import("../core/types.js").Playground} Playground */
-
-const DROP = 2;
-const ROW = 9;
 
 /** @template {import("./page.js").Page} [P=import("./page.js").Page] */
 export class Simulation {
@@ -48,14 +47,13 @@ export class Simulation {
     const rows = from < index ? this.playground.diagram(branch, from, index) : [];
     /** @type {Set<number>} */
     const dropped = new Set();
-    for (let at = 0; at < rows.length; at += ROW) if (rows[at + 1] === DROP) dropped.add(rows[at + 5]);
+    for (let at = 0; at < rows.length; at += ROW) if (rows[at + CODE] === Code.DROP) dropped.add(rows[at + MESSAGE]);
     return dropped;
   }
 
-  /** The names of the protocol's ids; in English they are words with hyphens. @param {string[]} ids */
+  /** The names of the protocol's ids, as a list. @param {string[]} ids */
   named(ids) {
-    const { names } = this.sheet;
-    return ids.map((id) => (names ? (names[id] ?? id) : id.replaceAll("-", " "))).join(this.page.t("page.and"));
+    return ids.map((id) => plain(id, this.sheet)).join(this.page.t("page.and"));
   }
 
   /** Keeps the present playground alive when another replaces it. */

@@ -4,7 +4,7 @@
 //! effect; what could not be ordered in red. Nothing in it comes from elsewhere, and whatever the
 //! file says is escaped.
 
-mod circle;
+mod cycle;
 
 use std::fmt::Write;
 
@@ -91,7 +91,7 @@ fn section(html: &mut String, judged: &Judged<'_>, has_title: bool) {
         );
     }
     if let Some(anomaly) = &judged.anomaly {
-        circle::draw(html, anomaly, line);
+        cycle::draw(html, anomaly, line);
     }
     let (orders, culprits): (&[Order], &[u32]) = match verdict {
         Verdict::Holds(orders) => (orders, &[]),

@@ -18,8 +18,8 @@ const DEPARTURE: [&str; 2] =
 pub(super) struct Annotations {
     /// Replaces the scenario's title.
     pub(super) title: Option<Words>,
-    /// Replaces the scenario's notes; sorted by index. A deleted note stays without words, so that it is on
-    /// the same branches again when the deletion is undone.
+    /// Replaces the scenario's notes; sorted by index. A deleted note stays without words and hides the
+    /// earlier ones of its step, so that undoing the deletion restores them all, on the same branches.
     notes: Option<Vec<(BranchId, Note)>>,
     /// The moment after each action by which a person changed the run, oldest first.
     interventions: Vec<Moment>,
@@ -32,24 +32,24 @@ impl Session {
         Ok(())
     }
 
-    /// Replaces what a branch shows as its note at a moment. Two empty texts delete it.
+    /// Replaces what a branch shows as its note at a moment, which is the last of several. Two empty texts
+    /// delete it.
     pub(crate) fn set_note(&mut self, at: Moment, en: &str, zh: &str) -> Result<(), SessionError> {
         let note = Note { index: at.index, words: words([en, zh])? };
         let timeline = &self.timeline;
-        let mut branch = BranchId(at.branch.0.min(timeline.branches().len() as u32 - 1));
+        let branch = BranchId(at.branch.0.min(timeline.branches().len() as u32 - 1));
         let notes = self.annotations.notes.get_or_insert_with(|| {
             timeline.notes(BranchId(0)).into_iter().map(|note| (BranchId(0), note)).collect()
         });
-        let shown_on = branch;
-        notes.retain(|(owner, old)| {
-            let moment = Moment { branch: *owner, index: old.index };
-            let is_replaced = old.index == at.index && timeline.passes(shown_on, moment);
-            if is_replaced {
-                branch = *owner;
-            }
-            !is_replaced
-        });
-        notes.insert(notes.partition_point(|(_, old)| old.index <= at.index), (branch, note));
+        let is_shown = |(owner, old): &(BranchId, Note)| {
+            old.index == at.index
+                && timeline.passes(branch, Moment { branch: *owner, index: old.index })
+        };
+        match notes.iter().rposition(is_shown) {
+            Some(shown) => notes[shown].1 = note,
+            None => notes
+                .insert(notes.partition_point(|(_, old)| old.index <= at.index), (branch, note)),
+        }
         Ok(())
     }
 
@@ -62,10 +62,14 @@ impl Session {
     /// The notes along a branch.
     pub(super) fn notes_of(&self, branch: BranchId) -> Vec<Note> {
         let Some(notes) = &self.annotations.notes else { return self.timeline.notes(branch) };
-        let mut shown = Vec::new();
+        let mut shown: Vec<Note> = Vec::new();
         for (owner, note) in notes {
-            let moment = Moment { branch: *owner, index: note.index };
-            if !note.words.is_empty() && self.timeline.passes(branch, moment) {
+            if !self.timeline.passes(branch, Moment { branch: *owner, index: note.index }) {
+                continue;
+            }
+            if note.words.is_empty() {
+                shown.retain(|earlier| earlier.index != note.index);
+            } else {
                 shown.push(note.clone());
             }
         }
@@ -105,7 +109,7 @@ fn add_departure(notes: &mut Vec<Note>, index: u64) -> bool {
 }
 
 /// The texts that are not blank, each made to fit on one line of a scenario.
-fn words(texts: [&str; 2]) -> Result<Words, SessionError> {
+pub(super) fn words(texts: [&str; 2]) -> Result<Words, SessionError> {
     let mut words = Words::new();
     for (language, text) in Language::ALL.into_iter().zip(texts) {
         let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -191,6 +195,20 @@ mod tests {
         session.timeline.seek(BranchId(0), 0);
         let texts: Vec<String> = notes(&session).into_iter().map(|(_, text)| text).collect();
         assert_eq!(texts, ["Everywhere", "Second"]);
+    }
+
+    #[test]
+    fn an_edit_of_one_of_several_notes_at_a_step_can_be_undone() {
+        let text = "protocol raft\n\nnote First\nnote Second\nrun 100\n";
+        let mut session = Session::from_text(text).unwrap();
+        let before = notes(&session);
+        assert_eq!(before, [(0, "First".to_owned()), (0, "Second".to_owned())]);
+        session.set_note(at(0, 0), "Edited", "").unwrap();
+        assert_eq!(notes(&session), [(0, "First".to_owned()), (0, "Edited".to_owned())]);
+        session.set_note(at(0, 0), "", "").unwrap();
+        assert_eq!(notes(&session), []);
+        session.set_note(at(0, 0), "Second", "").unwrap();
+        assert_eq!(notes(&session), before);
     }
 
     #[test]

@@ -6,7 +6,7 @@ use crate::experiments::partition_cost::{Tradeoff, tradeoff};
 use crate::history::{Staleness, staleness};
 use crate::model::view::{Formula, Meter};
 use crate::protocols;
-use crate::scenario::{text, transfer};
+use crate::scenario::{Scenario, text, transfer};
 use crate::timeline::Timeline;
 use stdx::worded;
 
@@ -87,13 +87,26 @@ impl Session {
     /// # Errors
     /// There is no such protocol, or something cannot be carried over.
     pub fn for_protocol(&self, id: &str) -> Result<String, SessionError> {
+        Ok(text::print(&self.transferred(id)?))
+    }
+
+    /// The text of the other run of a comparison. It lacks the time that passes at the end: that passes by
+    /// itself, and a step for it would be an action that this run does not have.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn for_comparison(&self, id: &str) -> Result<String, SessionError> {
+        use crate::scenario::Step;
+        let mut scenario = self.transferred(id)?;
+        while scenario.steps.pop_if(|step| matches!(step, Step::At(_) | Step::Run(_))).is_some() {}
+        Ok(text::print(&scenario))
+    }
+
+    fn transferred(&self, id: &str) -> Result<Scenario, SessionError> {
         let (place, _) = protocols::find(id)
             .ok_or_else(|| SessionError::text(worded!("there is no protocol “{0}”", id)))?;
         let mut old = self.timeline.by_the_clock();
         // The moment of the other run is set by its player.
         old.open_at = 0;
-        let scenario = transfer(&old, place).map_err(SessionError::text)?;
-        Ok(text::print(&scenario))
+        transfer(&old, place).map_err(SessionError::text)
     }
 }
 
@@ -109,6 +122,14 @@ mod tests {
         let text = raft.for_protocol("abd").unwrap();
         assert!(text.contains(&format!("at {split}\npartition n1\nat ")), "{text}");
         assert!(!text.contains("step"), "{text}");
+    }
+
+    #[test]
+    fn the_other_run_of_a_comparison_ends_at_the_last_fault() {
+        let raft =
+            Session::from_text("protocol raft\n\nat 90\ncrash n1\nrun 50\nat 300\n").unwrap();
+        assert!(raft.for_comparison("abd").unwrap().ends_with("\nat 90\ncrash n1\n"));
+        assert!(raft.for_protocol("abd").unwrap().ends_with("\nat 300\n"));
     }
 
     #[test]

@@ -13,7 +13,7 @@ mod error;
 mod json;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod leaders;
-mod promises;
+mod prevention;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod setup;
 mod stage;
@@ -22,7 +22,7 @@ mod writing;
 
 pub use action::ActionRequest;
 pub use error::SessionError;
-pub use promises::{MissedView, PreventionView};
+pub use prevention::{MissedView, PreventionView};
 pub use views::*;
 pub use writing::{ProtocolText, TextProblem, protocol_text, shipped_text};
 

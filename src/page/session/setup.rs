@@ -4,10 +4,14 @@
 
 use serde::Serialize;
 
+use super::annotations::words;
 use super::{Session, SessionError};
 use crate::page::fields::Fields;
 use crate::scenario::{Language, Pace};
 use crate::world::workload::{REST_MS, WORKLOADS};
+
+/// The rests of a workload that a comparison adds: short, so that both sides are busy.
+const BUSY_REST_MS: &str = "60..180";
 
 /// The network and the workload of a run, each value as its field shows it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -67,6 +71,18 @@ fn move_end(low: &mut String, high: &mut String, is_low: bool, value: &str) {
     *moved = value.to_owned();
 }
 
+/// A scenario's text with more header lines: the fields `title` and `about`, and both with `.zh`.
+pub(crate) fn described(text: &str, form: Fields<'_>) -> Result<String, SessionError> {
+    let (protocol, rest) = text.split_once('\n').unwrap_or((text, ""));
+    let mut lines = format!("{protocol}\n");
+    for (keyword, chinese) in [("title", "title.zh"), ("about", "about.zh")] {
+        for (language, line) in &words([form.get(keyword), form.get(chinese)])? {
+            lines += &format!("{keyword}{} {line}\n", language.suffix());
+        }
+    }
+    Ok(lines + rest)
+}
+
 impl Session {
     /// The network and the workload.
     pub(crate) fn setup(&self) -> Setup {
@@ -89,8 +105,9 @@ impl Session {
         }
     }
 
-    /// The scenario's text with one field changed: one of [`Setup`], `nodes`, `clients`, `seed`, or
-    /// `setting.` and the id of a protocol's setting.
+    /// The scenario's text with one field changed: one of [`Setup`], `nodes`, `clients`, `seed`, `network`,
+    /// `rest` (both ends), `busyWorkload` (a workload that starts with short rests), or `setting.` and the id
+    /// of a protocol's setting.
     ///
     /// # Errors
     /// As [`Session::changed`].
@@ -106,10 +123,14 @@ impl Session {
             "loss" => setup.loss = value.to_owned(),
             "duplicate" => setup.duplicate = value.to_owned(),
             "ordered" => setup.ordered = value == "true",
-            "workload" => setup.workload = value.to_owned(),
+            "busyWorkload" if setup.workload.is_empty() && !value.is_empty() => {
+                return self.changed(&format!("workload {value} every {BUSY_REST_MS}"));
+            }
+            "workload" | "busyWorkload" => setup.workload = value.to_owned(),
+            "rest" => return self.changed(&format!("workload {} every {value}", setup.workload)),
             _ => return self.changed(&format!("{} {value}", field.replace("setting.", "set "))),
         }
-        let is_workload = matches!(field, "workload" | "restLow" | "restHigh");
+        let is_workload = matches!(field, "workload" | "busyWorkload" | "restLow" | "restHigh");
         self.changed(&if is_workload { setup.workload_line() } else { setup.network_line() })
     }
 
@@ -136,6 +157,8 @@ impl Session {
         if !workload.is_empty() {
             lines.push(Setup { workload, ..self.setup() }.workload_line());
         }
+        let busy = form.all("busyWorkload");
+        lines.extend(busy.iter().map(|id| format!("workload {id} every {BUSY_REST_MS}")));
         lines.extend(form.pairs("settings").map(|(id, value)| format!("set {id} {value}")));
         let off = form.all("rulesOff");
         if !off.is_empty() {
@@ -168,6 +191,9 @@ mod tests {
             ("restHigh", "90", "workload queue every 50..90"),
             ("restLow", "80", "workload queue every 80..80"),
             ("workload", "database", "workload database every 50..70"),
+            ("busyWorkload", "database", "workload database every 50..70"),
+            ("rest", "10..20", "workload queue every 10..20"),
+            ("network", "delay 1..2", "network delay 1..2"),
             ("nodes", "3", "nodes 3"),
             ("setting.reads", "lease", "set reads lease"),
         ] {
@@ -176,6 +202,22 @@ mod tests {
         }
         assert!(!session.with_setup("workload", "").unwrap().contains("workload"));
         assert!(!session.with_setup("loss", "").unwrap().contains("network"));
+    }
+
+    #[test]
+    fn a_busy_workload_starts_with_short_rests() {
+        let session = Session::from_text("protocol raft\n").unwrap();
+        let expected = "protocol raft\nworkload queue every 60..180\n";
+        assert_eq!(session.with_setup("busyWorkload", "queue").unwrap(), expected);
+        assert_eq!(session.new_run(Fields("protocol=raft\0busyWorkload=queue")), expected);
+    }
+
+    #[test]
+    fn a_description_stays_on_its_own_lines_of_the_header() {
+        let form = Fields("title=Two\ncrash n1\0title.zh=两行\0about.zh=关于");
+        let expected = "protocol raft\ntitle Two crash n1\ntitle.zh 两行\nabout.zh 关于\nnodes 3\n";
+        assert_eq!(described("protocol raft\nnodes 3\n", form).unwrap(), expected);
+        assert_eq!(described("protocol raft", Fields("")).unwrap(), "protocol raft\n");
     }
 
     #[test]

@@ -4,6 +4,7 @@ use wasm_bindgen::prelude::*;
 
 use super::{Playground, plain, thrown};
 use crate::page::fields::Fields;
+use crate::page::session::setup::described;
 use crate::timeline::{BranchId, Moment};
 
 fn moment(branch: u32, index: u32) -> Moment {
@@ -40,8 +41,8 @@ impl Playground {
         plain(&self.session.setup())
     }
 
-    /// The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, or `setting.`
-    /// and the id of a protocol's setting.
+    /// The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, `network`,
+    /// `rest`, `busyWorkload`, or `setting.` and the id of a protocol's setting.
     #[wasm_bindgen(js_name = withSetup)]
     pub fn with_setup(&self, field: &str, value: &str) -> Result<String, JsValue> {
         self.session.with_setup(field, value).map_err(thrown)
@@ -51,6 +52,17 @@ impl Playground {
     #[wasm_bindgen(js_name = newRun)]
     pub fn new_run(&self, fields: &str) -> String {
         self.session.new_run(Fields(fields))
+    }
+
+    /// The text of this scenario for another protocol, as the other run of a comparison.
+    #[wasm_bindgen(js_name = forComparison)]
+    pub fn for_comparison(&self, id: &str) -> Result<String, JsValue> {
+        self.session.for_comparison(id).map_err(thrown)
+    }
+
+    /// A scenario's text with the fields `title`, `title.zh`, `about` and `about.zh` in its header.
+    pub fn described(text: &str, fields: &str) -> Result<String, JsValue> {
+        described(text, Fields(fields)).map_err(thrown)
     }
 
     /// The English notes of the Mermaid diagram, for a caller that translates them.

@@ -115,7 +115,7 @@ export function createStrip(host, app, guide, showList, following) {
       <div class="lesson-bar">
         <a class="lesson-title" href="?lesson=${item.id}" title=${app.t("course.link")}>${app.words(item.title)}</a>
         <span class="num">${position}</span>
-        <div class="lesson-ways">${controls(item)}</div>
+        <div class="lesson-actions">${controls(item)}</div>
         <div class="lesson-end">
           ${control("list", "plain square", icon("steps"), () => showList(find("list")), { label: app.t("course.list") })}
           ${control("close", "plain square", icon("cross"), () => guide.close(), { label: app.t("course.close") })}

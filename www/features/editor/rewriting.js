@@ -1,6 +1,7 @@
 // The run that is shown, with another text for its protocol. It is always made from the run as it was before the text
 // was touched: a word that is half written may make most of it impossible, and the next letter brings it back.
 
+import { MESSAGE, ROW } from "../../core/action-rows.js";
 import { callCore, callCoreAsync, fetchMore, fetchProtocol } from "../../core/engine.js";
 import { keepDraft } from "./drafts.js";
 
@@ -9,9 +10,6 @@ import { keepDraft } from "./drafts.js";
 
 /** After this pause the rest of the page learns of the change, which is too slow for each keystroke. */
 const REST_MS = 600;
-/** Numbers of an action in the diagram that say what it is, and how many it has. */
-const IDENTITY = 5,
-  ROW = 9;
 
 export class Rewriting {
   /** The run before its text was touched, which nobody sees. @type {Playground | null} */
@@ -121,7 +119,8 @@ export class Rewriting {
 function turnOf(one, other) {
   const [before, after] = [one, other].map((run) => run.diagram(0, 0, run.cursor().length));
   let at = 0;
-  while (at < before.length && (at % ROW >= IDENTITY || before[at] === after[at])) at++;
+  // The columns before a message's id say what an action is.
+  while (at < before.length && (at % ROW >= MESSAGE || before[at] === after[at])) at++;
   return Math.floor(at / ROW);
 }
 

@@ -2,7 +2,7 @@
 // that says why. The explorer writes both into the run.
 
 import { goalWords } from "./parts.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/search/search.js").Caption} Caption */

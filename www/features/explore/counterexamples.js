@@ -1,11 +1,12 @@
 // The known counterexamples: for each rule of the protocol, the search that finds a violation without it, and a button
 // that opens the empty scenario, fills in the form and searches.
 
+import { callCoreAsync } from "../../core/engine.js";
 import { translate } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
 import { button, buttons, heading, joined, options, quiet, withValue } from "../../ui/components.js";
 import { guard, html, render } from "../../ui/html.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 import { budgetWords } from "../../ui/search-words.js";
 import { propertyWords, subjectOf } from "./parts.js";
 
@@ -20,7 +21,7 @@ import { propertyWords, subjectOf } from "./parts.js";
  * @param {() => void} explorer.clear removes the last search
  */
 export function createCounterexamples(app, { searchFor, searchWithout, clear }) {
-  const root = h("section", { class: "explore-hunts" });
+  const root = h("section", { class: "explore-counterexamples" });
   /** @type {Counterexample[]} */
   let known = [];
   let subject = "";
@@ -39,21 +40,21 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       const choices = frame.rules
         .filter(({ on }) => on === isOn)
         .map(({ id }) => ({ value: id, words: plain(id, sheet) }));
-      const label = app.t(isOn ? "explore.hunt.areOn" : "explore.hunt.areOff");
+      const label = app.t(isOn ? "explore.known.areOn" : "explore.known.areOff");
       return choices.length > 0 && html`<optgroup label=${label}>${options(choices, rule)}</optgroup>`;
     };
     const { text, without } = sheet.rules.find(({ id }) => id === rule) ?? {};
     const view = html`
-      <div>${heading(app.t("explore.hunt"))}</div>
+      <div>${heading(app.t("explore.known"))}</div>
       <div class="explore-row">
-        <label for="explore-rule">${app.t("explore.hunt.rule")}</label>
+        <label for="explore-rule">${app.t("explore.known.rule")}</label>
         <select id="explore-rule" @change=${withValue(choose)}>${group(false)}${group(true)}</select>
       </div>
       <div>
         <p>${text}</p>
         ${quiet(html`<b>${app.t("rules.without")}</b>${without}`)}
         ${guard([known, rule, app.language], () => known.filter((one) => one.entry.rule === rule).map((one) => describe(app, one)))}
-        ${buttons(button(app.t("explore.hunt.go"), search, { look: "strong", name: "search" }))}
+        ${buttons(button(app.t("explore.known.go"), search, { look: "strong", name: "search" }))}
       </div>`;
     render(view, root);
   }
@@ -66,7 +67,8 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
     if (!counterexample) return searchWithout(rule);
     clear();
     try {
-      if (!(await app.run.openText(scenarioOf(app, counterexample), { isModified: false }))) return;
+      const text = await callCoreAsync(() => scenarioOf(app, counterexample));
+      if (!(await app.run.openText(text, { isModified: false }))) return;
       app.playback.pause();
     } catch (error) {
       return app.reportError(error);
@@ -97,15 +99,10 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
 /** The scenario that a counterexample starts from, with a title. @param {App} app @param {Counterexample} counterexample */
 function scenarioOf(app, { entry: { rule, text } }) {
   const name = plain(rule, app.run.sheet);
-  const title = (/** @type {"en" | "zh"} */ language) => translate(language, "explore.hunt.title", { rule: name });
-  const isChinese = app.language === "zh";
+  const title = (/** @type {"en" | "zh"} */ language) => translate(language, "explore.known.title", { rule: name });
   const without = app.run.sheet.rules.find(({ id }) => id === rule)?.without ?? "";
-  return [
-    text,
-    `title ${title("en")}`,
-    ...(isChinese ? [`title.zh ${title("zh")}`] : []),
-    ...(without ? [`about${isChinese ? ".zh" : ""} ${without}`] : []),
-  ].join("\n");
+  const words = app.language === "zh" ? { "title.zh": title("zh"), "about.zh": without } : { about: without };
+  return app.engine.Playground.described(text, { title: title("en"), ...words });
 }
 
 /** @param {App} app @param {Counterexample} counterexample */
@@ -116,10 +113,10 @@ function describe(app, { entry: { property, length, isLarger }, form, header, go
   const isShortest = search === offered.searches[0];
   const timers = sheet.timers.filter((_, index) => silent.includes(offered.timers[index])).map(({ name }) => name);
   const extras = [
-    silent.length > 0 && app.t("explore.hunt.silent", { names: timers.join(app.t("page.and")) }),
-    isTimely && app.t("explore.hunt.timely"),
-    asksLeaders && app.t("explore.hunt.askLeaders"),
-    Number(waitMs) !== offered.waitMs && app.t("explore.hunt.wait", { ms: waitMs }),
+    silent.length > 0 && app.t("explore.known.silent", { names: timers.join(app.t("page.and")) }),
+    isTimely && app.t("explore.known.timely"),
+    asksLeaders && app.t("explore.known.askLeaders"),
+    Number(waitMs) !== offered.waitMs && app.t("explore.known.wait", { ms: waitMs }),
     !isShortest && app.t(`explore.search.${search}`),
   ].filter(Boolean);
   const codes = (/** @type {string[]} */ all) =>
@@ -128,9 +125,9 @@ function describe(app, { entry: { property, length, isLarger }, form, header, go
       " · ",
     );
   /** @param {"breaks" | "reaches" | "from" | "within" | "offers" | "also" | "length"} name @param {unknown} value */
-  const row = (name, value) => html`<div><dt>${app.t(`explore.hunt.${name}`)}</dt><dd>${value}</dd></div>`;
+  const row = (name, value) => html`<div><dt>${app.t(`explore.known.${name}`)}</dt><dd>${value}</dd></div>`;
   const isInvariant = sheet.invariants.some(({ id }) => id === property);
-  const steps = app.t(isShortest ? "explore.hunt.shortest" : "explore.hunt.atMost", { count: length });
+  const steps = app.t(isShortest ? "explore.known.shortest" : "explore.known.atMost", { count: length });
   return html`
     <dl class="explore-known">
       ${property && row("breaks", isInvariant ? plain(property, sheet) : propertyWords(app, property))}
@@ -138,7 +135,7 @@ function describe(app, { entry: { property, length, isLarger }, form, header, go
       ${row("from", codes(header))}
       ${row("within", budgetWords(app, budget))}
       ${offers.length > 0 && row("offers", codes(offers))}
-      ${extras.length > 0 && row("also", extras.join(app.t("explore.hunt.and")))}
-      ${row("length", isLarger ? `${steps} ${app.t("explore.hunt.larger")}` : steps)}
+      ${extras.length > 0 && row("also", extras.join(app.t("explore.known.and")))}
+      ${row("length", isLarger ? `${steps} ${app.t("explore.known.larger")}` : steps)}
     </dl>`;
 }

@@ -6,7 +6,7 @@ import { WORKERS } from "../../core/search/search.js";
 import { h } from "../../lib/dom.js";
 import { buttons, heading, onSubmit, options, quiet, withValue } from "../../ui/components.js";
 import { guard, html, keyed, render } from "../../ui/html.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 import { kindWords } from "../../ui/search-words.js";
 import { propertyWords, subjectOf } from "./parts.js";
 

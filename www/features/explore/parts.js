@@ -1,7 +1,7 @@
 // Helpers for the parts of the exploring panel.
 
 import { lookUp } from "../../i18n/i18n.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 

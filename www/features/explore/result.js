@@ -5,7 +5,7 @@ import { pageAddress } from "../../lib/root.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { button, buttons, details, heading, quiet } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 import { narrate, reasonWords } from "../../ui/search-steps.js";
 import { budgetWords, copyField } from "../../ui/search-words.js";
 import { PRUNED, goalWords, propertyWords } from "./parts.js";

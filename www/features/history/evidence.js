@@ -68,8 +68,8 @@ function anomaly(app, { name, also, excludes, circle: cycle, more }, operation) 
   if (!last) return levels;
   const why = (/** @type {Dependency} */ one) => html`${app.say(one.why)} <small>${app.say(one.kind)}</small>`;
   return html`
-    ${quiet(app.t("consistency.circle"))}
-    <div class="circle">
+    ${quiet(app.t("consistency.cycle"))}
+    <div class="cycle">
       <ol>
         ${cycle.slice(0, -1).map((one) => html`<li><div>${operation(one)}</div><p>${why(one)}</p></li>`)}
         ${more ? html`<li><div>${app.t("consistency.more", { count: more })}</div><p></p></li>` : null}

@@ -249,7 +249,9 @@ export function create(host, app) {
     }
     const verdict = record.verdict(selected);
     const wanted = JSON.stringify([selected, Boolean(verdict), record.file.number, record.file.options]);
-    if (wanted !== wantedPicture && (verdict || record.state !== "running")) {
+    // A failed worker is replaced by one that has no history until it is checked again.
+    if (record.state === "failed") wantedPicture = "";
+    else if (wanted !== wantedPicture && (verdict || record.state !== "running")) {
       wantedPicture = wanted;
       record.checker.picture(selected);
     }

@@ -3,7 +3,7 @@
 import { formatMs } from "../../diagram/labels.js";
 import { button, heading, icon, quiet } from "../../ui/components.js";
 import { html, render, repeat } from "../../ui/html.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 import { invariantsOf } from "./violation.js";
 
 const ICONS = { ok: "check", bad: "cross", pending: "more" };

@@ -5,7 +5,7 @@ import { formatMs } from "../../diagram/labels.js";
 import { addStyles } from "../../lib/workers.js";
 import { button, details, heading, icon, joined, link, quiet } from "../../ui/components.js";
 import { html, live, noChange, render, repeat } from "../../ui/html.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 import { invariantsOf } from "./violation.js";
 
 /** @typedef {import("../../core/types.js").Sheet["rules"][number]} Rule */
@@ -55,19 +55,19 @@ export function create(host, app) {
         violated &&
         link(app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) }), seek(violated.index));
       return html`
-        <details class="promise${violated ? " bad" : ""}" .open=${unfold(violated || id === sheet.invariants[0].id, rules)}>
+        <details class="guarantee${violated ? " bad" : ""}" .open=${unfold(violated || id === sheet.invariants[0].id, rules)}>
           <summary>
             ${icon(violated ? "cross" : "check", 15)}
             <span>${text}<span class="unseen">${app.t(violated ? "timeline.violated" : "checks.holds")}</span></span>
           </summary>
-          ${violated && html`<p class="promise-why">${violated.why} ${since}</p>`}
+          ${violated && html`<p class="guarantee-why">${violated.why} ${since}</p>`}
           ${list(rules)}
-          ${also && html`<p class="quiet promise-also">${app.t(rules.length > 0 ? "rules.also" : "rules.keptBy", { names: also })}</p>`}
+          ${also && html`<p class="quiet guarantee-also">${app.t(rules.length > 0 ? "rules.also" : "rules.keptBy", { names: also })}</p>`}
         </details>`;
     };
     const others = rulesOf(undefined);
     const otherSection = () => html`
-      <details class="promise" .open=${unfold(hasSource, others)}>
+      <details class="guarantee" .open=${unfold(hasSource, others)}>
         <summary>${icon("steps", 15)}<span>${app.t(hasSource ? "rules.ofText" : "rules.others")}</span></summary>
         ${list(others)}
       </details>`;
@@ -77,7 +77,7 @@ export function create(host, app) {
         ${heading(app.t("rules.heading", { title: sheet.title }), offCount > 0 ? app.t("rules.off", { count: offCount }) : app.t("rules.allOn"))}
         ${repeat(invariants, ({ id }) => id, section)}
         ${others.length > 0 && otherSection()}
-        <div class="promise-ways">
+        <div class="guarantee-actions">
           ${button([icon("search", 15), app.t("rules.another")], () => app.panels.show("explore"), { look })}
           ${button([icon("check", 15), app.t("rules.consistency")], () => app.panels.show("consistency"), { look })}
         </div>

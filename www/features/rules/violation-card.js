@@ -92,11 +92,11 @@ export function createCard(host, app) {
       : html`<dd>${failing.length > 0 ? failing : app.t(app.run.hasSource ? "card.allOnText" : "card.allOn")}</dd>`;
     const view = html`
       <dl>
-        <dt>${app.t("card.promised")}</dt><dd class="quote">${invariant}</dd>
+        <dt>${app.t("card.invariant")}</dt><dd class="quote">${invariant}</dd>
         <dt>${app.t("card.happened")}</dt><dd>${why}${results && html`<small>${results}</small>`}</dd>
         <dt>${app.t(rule ? "card.ruleOff" : "card.noRule")}</dt>${cause}
       </dl>
-      <div class="card-ways">
+      <div class="card-actions">
         ${rule && prevention && action("card.replay", "primary", () => replayWithRule(violation, prevention), "restart")}
         ${failing.length > 0 && action("card.settings", "primary", open("settings"), "timer")}
         ${action("card.shortest", "edge", () => app.panels.show("explore", { without: rule?.id ?? "", start: true }), "search")}
@@ -121,12 +121,12 @@ export function createCard(host, app) {
     const view = html`
       ${app.lesson.id && html`<p><b>${app.t("card.kept")}</b></p>`}
       <dl>
-        <dt>${app.t("card.promised")}</dt><dd class="quote">${icon("check", 18)}${invariant}</dd>
+        <dt>${app.t("card.invariant")}</dt><dd class="quote">${icon("check", 18)}${invariant}</dd>
         <dt>${app.t("card.before")}</dt><dd>${why}</dd>
         <dt>${app.t("card.ruleOn", { index: (prevention?.from ?? 0) + 1 })}</dt>
         <dd class="card-rule"><span class="card-switch on" aria-hidden="true"></span><div>${rule?.text}</div></dd>
       </dl>
-      <div class="card-ways">
+      <div class="card-actions">
         ${action("card.goOnKept", "primary", finish(true), "play")}
         ${action("card.back", "edge", () => app.playback.seek(back.branch, back.index), "step-back")}
       </div>

@@ -85,7 +85,7 @@ export function openNotesForm(app) {
           ${button(app.t("write.cancel"), close, { look })}
         </div>
       </div>
-      <div class="write-row write-ways">
+      <div class="write-row write-actions">
         <span class="soft">${app.t(where, { index: (old ?? shown)?.index ?? 0 })}</span>
         ${isEarlier && button(app.t("write.change"), change, { look })}
         ${shown && shown.index !== index && button(app.t("write.move"), move, { look })}

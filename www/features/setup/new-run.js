@@ -9,7 +9,7 @@ import { prefersReducedMotion } from "../../lib/theme.js";
 import { button, details, icon, onSubmit, options, quiet, unlessTyping, withValue } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, live, render } from "../../ui/html.js";
-import { comparisonAddress } from "../../ui/parts.js";
+import { comparisonAddress } from "../../ui/comparison-address.js";
 import { closePopover } from "../../ui/popover.js";
 import { Draft } from "./draft.js";
 import { protocolField, seedField } from "./setting-fields.js";

@@ -2,7 +2,7 @@
 
 import { button, options, unlessTyping, verbatim, withValue } from "../../ui/components.js";
 import { html, live } from "../../ui/html.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 
 /** @typedef {{less: string, more: string}} StepWords */
 /**

@@ -4,7 +4,7 @@
 import { runJob } from "../../core/search/job.js";
 import { button, quiet } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 import { addStyles } from "../../lib/workers.js";
 import { SERIES_MAX, latencyBars, stalenessChart } from "./survey-charts.js";
 

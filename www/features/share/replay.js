@@ -1,6 +1,7 @@
 // A run as a film: key pictures of the stage, made with its own code, and what is said at each moment. Between
 // two key pictures of the same moment things move in straight lines, which is all that a player has to know.
 
+import { CODE, Code, MESSAGE } from "../../core/action-rows.js";
 import { frameOf } from "../../core/frame.js";
 import { Motion } from "../../stage/motion.js";
 import { NO_LABEL } from "../../stage/place.js";
@@ -39,9 +40,6 @@ const REST_MS = [0, 64, 64, 128];
 const FLIGHT_MS = 500;
 const FLIGHT_KEYS = 4;
 const BEAT_MS = 300;
-const DELIVER = 1,
-  CODE = 1,
-  MESSAGE = 5;
 /** Work is done in slices of this length, so that the page goes on. */
 const SLICE_MS = 30;
 /** Things are kept to a tenth of a pixel: more costs bytes and shows nothing. */
@@ -216,7 +214,7 @@ export async function film(playground, { measure, t, words, language, onProgress
         key(REST_MS[place + 1] ?? reading + (isLast ? 0 : BEAT_MS), { progress: progress() });
       });
       const row = isLast ? [] : playground.diagram(branch, at, at + 1);
-      if (row[CODE] === DELIVER) {
+      if (row[CODE] === Code.DELIVER) {
         for (let part = 0; part <= FLIGHT_KEYS; part++) {
           beat = { message: row[MESSAGE], progress: part / FLIGHT_KEYS };
           key(part < FLIGHT_KEYS ? FLIGHT_MS / FLIGHT_KEYS : 0, { progress: progress() });

@@ -7,8 +7,6 @@ import { createDisclosure } from "./disclosure.js";
 /** @typedef {import("./comparison.js").Comparison} Comparison */
 
 const NONE = "none";
-/** The clients' default rest between two operations. */
-export const USUAL_PACE = "60..180";
 const CLIENTS_MAX = 26;
 
 /** @param {HTMLElement} host @param {Comparison} page */
@@ -21,7 +19,7 @@ export function createCommon(host, page) {
     const { nodes, clients, seed, network, workload } = left.about;
     const workloadWords = workload ? page.say(workload) : page.t("compare.noWorkload");
     const [first] = sharedWorkloads(page);
-    const addWorkload = () => page.change(`workload ${first.id} every ${USUAL_PACE}`);
+    const addWorkload = () => page.change("busyWorkload", first.id);
     const view = html`
       ${disclosure.summary(page.t("compare.common", { nodes, clients, seed, network: page.say(network), workload: workloadWords }))}
       ${!workload && clients > 0 && first && button(page.t("compare.addWorkload"), addWorkload, { look: "edge common-ask" })}
@@ -33,23 +31,23 @@ export function createCommon(host, page) {
 
 /** @param {Comparison} page */
 function fields(page) {
-  const [{ about }] = page.columns;
-  const [workload = NONE, , pace = USUAL_PACE] = (about.workload ?? NONE).split(" ");
+  const [{ about, playground }] = page.columns;
+  const { workload, restLow, restHigh } = playground.setup();
   const field = (/** @type {string} */ name, /** @type {unknown} */ control) =>
     html`<div class="field"><label for="common-${name}">${page.t(`compare.field.${name}`)}</label>${control}</div>`;
-  /** @param {string} name @param {string | number} value @param {{line?: string, min?: number, max?: number}} [options] */
-  const input = (name, value, { line = name, min, max } = {}) =>
+  /** @param {string} name @param {string | number} value @param {{setup?: string, min?: number, max?: number}} [options] */
+  const input = (name, value, { setup = name, min, max } = {}) =>
     field(
       name,
       html`
         <input id="common-${name}" type=${min === undefined ? "text" : "number"} min=${min} max=${max} autocomplete="off"
           spellcheck="false" .value=${unlessTyping(`common-${name}`, value)}
-          @change=${withValue((entered) => page.change(`${line} ${entered.trim()}`))}>`,
+          @change=${withValue((entered) => page.change(setup, entered.trim()))}>`,
     );
-  const choose = withValue((id) => page.change(id === NONE ? `workload ${NONE}` : `workload ${id} every ${pace}`));
+  const choose = withValue((id) => page.change("busyWorkload", id === NONE ? "" : id));
   const select = html`
     <select id="common-workload" @change=${choose}>
-      <option value=${NONE} .selected=${live(workload === NONE)}>${page.t("compare.noWorkload")}</option>
+      <option value=${NONE} .selected=${live(!workload)}>${page.t("compare.noWorkload")}</option>
       ${sharedWorkloads(page).map(({ id, text }) => html`<option value=${id} title=${text} .selected=${live(id === workload)}>${id}</option>`)}
     </select>`;
   return [
@@ -58,7 +56,7 @@ function fields(page) {
     input("seed", about.seed),
     input("network", about.network),
     field("workload", select),
-    workload !== NONE && input("pace", pace, { line: `workload ${workload} every` }),
+    workload !== "" && input("pace", `${restLow}..${restHigh}`, { setup: "rest" }),
   ];
 }
 

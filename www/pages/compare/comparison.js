@@ -2,11 +2,11 @@
 // Whatever happens to one happens to the other at the same millisecond, or to neither.
 
 import { isCoreError, reasonWords, withRetry } from "../../core/errors.js";
+import { fieldsOf } from "../../core/fields.js";
 import { attachTranslator } from "../../i18n/i18n.js";
 import { Page } from "../../run/page.js";
 import { PairPlayback } from "./playback.js";
 import { Column } from "./column.js";
-import { USUAL_PACE } from "./common.js";
 import { faultsOf } from "./faults.js";
 import { withDraft } from "./load.js";
 import { makePair, settingsOf } from "./pair.js";
@@ -92,9 +92,8 @@ export class Comparison extends Page {
 
   /** @param {import("./ready.js").Ready} ready */
   openReady(ready) {
-    const text = readyText(ready);
     return this.open({
-      make: () => this.engine.Playground.fromText(text),
+      make: () => this.engine.Playground.fromText(readyText(ready)),
       right: ready.right,
       settings: ready.set,
       atMs: ready.fromMs,
@@ -175,23 +174,15 @@ export class Comparison extends Page {
   set(place, id, value) {
     const settings = this.rightSettings();
     if (place === 1) return this.remake((left) => left.text(), { settings: { ...settings, [id]: value } });
-    return this.remake((left) => left.changed(`set ${id} ${value}`), { settings });
+    return this.remake((left) => left.withSetup(`setting.${id}`, value), { settings });
   }
 
   /** Compares the cluster alone where the run's steps cannot be carried over: its clients ask, and nothing else happens. */
   withoutSteps() {
-    const [{ about }] = this.columns;
-    const { id } = about.workloads[0] ?? {};
-    const lines = [
-      `protocol ${about.protocol}`,
-      `nodes ${about.nodes}`,
-      `clients ${Math.max(1, about.clients)}`,
-      `seed ${about.seed}`,
-      `network ${about.network}`,
-      ...(id ? [`workload ${id} every ${USUAL_PACE}`] : []),
-      "",
-    ];
-    const text = lines.join("\n");
+    const [{ about, playground }] = this.columns;
+    const { protocol, nodes, seed, network } = about;
+    const [clients, busyWorkload] = [Math.max(1, about.clients), about.workloads[0]?.id ?? []];
+    const text = playground.newRun(fieldsOf({ protocol, nodes, clients, seed, network, busyWorkload }));
     return this.open({ make: () => this.engine.Playground.fromText(text), right: null, atMs: 0, whole: true }).then(
       () => this.playback.play(),
       (error) => this.reportError(error),
@@ -203,9 +194,9 @@ export class Comparison extends Page {
     this.cut = count;
   }
 
-  /** @param {string} line a line of the header that both share */
-  change(line) {
-    return this.remake((left) => left.changed(line));
+  /** Changes the setup that both share. @param {string} field as `withSetup` takes it @param {string} value */
+  change(field, value) {
+    return this.remake((left) => left.withSetup(field, value));
   }
 
   // ---- time

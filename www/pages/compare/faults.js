@@ -1,10 +1,6 @@
 // The faults of a run, read from its record: crashes, disks, cuts and clocks.
 
-/** The first and the last code of an action that is a fault. */
-const CODES = { first: 6, last: 18 };
-const ROW = 9;
-const AT = 0;
-const CODE = 1;
+import { AT_MS, CODE, Code, ROW } from "../../core/action-rows.js";
 
 /** @typedef {{at: number, index: number}} Fault */
 
@@ -19,7 +15,7 @@ export function faultsOf(playground) {
   const faults = [];
   for (let index = 0; index * ROW < rows.length; index++) {
     const code = rows[index * ROW + CODE];
-    if (code >= CODES.first && code <= CODES.last) faults.push({ at: rows[index * ROW + AT], index });
+    if (code >= Code.CRASH && code <= Code.CLOCK_JUMP) faults.push({ at: rows[index * ROW + AT_MS], index });
   }
   return faults;
 }

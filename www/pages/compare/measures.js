@@ -54,7 +54,7 @@ export function figureTiles(run) {
 }
 
 /**
- * "Raft: 31 of 36 answered; 14.2 messages and 1.8 round trips per answer; …"
+ * "Raft: 31 of 36 answered; 14.2 messages and 1.8 round trips per operation; …"
  * @param {Column} run
  */
 export function figuresSentence(run) {

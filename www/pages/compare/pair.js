@@ -58,28 +58,19 @@ function refused(code, message) {
  * @param {Settings} settings
  */
 async function transfer({ Playground }, left, id, settings) {
-  let text = withoutTail(await callCoreAsync(() => left.forProtocol(id)));
+  let text = await callCoreAsync(() => left.forComparison(id));
   let partner = await callCoreAsync(() => Playground.fromText(text));
   const transferred = settingsOf(partner);
   for (const [name, value] of Object.entries(settings)) {
     if (transferred[name] === value) continue;
     try {
-      text = partner.changed(`set ${name} ${value}`);
+      text = partner.withSetup(`setting.${name}`, value);
     } finally {
       partner.free();
     }
     partner = await callCoreAsync(() => Playground.fromText(text));
   }
   return { partner, transferred };
-}
-
-/**
- * A scenario without the time that passes at its end: it passes by itself, and a step for it would be
- * an action that the other run has not.
- * @param {string} text
- */
-function withoutTail(text) {
-  return text.replace(/(\n(at|run) \d+)+\s*$/, "\n");
 }
 
 /** @param {import("../../core/types.js").Playground} playground @returns {Settings} */

@@ -1,7 +1,7 @@
 // The comparisons on offer, and the default protocol on the right.
 
 import { translate } from "../../i18n/i18n.js";
-import { protocols } from "./load.js";
+import { engine, protocols } from "./load.js";
 import { READY } from "./ready.js";
 
 /** @typedef {import("./ready.js").Ready} Ready */
@@ -34,9 +34,10 @@ export function orderedPartners(left) {
  */
 export function readyText({ id, left, text, lines }) {
   const key = /** @type {const} */ (`compare.ready.${id}`);
-  const words = /** @type {const} */ (["en", "zh"]).flatMap((language) => {
-    const suffix = language === "en" ? "" : `.${language}`;
-    return [`title${suffix} ${translate(language, key)}`, `about${suffix} ${translate(language, `${key}.watch`)}`];
+  return engine.Playground.described(`protocol ${left} ${text ?? ""}\n${lines}\n`, {
+    title: translate("en", key),
+    about: translate("en", `${key}.watch`),
+    "title.zh": translate("zh", key),
+    "about.zh": translate("zh", `${key}.watch`),
   });
-  return [`protocol ${left} ${text ?? ""}`, ...words, lines, ""].join("\n");
 }

@@ -2,7 +2,7 @@
 
 import { options, unlessTyping, verbatim, withValue } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
-import { plain } from "../../ui/parts.js";
+import { plain } from "../../core/names.js";
 
 /** @typedef {import("./comparison.js").Comparison} Comparison */
 /** @typedef {import("./column.js").Column} Column */

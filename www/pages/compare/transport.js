@@ -32,7 +32,7 @@ export function createTransport(host, list, page) {
     </button>`;
 
   function lossOptions() {
-    const present = lossOf(page.columns[0].about?.network ?? "");
+    const present = Number(page.columns[0].playground?.setup().loss ?? 0);
     const percents = [...new Set([...LOSSES, present])].sort((one, other) => one - other);
     return options(
       percents.map((value) => ({ value, words: page.t("compare.loss", { percent: value }) })),
@@ -71,7 +71,7 @@ export function createTransport(host, list, page) {
           ${icon("link")}<span>${page.t("partition.healAll")}</span>
         </button>
         <select class="edge" aria-label=${page.t("compare.lossHint")} title=${page.t("compare.lossHint")}
-          @change=${withValue((percent) => page.change(networkLine(page, Number(percent))))}>
+          @change=${withValue((percent) => page.change("loss", percent))}>
           ${withFields ? lossOptions() : noChange}
         </select>
       </div>`;
@@ -92,20 +92,6 @@ export function createTransport(host, list, page) {
   page.on("play", () => show(true));
   page.on("change", () => show(false));
   show(true);
-}
-
-/** @param {string} network "delay 10..30 loss 5%" */
-function lossOf(network) {
-  return Number(/loss ([\d.]+)%/.exec(network)?.[1] ?? 0);
-}
-
-/**
- * @param {Comparison} page
- * @param {number} percent
- */
-function networkLine(page, percent) {
-  const without = page.columns[0].about.network.replace(/ ?loss [\d.]+%/, "");
-  return `network ${without}${percent > 0 ? ` loss ${percent}%` : ""}`;
 }
 
 /**

@@ -1,6 +1,7 @@
 // The comparison's own address: the left run's link in the fragment, and in the query what stands on
 // the right, its settings, the moment, and the slider's place.
 
+import { AT_MS } from "../../core/action-rows.js";
 import { pageAddress } from "../../lib/root.js";
 import { decodeHash } from "../../lib/query.js";
 import { READY } from "./ready.js";
@@ -50,7 +51,7 @@ export function readAddress(page) {
  */
 function checkMoment(page, playground, atMs) {
   const { branch, length } = playground.cursor();
-  const last = length > 0 ? playground.diagram(branch, length - 1, length)[0] : 0;
+  const last = length > 0 ? playground.diagram(branch, length - 1, length)[AT_MS] : 0;
   if (atMs === null || atMs <= last + BEYOND_MS) return playground;
   playground.free();
   throw wrong(page.t("compare.tooLate", { at: atMs, end: last }));

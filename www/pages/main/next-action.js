@@ -1,5 +1,6 @@
 // The next action, in a few words: the recorded action, or else what is due first by itself.
 
+import { CODE, Code, MESSAGE as MESSAGE_ID } from "../../core/action-rows.js";
 import { endpointName } from "../../stage/names.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 
@@ -7,13 +8,10 @@ import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
-/** The columns of a row of `Playground.diagram`, and the words for what becomes of a message, by codes of actions. */
-const CODE = 1,
-  MESSAGE_ID = 5;
-/** @type {Map<number, Key>} */
+/** What becomes of a message, by the code of the action. @type {Map<number, Key>} */
 const FATES = new Map([
-  [1, "bar.arrives"],
-  [2, "bar.isLost"],
+  [Code.DELIVER, "bar.arrives"],
+  [Code.DROP, "bar.isLost"],
 ]);
 
 /** @param {App} app @returns {string} nothing where nothing is left to happen */

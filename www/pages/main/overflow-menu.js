@@ -8,7 +8,7 @@ import { openSpeedMenu } from "./speed-menu.js";
 import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
 import { icon } from "../../ui/components.js";
 import { html, nodesOf } from "../../ui/html.js";
-import { comparisonAddress } from "../../ui/parts.js";
+import { comparisonAddress } from "../../ui/comparison-address.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 

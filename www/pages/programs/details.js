@@ -45,7 +45,7 @@ export function createDetails(host, run) {
   /** @param {string} title */
   const head = (title) => html`
     <div class="details-head"><h2 tabindex="-1">${title}</h2>${chosen && button(run.t("programs.all"), () => choose(null))}</div>`;
-  const actions = (/** @type {unknown[]} */ ...buttons) => html`<div class="ways">${buttons}</div>`;
+  const actions = (/** @type {unknown[]} */ ...buttons) => html`<div class="actions">${buttons}</div>`;
 
   /** The messages in which a replay differs from the earlier run. */
   function differences() {

@@ -1,6 +1,6 @@
 // A recording as the space-time diagram reads it. Logs and remarks take no step there.
 
-import { Code, FLAG_CUT } from "../../diagram/rows.js";
+import { Code, FLAG_CUT } from "../../core/action-rows.js";
 import { isClient } from "./recording.js";
 import { inShort, outcome } from "./run.js";
 
@@ -69,7 +69,7 @@ class Steps {
 
   /** The step after which a message was under way. @param {number} message */
   sent(message) {
-    return this.within(this.recording.ways.get(message)?.sent ?? 0);
+    return this.within(this.recording.lifetimes.get(message)?.sent ?? 0);
   }
 
   /** @param {number} step */

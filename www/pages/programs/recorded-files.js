@@ -74,7 +74,7 @@ function askForExpression(run, file, why, expression = EXPRESSION) {
       <h2>${title}</h2>
       <pre class="bad" lang="en">${why}</pre>
       <label>${run.t("programs.expression")}<input spellcheck="false" autocapitalize="off" value=${expression}></label>
-      <div class="ways">
+      <div class="actions">
         <button type="submit" class="primary">${run.t("programs.read")}</button>
         ${button(run.t("programs.cancel"), () => dialog.close())}
       </div>

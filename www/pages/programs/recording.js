@@ -179,7 +179,7 @@ export class Recording {
   /** All that speaks, in the order in which it stands: nodes, then services as they are first asked. @type {string[]} */
   nodes = [];
   /** The messages, by their numbers: where each was sent and where it ended. @type {Map<number, {sent: number, ended: number}>} */
-  ways = new Map();
+  lifetimes = new Map();
   #now = beginning();
   /** @type {State[]} */
   #kept = [beginning()];
@@ -244,9 +244,9 @@ export class Recording {
       }
     }
     if (event.msg !== undefined) {
-      if (event.do === "say" || event.do === "copy") this.ways.set(event.msg, { sent: index, ended: Infinity });
-      const way = this.ways.get(event.msg);
-      if (way && (event.do === "arrive" || event.do === "lost")) way.ended = index;
+      if (event.do === "say" || event.do === "copy") this.lifetimes.set(event.msg, { sent: index, ended: Infinity });
+      const lifetime = this.lifetimes.get(event.msg);
+      if (lifetime && (event.do === "arrive" || event.do === "lost")) lifetime.ended = index;
     }
     if (event.do === "step") this.steps += `${event.text}\n`;
     if (event.do === "differs") this.differences.push(index);

@@ -254,8 +254,8 @@ export class OwnRun extends Page {
 
   /** The content of a message that may have ended. @param {number} id @returns {{from: string, to: string, body: Body} | null} */
   #said(id) {
-    const way = this.recording.ways.get(id);
-    const event = way && this.recording.events[way.sent - 1];
+    const lifetime = this.recording.lifetimes.get(id);
+    const event = lifetime && this.recording.events[lifetime.sent - 1];
     if (!event) return null;
     if (event.do === "copy") return this.#said(event.of ?? 0);
     const { node = "?", to = "?", body = {} } = event;

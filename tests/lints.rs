@@ -1,4 +1,4 @@
-//! The house rules that a machine can check: small files, short lines, no leftovers, no path of
+//! The conventions that a machine can check: small files, short lines, no leftovers, no path of
 //! somebody's machine, nothing in the core that would make a replay differ, no protocol's name in
 //! the page, and every message of the core in both languages.
 
@@ -86,7 +86,7 @@ fn first_of(line: &str, words: &[&str]) -> Option<String> {
 
 /// This file names what it forbids.
 fn is_not_this(source: &Source) -> bool {
-    source.path != "tests/house.rs"
+    source.path != "tests/lints.rs"
 }
 
 #[test]

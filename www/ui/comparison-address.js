@@ -1,18 +1,8 @@
-// Names and addresses that several panels show.
+// The link from a run to its comparison, which several panels offer.
 
 import { pageSettings } from "../lib/query.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
-
-/**
- * An id of the core, for people: what it is called in the page's language. In English ids are words with
- * hyphens; in another language one without a name stays as it is written.
- * @param {string} id
- * @param {import("../core/types.js").Sheet} sheet
- */
-export function plain(id, { names }) {
-  return names ? (names[id] ?? id) : id.replaceAll("-", " ");
-}
 
 /** The address of a comparison that starts from the open run. @param {RunPage} app */
 export function comparisonAddress(app) {

@@ -1,4 +1,4 @@
-//! A circle of transactions: each with the reason why the next one comes after it.
+//! A cycle of transactions: each with the reason why the next one comes after it.
 
 use std::fmt::Write;
 
@@ -6,7 +6,7 @@ use consistency::history_files::AnomalyView;
 
 use super::escaped;
 
-/// Draws it; circle.css says how.
+/// Draws it; cycle.css says how.
 pub(super) fn draw(html: &mut String, anomaly: &AnomalyView, line: &dyn Fn(u32) -> String) {
     let also = anomaly.also.map_or(String::new(), |also| format!(" ({also})"));
     let excludes = anomaly.excludes.join(", ");
@@ -14,7 +14,7 @@ pub(super) fn draw(html: &mut String, anomaly: &AnomalyView, line: &dyn Fn(u32) 
     let Some((last, _)) = anomaly.circle.split_last() else { return };
     html.push_str(
         "<p class=\"soft\">Each of these transactions comes after the one above, and the first after \
-         the last:</p>\n<div class=\"circle\"><ol>\n",
+         the last:</p>\n<div class=\"cycle\"><ol>\n",
     );
     for (place, one) in (1..).zip(&anomaly.circle) {
         let is_last = place == anomaly.circle.len();

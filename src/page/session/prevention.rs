@@ -1,4 +1,4 @@
-//! A broken promise and the rules that would have kept it.
+//! A violation, and the rules that would have prevented it.
 
 use serde::Serialize;
 

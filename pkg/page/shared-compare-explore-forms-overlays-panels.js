@@ -1,1 +1,0 @@
-import{S as t}from"./shared.js";function o(r,{names:e}){return e?e[r]??r:r.replaceAll("-"," ")}function p(r){try{return`compare.html${t()}#${r.run.playground.link(!0).replace(/^#/,"")}`}catch{return`compare.html${t()}`}}export{o as a,p as b};
