@@ -303,3 +303,23 @@ test("with reduced motion nothing starts by itself, and the nodes are told in wo
   calm();
   await page.close();
 });
+
+test("the shared fields change the workload of both runs", async () => {
+  const { page, calm } = await compare("", { reducedMotion: "reduce" });
+  const both = (workload) =>
+    page.waitForFunction(
+      (wanted) => probe.comparison.sides.every(({ about }) => (about.workload ?? null) === wanted),
+      workload,
+    );
+  await page.locator(".common-summary").click();
+  await page.getByLabel("think time").fill("200..300");
+  await page.keyboard.press("Enter");
+  await both("register every 200..300");
+  await page.locator("#common-workload").selectOption("none");
+  await both(null);
+  await page.locator(".common-ask").click();
+  await page.getByLabel("think time").waitFor();
+  assert.equal(await page.getByLabel("think time").inputValue(), "60..180");
+  calm();
+  await page.close();
+});

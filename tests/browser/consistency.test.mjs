@@ -447,6 +447,8 @@ test("a worker that breaks down is no dead end", async () => {
   await panel.getByText(/orders tried/).waitFor();
   await page.evaluate(() => probe.failWorker(globalThis.workers[0], "out of memory"));
   await panel.getByText(/broke off: out of memory/).waitFor();
+  await idle(page);
+  assert.equal(await page.evaluate(() => globalThis.workers.length), 1, "no worker is started for a lost history");
   await panel.getByRole("button", { name: "Back to the run" }).click();
   await settled(page);
   await panel.getByText(/Violates Linearizable/).waitFor();

@@ -28,7 +28,7 @@ export default {
 
   "compare.figure.messages": "每个操作的消息数",
   "compare.figure.messagesHint": "发出的全部消息（包括客户端的）除以得到答复的操作数。",
-  "compare.figure.trips": "每个答复的往返次数",
+  "compare.figure.trips": "每个操作的往返次数",
   "compare.figure.tripsHint": "从发出请求到收到答复，前后相继的消息数的一半；取平均值。",
   "compare.figure.latency": "平均延迟",
   "compare.figure.latencyHint": "从发出请求到收到答复，所有得到答复的操作的平均值。",
@@ -41,7 +41,7 @@ export default {
   "compare.unit.ms": "毫秒",
   "compare.of": "/ {count}",
   "compare.figuresSentence":
-    "{name}：{called} 个操作中有 {answered} 个得到答复，每个答复用 {messages} 条消息、{trips} 次往返，平均 {latency} 毫秒；{reads} 次读中有 {stale} 次陈旧。",
+    "{name}：{called} 个操作中有 {answered} 个得到答复，每个操作用 {messages} 条消息、{trips} 次往返，平均 {latency} 毫秒；{reads} 次读中有 {stale} 次陈旧。",
 
   "compare.start": "两边都回到开头（Home）",
   "compare.crash": "崩溃…",

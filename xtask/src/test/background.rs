@@ -55,7 +55,7 @@ impl Drop for Background {
     }
 }
 
-/// Stops a process and all that it started. A process group of its own would do too, but would not get Ctrl-C.
+/// Stops a process and all that it started. A separate process group would not get Ctrl-C.
 fn stop_tree(process: &mut Child) {
     let descendants = descendants(process.id());
     // An error means that it has ended already, or that this system has no `kill`.
