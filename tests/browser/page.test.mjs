@@ -175,7 +175,7 @@ test("rules, checks, inspector and share tell what they know, without a mouse", 
   await page.waitForFunction((element) => element.getAttribute("aria-checked") === "true", await rule.elementHandle());
   assert.match((await state(page)).last, /^rule no-stale-leader-reads on/);
   await showPanel(page, "checks");
-  await panel.getByText(/answers client A from place/).waitFor();
+  await panel.getByText(/answers client A from index/).waitFor();
   await page.locator('[data-endpoint="0"]').focus();
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");

@@ -7,6 +7,8 @@ import { Simulation } from "../../run/simulation.js";
 const MEASURED_EVERY_MS = 200;
 
 export class Column extends Simulation {
+  /** A copy, since the fields are still drawn after a panic. @type {import("../../../src/page/types.js").Setup | undefined} */
+  setup;
   /** @type {Metrics | null} */
   #metrics = null;
   #measuredMs = 0;
@@ -22,6 +24,7 @@ export class Column extends Simulation {
     // Two runs have one clock only where time passes by itself.
     playground?.setPace("by-time");
     super.adopt(playground);
+    this.setup = playground?.setup();
   }
 
   /**

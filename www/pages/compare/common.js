@@ -31,18 +31,18 @@ export function createCommon(host, page) {
 
 /** @param {Comparison} page */
 function fields(page) {
-  const [{ about, playground }] = page.columns;
-  const { workload, restLow, restHigh } = playground.setup();
+  const [{ about, setup }] = page.columns;
+  const { workload = "", restLow, restHigh } = setup ?? {};
   const field = (/** @type {string} */ name, /** @type {unknown} */ control) =>
     html`<div class="field"><label for="common-${name}">${page.t(`compare.field.${name}`)}</label>${control}</div>`;
-  /** @param {string} name @param {string | number} value @param {{setup?: string, min?: number, max?: number}} [options] */
-  const input = (name, value, { setup = name, min, max } = {}) =>
+  /** @param {string} name @param {string | number} value @param {{key?: string, min?: number, max?: number}} [options] */
+  const input = (name, value, { key = name, min, max } = {}) =>
     field(
       name,
       html`
         <input id="common-${name}" type=${min === undefined ? "text" : "number"} min=${min} max=${max} autocomplete="off"
           spellcheck="false" .value=${unlessTyping(`common-${name}`, value)}
-          @change=${withValue((entered) => page.change(setup, entered.trim()))}>`,
+          @change=${withValue((entered) => page.change(key, entered.trim()))}>`,
     );
   const choose = withValue((id) => page.change("busyWorkload", id === NONE ? "" : id));
   const select = html`
@@ -56,7 +56,7 @@ function fields(page) {
     input("seed", about.seed),
     input("network", about.network),
     field("workload", select),
-    workload !== "" && input("pace", `${restLow}..${restHigh}`, { setup: "rest" }),
+    workload !== "" && input("pace", `${restLow}..${restHigh}`, { key: "rest" }),
   ];
 }
 

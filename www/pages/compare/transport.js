@@ -32,7 +32,7 @@ export function createTransport(host, list, page) {
     </button>`;
 
   function lossOptions() {
-    const present = Number(page.columns[0].playground?.setup().loss ?? 0);
+    const present = Number(page.columns[0].setup?.loss ?? 0);
     const percents = [...new Set([...LOSSES, present])].sort((one, other) => one - other);
     return options(
       percents.map((value) => ({ value, words: page.t("compare.loss", { percent: value }) })),
