@@ -2797,7 +2797,7 @@ export interface InitOutput {
     readonly playground_meters: (a: number) => [number, number, number];
     readonly playground_metrics: (a: number) => [number, number, number];
     readonly playground_missed: (a: number) => [number, number, number];
-    readonly playground_newRun: (a: number, b: number, c: number) => [number, number];
+    readonly playground_newRun: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_next: (a: number) => [number, number, number];
     readonly playground_nextMs: (a: number) => [number, number];
     readonly playground_nodes: (a: number) => [number, number, number];

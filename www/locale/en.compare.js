@@ -113,9 +113,9 @@ export default {
   "compare.ready.loss": "When messages are lost",
   "compare.ready.loss.watch":
     "Watch the crash of n3 at 1,500 ms while one message in ten is lost: on the left it leads and all wait for another leader, on the right it is only one replica of five.",
-  "compare.ready.quorums": "Consensus or loose quorums",
+  "compare.ready.quorums": "Consensus or Dynamo's quorums",
   "compare.ready.quorums.watch":
-    "Watch the stale reads while the network is cut: consensus refuses, loose quorums answer.",
+    "Watch the stale reads while the network is cut: consensus refuses, Dynamo's quorums answer.",
   "compare.ready.gossip": "Majorities or gossip",
   "compare.ready.gossip.watch":
     "Watch the stale reads while the network is cut: gossip always answers from what its node knows, a majority register waits.",

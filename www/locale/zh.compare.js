@@ -107,8 +107,8 @@ export default {
   "compare.ready.loss": "消息丢失时",
   "compare.ready.loss.watch":
     "每十条消息丢失一条，看 n3 在 1,500 毫秒时的崩溃：左侧由它领导，大家都要等待新的领导者；右侧它只是五个副本之一。",
-  "compare.ready.quorums": "共识还是宽松的法定人数",
-  "compare.ready.quorums.watch": "看网络分区期间的陈旧读：共识拒绝答复，宽松的法定人数照样答复。",
+  "compare.ready.quorums": "共识还是 Dynamo 的法定人数",
+  "compare.ready.quorums.watch": "看网络分区期间的陈旧读：共识拒绝答复，Dynamo 的法定人数照样答复。",
   "compare.ready.gossip": "多数派还是 Gossip",
   "compare.ready.gossip.watch": "看网络分区期间的陈旧读：Gossip 总是用本节点所知的内容答复，多数派寄存器则会等待。",
   "compare.ready.views": "视图戳复制还是 Raft",

@@ -7,11 +7,11 @@ use serde::Serialize;
 use super::annotations::words;
 use super::{Session, SessionError};
 use crate::page::fields::Fields;
-use crate::scenario::{Language, Pace};
+use crate::scenario::Pace;
 use crate::world::workload::{REST_MS, WORKLOADS};
 
 /// The rests of a workload that a comparison adds: short, so that both sides are busy.
-const BUSY_REST_MS: &str = "60..180";
+const BUSY_REST_MS: (u32, u32) = (60, 180);
 
 /// The network and the workload of a run, each value as its field shows it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -50,6 +50,11 @@ impl Setup {
             percent(&self.duplicate),
             if self.ordered { " ordered" } else { "" }
         )
+    }
+
+    fn start_busy_workload(&mut self, id: &str) {
+        self.workload = id.to_owned();
+        (self.rest_low, self.rest_high) = (BUSY_REST_MS.0.to_string(), BUSY_REST_MS.1.to_string());
     }
 
     fn workload_line(&self) -> String {
@@ -123,9 +128,7 @@ impl Session {
             "loss" => setup.loss = value.to_owned(),
             "duplicate" => setup.duplicate = value.to_owned(),
             "ordered" => setup.ordered = value == "true",
-            "busyWorkload" if setup.workload.is_empty() && !value.is_empty() => {
-                return self.changed(&format!("workload {value} every {BUSY_REST_MS}"));
-            }
+            "busyWorkload" if setup.workload.is_empty() => setup.start_busy_workload(value),
             "workload" | "busyWorkload" => setup.workload = value.to_owned(),
             "rest" => return self.changed(&format!("workload {} every {value}", setup.workload)),
             _ => return self.changed(&format!("{} {value}", field.replace("setting.", "set "))),
@@ -138,13 +141,12 @@ impl Session {
     ///
     /// `start` names a built-in source. Without it, a protocol defined by source code keeps the present
     /// run's. `network` is a network's conditions, or `by-hand`.
-    pub(crate) fn new_run(&self, form: Fields<'_>) -> String {
+    ///
+    /// # Errors
+    /// As [`described`], which reads the title.
+    pub(crate) fn new_run(&self, form: Fields<'_>) -> Result<String, SessionError> {
         let (protocol, start) = (form.get("protocol"), form.get("start"));
         let mut lines = vec![format!("protocol {protocol} {start}").trim_end().to_owned()];
-        let language = if form.get("language") == "zh" { Language::Zh } else { Language::En };
-        lines.extend(
-            form.all("title").iter().map(|title| format!("title{} {title}", language.suffix())),
-        );
         for name in ["nodes", "clients", "seed"] {
             lines.extend(form.all(name).iter().map(|value| format!("{name} {value}")));
         }
@@ -153,12 +155,13 @@ impl Session {
             pace if pace == Pace::ByHand.word() => lines.push(format!("pace {pace}")),
             conditions => lines.push(format!("network {conditions}")),
         }
-        let workload = form.get("workload").to_owned();
-        if !workload.is_empty() {
-            lines.push(Setup { workload, ..self.setup() }.workload_line());
+        let mut setup = Setup { workload: form.get("workload").to_owned(), ..self.setup() };
+        if let Some(id) = form.all("busyWorkload").pop() {
+            setup.start_busy_workload(id);
         }
-        let busy = form.all("busyWorkload");
-        lines.extend(busy.iter().map(|id| format!("workload {id} every {BUSY_REST_MS}")));
+        if !setup.workload.is_empty() {
+            lines.push(setup.workload_line());
+        }
         lines.extend(form.pairs("settings").map(|(id, value)| format!("set {id} {value}")));
         let off = form.all("rulesOff");
         if !off.is_empty() {
@@ -167,7 +170,7 @@ impl Session {
         let is_present = start.is_empty() && protocol == self.world().sheet().id;
         let source = self.program().filter(|_| is_present);
         lines.push(source.map_or(String::new(), |source| format!("\nprogram\n{source}")));
-        lines.join("\n")
+        described(&lines.join("\n"), form)
     }
 }
 
@@ -209,7 +212,7 @@ mod tests {
         let session = Session::from_text("protocol raft\n").unwrap();
         let expected = "protocol raft\nworkload queue every 60..180\n";
         assert_eq!(session.with_setup("busyWorkload", "queue").unwrap(), expected);
-        assert_eq!(session.new_run(Fields("protocol=raft\0busyWorkload=queue")), expected);
+        assert_eq!(session.new_run(Fields("protocol=raft\0busyWorkload=queue")).unwrap(), expected);
     }
 
     #[test]
@@ -229,22 +232,23 @@ mod tests {
     #[test]
     fn a_new_run_has_what_its_form_says() {
         let session = Session::from_text(RUN).unwrap();
-        let form = "protocol=raft\0language=zh\0title=新\0nodes=3\0seed=7\0network=by-hand\0\
+        let form = "protocol=raft\0title.zh=新\0nodes=3\0seed=7\0network=by-hand\0\
                     workload=database\0settings=reads,lease\0rulesOff=vote-once-per-term";
         let expected = "protocol raft\ntitle.zh 新\nnodes 3\nseed 7\npace by-hand\n\
                         workload database every 50..70\nset reads lease\nwithout vote-once-per-term\n";
-        assert_eq!(session.new_run(Fields(form)), expected);
+        assert_eq!(session.new_run(Fields(form)).unwrap(), expected);
     }
 
     #[test]
     fn a_new_run_keeps_the_present_source_unless_it_names_another() {
         let session = Session::from_text("protocol written election\n").unwrap();
-        let kept = Session::from_text(&session.new_run(Fields("protocol=written"))).unwrap();
+        let kept =
+            Session::from_text(&session.new_run(Fields("protocol=written")).unwrap()).unwrap();
         assert_eq!(kept.program(), session.program());
         assert_eq!(
-            session.new_run(Fields("protocol=written\0start=pbft")),
+            session.new_run(Fields("protocol=written\0start=pbft")).unwrap(),
             "protocol written pbft\n"
         );
-        assert_eq!(session.new_run(Fields("protocol=raft")), "protocol raft\n");
+        assert_eq!(session.new_run(Fields("protocol=raft")).unwrap(), "protocol raft\n");
     }
 }

@@ -50,8 +50,8 @@ impl Playground {
 
     /// The scenario that the page's form for a new run describes.
     #[wasm_bindgen(js_name = newRun)]
-    pub fn new_run(&self, fields: &str) -> String {
-        self.session.new_run(Fields(fields))
+    pub fn new_run(&self, fields: &str) -> Result<String, JsValue> {
+        self.session.new_run(Fields(fields)).map_err(thrown)
     }
 
     /// The text of this scenario for another protocol, as the other run of a comparison.

@@ -113,11 +113,11 @@ export class Draft {
   /** The scenario. */
   text() {
     const { app, protocol, start, nodes, clients, seed, workload, network } = this;
-    const { language } = app;
-    const title = app.t("new.name", { title: this.sheet.title, count: nodes });
+    const name = app.t("new.name", { title: this.sheet.title, count: nodes });
+    const title = { [app.language === "zh" ? "title.zh" : "title"]: name };
     const [settings, rulesOff] = [Object.entries(this.settings), this.keepsOff ? this.rulesOff : []];
     return app.run.playground.newRun(
-      fieldsOf({ protocol, start, language, title, nodes, clients, seed, network, workload, settings, rulesOff }),
+      fieldsOf({ protocol, start, ...title, nodes, clients, seed, network, workload, settings, rulesOff }),
     );
   }
 
