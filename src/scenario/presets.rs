@@ -1,6 +1,6 @@
 //! The scenarios that ship with the playground: each is preset, lesson and test in one file.
 
-use include_dir::{Dir, include_dir};
+use include_dir::{Dir, File, include_dir};
 
 static SCENARIOS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/scenarios");
 
@@ -25,11 +25,7 @@ pub fn all() -> Vec<Preset> {
     for dir in SCENARIOS.dirs() {
         let order = dir.get_file(dir.path().join("ORDER")).and_then(|file| file.contents_utf8());
         for file in dir.files() {
-            let preset = || {
-                let id = file.path().to_str()?.strip_suffix(".txt")?;
-                Some(Preset { id, text: file.contents_utf8()? })
-            };
-            let Some(preset) = preset() else { continue };
+            let Some(preset) = preset(file) else { continue };
             let Some((protocol, name)) = preset.id.split_once('/') else { continue };
             let place = order.unwrap_or_default().lines().position(|line| line == name);
             presets.push((protocol, place.unwrap_or(usize::MAX), preset));
@@ -41,7 +37,16 @@ pub fn all() -> Vec<Preset> {
 
 /// The shipped scenario of that id.
 pub fn find(id: &str) -> Option<Preset> {
-    all().into_iter().find(|preset| preset.id == id)
+    let mut presets = SCENARIOS.dirs().flat_map(Dir::files);
+    presets.find(|file| id_of(file) == Some(id)).and_then(preset)
+}
+
+fn id_of(file: &File<'static>) -> Option<&'static str> {
+    file.path().to_str()?.strip_suffix(".txt")
+}
+
+fn preset(file: &'static File<'static>) -> Option<Preset> {
+    Some(Preset { id: id_of(file)?, text: file.contents_utf8()? })
 }
 
 #[cfg(test)]
