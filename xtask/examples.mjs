@@ -71,7 +71,9 @@ install("mdbook", MDBOOK, () => {
   // conda-forge's build saves minutes of compiling, but nobody has to have micromamba.
   const channel = ["--override-channels", "--channel", "conda-forge"];
   const create = ["create", "--yes", "--prefix", folder, ...channel, `mdbook=${MDBOOK}`];
-  if (spawnSync("micromamba", create, { stdio: "ignore" }).status === 0) return console.log("mdBook by micromamba");
+  const { status, error, stderr } = spawnSync("micromamba", create, { encoding: "utf8" });
+  if (status === 0) return console.log("mdBook by micromamba");
+  console.log(`mdBook is compiled, since micromamba ${error ? "is not installed" : `failed:\n${stderr}`}`);
   run(
     "mdBook by Cargo",
     "cargo",
