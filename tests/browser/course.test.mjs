@@ -4,11 +4,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { act, openScenario, seek, state } from "./internals.mjs";
-import { browser, keptWorks, open, pressPlay, server, useBrowser, works } from "./lib.mjs";
+import { STILL, browser, keptWorks, open, pressPlay, server, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
 
-const STILL = { reducedMotion: "reduce" };
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const say = (page) => page.locator(".lesson-say").innerText();
 const verdict = (page) => page.locator(".lesson-verdict").innerText();

@@ -7,7 +7,7 @@ import { after, before, test } from "node:test";
 import { siteFolder } from "./files.mjs";
 import { idle, until } from "./idle.mjs";
 import { comparisonReady, ready } from "./internals.mjs";
-import { launch, showPanel } from "./lib.mjs";
+import { STILL, launch, showPanel } from "./lib.mjs";
 
 const SITE = siteFolder();
 const TYPES = {
@@ -58,7 +58,7 @@ after(async () => {
 });
 
 test("a scenario's page and a lesson's has its title and leads to it; a frame works; all below any folder", async () => {
-  const context = await browser.newContext();
+  const context = await browser.newContext(STILL);
   const page = await context.newPage();
   const missing = [];
   page.on("response", (response) => response.status() >= 400 && missing.push(response.url()));
@@ -164,7 +164,7 @@ const kept = (page, version) =>
   }, version);
 
 test("after the first visit it needs no network: neither the pages, nor those of scenarios and lessons, nor the frame", async () => {
-  const context = await browser.newContext();
+  const context = await browser.newContext(STILL);
   const page = await context.newPage();
   await page.goto(address);
   await kept(page, versionOf(present));
@@ -218,7 +218,7 @@ for (const [name, mix] of Object.entries(UPLOADS)) {
     const next = another(small, "b");
     const folder = `/${name.replaceAll(" ", "-")}/`;
     sites.set(folder, new Map(mix(small, next)));
-    const context = await browser.newContext({ locale: "zh-CN" });
+    const context = await browser.newContext({ ...STILL, locale: "zh-CN" });
     const page = await context.newPage();
     await page.goto(origin + folder);
     const isWhole = name.startsWith("the list");
@@ -253,7 +253,7 @@ for (const [name, mix] of Object.entries(UPLOADS)) {
 test("two sites of one origin keep their own, whatever the other does; an open page keeps its version", async () => {
   const [one, two] = ["/", "/below/"].map((folder) => `/two${folder}`);
   for (const folder of [two, one]) sites.set(folder, small);
-  const context = await browser.newContext();
+  const context = await browser.newContext(STILL);
   const [first, second] = [await context.newPage(), await context.newPage()];
   // The caches of version 0.1.0, of both.
   sites.set("/empty/", new Map([["index.html", Buffer.from("<!doctype html><title>empty</title>")]]));
@@ -317,7 +317,7 @@ test("what others name in their pages leads to the present version, also from a 
       ],
     ]),
   );
-  const page = await browser.newPage();
+  const page = await browser.newPage(STILL);
   const missed = page.waitForResponse((response) => response.status() === 404 && response.url().includes("/named/"));
   await page.goto(`${origin}/host/`);
   await missed;

@@ -14,6 +14,9 @@ import { addLag, laggingServer } from "./lag.mjs";
 /** Where Debian has it; the headless shell is the faster one. */
 const CHROMIUM = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"];
 
+/** Options of a page whose run does not play by itself. A playing run takes half a core, also in a hidden tab. */
+export const STILL = { reducedMotion: "reduce" };
+
 /** Starts the binary on a free port. */
 async function serve() {
   const env = await binaryEnvironment();

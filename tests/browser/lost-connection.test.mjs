@@ -5,17 +5,17 @@ import { test } from "node:test";
 import { ELEMENT, SCENARIO, opened, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
 import { comparisonReady, ready } from "./internals.mjs";
-import { browser, server, showPanel } from "./lib.mjs";
+import { STILL, browser, server, showPanel } from "./lib.mjs";
 
 useHost();
 
-const STILL = { viewport: { width: 1400, height: 900 }, reducedMotion: "reduce" };
+const DESKTOP = { ...STILL, viewport: { width: 1400, height: 900 } };
 const DEFECT = /internal error|a bug in|内部错误|演练场的错误|Failed to fetch/i;
 const WORDS = { en: ["No connection", "Try again", "no connection"], zh: ["没有网络连接", "重试", "没有网络连接"] };
 
 /** A page whose requests for some files find no network until it is given back. */
 async function without(files, query, language = "en") {
-  const context = await browser.newContext(STILL);
+  const context = await browser.newContext(DESKTOP);
   let isOff = true;
   await context.route(files, (route) => (isOff ? route.abort("internetdisconnected") : route.continue()));
   const page = await context.newPage();

@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { act, ready } from "./internals.mjs";
-import { browser, keptWorks, open, server, titled, useBrowser, works } from "./lib.mjs";
+import { STILL, browser, keptWorks, open, server, titled, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
 
-const STILL = { viewport: { width: 1400, height: 900 }, reducedMotion: "reduce" };
+const DESKTOP = { ...STILL, viewport: { width: 1400, height: 900 } };
 
 /** A tab of a person's browser that stands still. */
 const tab = async (context, query, options = {}) => (await open(context, server.address, query, options)).page;
@@ -15,7 +15,7 @@ const crash = (page, node) => act(page, { type: "crash", node });
 const titles = async (page) => (await works(page)).map(({ title }) => title.en.split(":")[0].trim());
 
 test("two tabs keep their works beside each other, and two that go on from one do", async () => {
-  const context = await browser.newContext(STILL);
+  const context = await browser.newContext(DESKTOP);
   const one = await tab(context, "?scenario=raft/figure-7");
   const two = await tab(context, "?scenario=raft/figure-8");
   await crash(one, 0);
@@ -57,7 +57,7 @@ test("two tabs keep their works beside each other, and two that go on from one d
 });
 
 test("what version 0.1.0 kept is offered by name, and the twenty last works stay", async () => {
-  const context = await browser.newContext(STILL);
+  const context = await browser.newContext(DESKTOP);
   const page = await tab(context, "?scenario=raft/figure-7");
   await page.evaluate(() => {
     const work = (name, savedAt) => ({
@@ -91,7 +91,7 @@ test("where the browser can keep nothing it is said, with a way to keep it all t
     ["en", /does not keep your work/, "Share"],
     ["zh", /没有保留你的内容/, "分享"],
   ]) {
-    const context = await browser.newContext(STILL);
+    const context = await browser.newContext(DESKTOP);
     const page = await tab(context, `?scenario=raft/figure-7&lang=${language}`);
     await page.evaluate(() => {
       // Others of this origin have filled it, to the last letter.

@@ -7,7 +7,7 @@ import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { siteFolder } from "./files.mjs";
 import { comparisonReady, openText, ready, seekEnd } from "./internals.mjs";
-import { launch, showPanel, unfold } from "./lib.mjs";
+import { STILL, launch, pressPlay, showPanel, unfold } from "./lib.mjs";
 
 const SITE = siteFolder();
 const FILE = resolve(SITE, "consensus-playground.html");
@@ -24,7 +24,7 @@ after(() => browser?.close());
 
 /** Opens the file; whatever it asks for but itself is a complaint. */
 async function visit(rest = "", address = ADDRESS) {
-  const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
+  const page = await browser.newPage({ ...STILL, viewport: { width: 1400, height: 900 } });
   const complaints = [];
   page.on("console", (message) => message.type() === "error" && complaints.push(message.text()));
   page.on("pageerror", (error) => complaints.push(String(error)));
@@ -37,10 +37,12 @@ async function visit(rest = "", address = ADDRESS) {
   return { page, calm: () => assert.deepEqual(complaints, []) };
 }
 
-test("it opens from the disk, and holds every protocol and every scenario", async (context) => {
+test("it opens from the disk, plays, and holds every protocol and every scenario", async (context) => {
   const began = performance.now();
   const { page, calm } = await visit();
   context.diagnostic(`ready after ${Math.round(performance.now() - began)} ms, ${readFileSync(FILE).length} bytes`);
+  await pressPlay(page);
+  await page.waitForFunction(() => probe.frame.cursor.index > 0);
   const list = JSON.parse(readFileSync("pkg/scenarios.json", "utf8"));
   const opened = await page.evaluate(
     async (ids) => {

@@ -25,7 +25,7 @@ pub struct Options {
     /// The native tests that are marked `#[ignore]` because they take minutes.
     #[arg(long, conflicts_with_all = ["quick", "only"])]
     long: bool,
-    /// Run only these steps: fmt, types, clippy, native, browser, generators, docs, wasm, pkg, install. Names
+    /// Run only these steps: fmt, types, clippy, native, generators, docs, browser, wasm, pkg, install. Names
     /// after `browser` are files of tests/browser/, which then test www/ as it is on disk.
     #[arg(long, value_name = "STEP", num_args = 1..)]
     only: Vec<String>,
@@ -37,7 +37,8 @@ pub struct Options {
 const QUICK: [Step; 5] = [Step::Fmt, Step::Types, Step::Clippy, Step::Native, Step::Wasm];
 
 /// The steps that run in the background unless they were named: each with the step after which it starts, and
-/// its niceness. `pkg` is a long chain on one core, which must not be left for the end.
+/// its niceness. `pkg` is a long chain on one core, which must not be left for the end. `install` fills
+/// the core that `docs` leaves idle.
 const BACKGROUND: [(Step, Step, u8); 4] = [
     (Step::Pkg, Step::Clippy, 0),
     (Step::Wasm, Step::Types, 19),

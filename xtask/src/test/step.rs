@@ -23,12 +23,12 @@ pub enum Step {
     Clippy,
     /// Unit, integration and documentation tests.
     Native,
-    /// The page works in Chromium.
-    Browser,
     /// The generators of examples/ are installed.
     Generators,
     /// Other people's documents with runs in them work in Chromium: examples/, built by their generators.
     Docs,
+    /// The page works in Chromium.
+    Browser,
     /// The module in Node answers as the native library does.
     Wasm,
     /// pkg/ is what the source builds, byte for byte.
@@ -160,9 +160,9 @@ impl<'a> Runner<'a> {
     fn browser(&self) -> Result<()> {
         let project = self.project;
         setup::npm_packages(project)?;
-        // A test waits for much of its time, so there is one more than there are cores.
+        // A test waits for much of its time, so there are two more than there are cores.
         let cores = std::thread::available_parallelism().map_or(2, usize::from);
-        let concurrency = format!("--test-concurrency={}", cores.min(4) + 1);
+        let concurrency = format!("--test-concurrency={}", cores.min(4) + 2);
         let command = cmd!(project.shell, "node --test {concurrency}")
             .env("CHROMIUM_PATH", setup::chromium(project)?);
         if self.files.is_empty() {
