@@ -1,6 +1,6 @@
 //! Searching the runs that continue a run.
 
-use super::{Counterexample, Error, ErrorKind, Run};
+use super::{Caveat, Counterexample, Error, ErrorKind, Run};
 use crate::explore::{self, Progress};
 
 /// A search that has not begun: see [`Run::explore`].
@@ -32,12 +32,13 @@ pub struct SearchResult {
     undecided_histories: u64,
     property: Option<String>,
     counterexample: Option<Counterexample>,
+    caveats: Vec<Caveat>,
 }
 
 impl Run {
-    /// Prepares a search of all runs that continue this one, shortest first, for one that violates an
-    /// invariant. Messages arrive in any order; the budget limits all other events. Invariants that are false
-    /// already are not searched for.
+    /// Prepares a search of all runs that continue this one, shortest first, for one that violates
+    /// what the protocol declares. Messages arrive in any order; the budget limits all other events.
+    /// Invariants that this run's steps have violated are not searched for.
     pub fn explore(&self) -> Search<'_> {
         Search { start: self, options: Vec::new() }
     }
@@ -56,8 +57,8 @@ impl Search<'_> {
     }
 
     /// Sets an option as `consensus-playground explore --NAME VALUE` does: `property`, `goal`, `allow`,
-    /// `silent`, `search`, `seed`, `depth`, `wait`, `no`, `reduce`, or, with an empty value, `ask-leaders`
-    /// and `drop-stale`. `docs/exploring.md` in the repository explains them.
+    /// `silent`, `search`, `seed`, `depth`, `wait`, `no`, `reduce`, or, with an empty value, `only`,
+    /// `ask-leaders` and `drop-stale`. `docs/exploring.md` in the repository explains them.
     pub fn option(mut self, name: &str, value: &str) -> Self {
         self.options.push(format!("{name} {value}"));
         self
@@ -97,6 +98,7 @@ impl Search<'_> {
             undecided_histories: view.judged.1,
             property: view.property,
             counterexample,
+            caveats: search.caveats(),
         })
     }
 }
@@ -105,6 +107,16 @@ impl SearchResult {
     /// Why the search ended.
     pub fn end(&self) -> SearchEnd {
         self.end
+    }
+
+    /// True if the search was exhausted, and checked all that the protocol declares.
+    pub fn holds(&self) -> bool {
+        self.end == SearchEnd::Exhausted && self.caveats.iter().all(|caveat| !caveat.inconclusive)
+    }
+
+    /// What the counterexample assumes; without one, what was not checked.
+    pub fn caveats(&self) -> &[Caveat] {
+        &self.caveats
     }
 
     /// The run that was found. Its text ends with `expect` lines for what it shows.

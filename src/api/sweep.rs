@@ -1,7 +1,7 @@
 //! Randomised simulation testing.
 
-use super::{Counterexample, Error, ErrorKind, Run};
-use crate::experiments::sweep::sweep_seed_of;
+use super::{Caveat, Counterexample, Error, ErrorKind, Run};
+use crate::experiments::sweep::Sweep;
 use crate::model::ids::RuleId;
 
 /// The result of [`Run::sweep`].
@@ -18,6 +18,8 @@ pub struct SweepResult {
     pub checked_histories: u64,
     /// The number of runs whose history the checker could not decide.
     pub undecided_histories: u64,
+    /// What the runs did not check. Without failures, they are a pass only if none is inconclusive.
+    pub caveats: Vec<Caveat>,
 }
 
 impl Run {
@@ -34,9 +36,10 @@ impl Run {
         let all = self.scenario.sheet().all_rules();
         let without: Vec<RuleId> =
             all.iter().filter(|rule| !self.scenario.config.rules.contains(*rule)).collect();
-        let mut result = SweepResult::default();
+        let (mut result, mut sweep) =
+            (SweepResult::default(), Sweep::new(&self.scenario, &without));
         for seed in seeds {
-            let swept = sweep_seed_of(&self.scenario, seed, &without).map_err(|reason| {
+            let swept = sweep.run(seed).map_err(|reason| {
                 Error::new(ErrorKind::Scenario, format!("seed {seed}: {reason}"))
             })?;
             result.actions += swept.actions;
@@ -49,6 +52,6 @@ impl Run {
                     .push((seed, Counterexample { reason, run: Run::replayed(scenario)? }));
             }
         }
-        Ok(result)
+        Ok(SweepResult { caveats: sweep.caveats(), ..result })
     }
 }

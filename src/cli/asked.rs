@@ -13,8 +13,8 @@ use super::{BadInput, input};
 
 /// The exit codes of `explore`, printed below its options.
 pub(super) const ENDS: &str = "It ends with 0 if the search was complete and found nothing, 1 if it found \
-    a counterexample or the goal, 2 for bad input, and 3 if a limit, Ctrl-C or a lost process stopped it \
-    early. \
+    a counterexample or the goal, 2 for bad input, and 3 if there is no verdict: a limit, Ctrl-C or a lost \
+    process stopped it early, or something declared was not checked. \
     An internal error is reported and ends it with 101.";
 
 /// The arguments of `explore`.
@@ -25,7 +25,7 @@ pub(super) struct ExploreArguments {
     /// The number of nodes (for the two specifications: resource managers or acceptors).
     #[arg(long)]
     pub nodes: Option<u16>,
-    /// The number of clients.
+    /// The number of clients (default for a source file with operations: 2).
     #[arg(long)]
     clients: Option<u8>,
     /// The number of ballots in spec_paxos (default: 2).
@@ -41,18 +41,20 @@ pub(super) struct ExploreArguments {
     /// and with stored search options.
     #[arg(long, visible_alias = "hunt", value_name = "RULE", conflicts_with_all = [
         "nodes", "clients", "without", "set", "budget", "allow", "silent", "ask_leaders", "drop_stale",
-        "wait", "goal", "property", "search", "seed",
+        "wait", "goal", "property", "only", "search", "seed",
     ])]
     pub counterexample: Option<String>,
     /// Settings, such as reads=lease.
     #[arg(long, value_name = "SETTING=VALUE")]
     set: Vec<String>,
-    /// The maximum number of events of each kind in a run, such as timers=3,crashes=1.
+    /// The maximum number of events of each kind in a run, such as timers=3,crashes=1. The default for
+    /// source code has each kind that it has a handler for.
     #[arg(long)]
     budget: Option<String>,
     /// An event that may happen once. A client operation, such as "put x 1", replaces the default
     /// operations. A scenario action, such as "command n1 add-server n4", "crash n1 n2" or "timeout n1
-    /// election", excludes all other actions of the same kind.
+    /// election", excludes all other actions of the same kind. It brings its budget, unless --budget names
+    /// that kind.
     #[arg(long, visible_alias = "offer", value_name = "ACTION")]
     allow: Vec<String>,
     /// A timer that never fires.
@@ -71,11 +73,16 @@ pub(super) struct ExploreArguments {
     /// condition, such as "n1 committed 1".
     #[arg(long)]
     goal: Vec<String>,
-    /// The properties to check in every state: invariants (the default), answered (every client gets an
-    /// answer after all faults are repaired), answered-unrepaired (the same without repairs), converged
-    /// (all replicas agree after all faults are repaired), or a consistency model, such as linearizable.
+    /// A property to check beside all that the protocol declares (invariants, and in source code eventually_
+    /// and promises): answered (every client gets an answer after all faults are repaired),
+    /// answered-unrepaired (the same without repairs), converged (all replicas agree after all faults are
+    /// repaired), or a consistency model, such as linearizable.
     #[arg(long)]
     property: Vec<String>,
+    /// Check only what --property names, which may also be invariants (the default) or liveness (the
+    /// eventually_ functions). If that leaves out something declared, finding nothing ends with 3.
+    #[arg(long)]
+    only: bool,
     /// The search order: breadth (the default; shortest runs first), depth, deepening, random, swarm or
     /// guided.
     #[arg(long)]
@@ -144,6 +151,7 @@ impl ExploreArguments {
             ("wait", self.wait.is_some()),
             ("goal", !self.goal.is_empty()),
             ("property", !self.property.is_empty()),
+            ("only", self.only),
             ("no", !self.no.is_empty()),
             ("reduce", !self.reduce.is_empty()),
         ];
@@ -164,11 +172,9 @@ impl ExploreArguments {
         Ok(())
     }
 
-    /// The aims of the search, as options have them.
-    pub fn looks_for(&self) -> Vec<String> {
-        let goals = self.goal.iter().map(|goal| format!("goal {goal}"));
-        let properties = self.property.iter().map(|property| format!("property {property}"));
-        goals.chain(properties).collect()
+    /// The goals of the search, as options have them.
+    pub fn goals(&self) -> Vec<String> {
+        self.goal.iter().map(|goal| format!("goal {goal}")).collect()
     }
 
     /// The order of the search, where the options name one; the rest stays.
@@ -262,6 +268,9 @@ fn scenario_of(arguments: &ExploreArguments) -> Result<Scenario, BadInput> {
             )));
         }
     };
+    if input::is_program(Path::new(&arguments.what)) {
+        explore::add_second_client(&mut scenario);
+    }
     let sheet = scenario.sheet();
     let config = &mut scenario.config;
     config.nodes = arguments.nodes.unwrap_or(config.nodes);
@@ -304,6 +313,9 @@ fn request_of(
     }
     if arguments.ask_leaders {
         set("ask-leaders", "")?;
+    }
+    if arguments.only {
+        set("only", "")?;
     }
     if arguments.drop_stale {
         set("drop-stale", "")?;

@@ -2,21 +2,18 @@
 
 use consensus_playground::explore::spec::{Model, ModelSpace, PaxosModel, TwoPhaseCommitModel};
 use consensus_playground::explore::{
-    Counts, Finding, Hints, Limits, Progress, Request, Search, Space, Story, Strategy, Way, Worlds,
-    begin, run_of, tell, worlds_after,
+    Counts, Evidence, Finding, Hints, Limits, Progress, Request, Search, Space, Story, Strategy,
+    Way, Worlds, begin, run_caveats, run_of, search_caveats, tell, worlds_after,
 };
-use consensus_playground::scenario::{Scenario, text};
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::scenario::{Scenario, Step, text};
 use serde_json::{Value, json};
 
 use super::asked::{Asked, ExploreArguments, asked};
 use super::memory::{self, MemoryLimit};
-use super::task::{Histories, Task};
+use super::task::Task;
 use super::watch::{Interruption, Waited, wait_for};
-use super::{BadInput, Ending, say};
+use super::{BadInput, Ending, caveats, say};
 
-/// The usual aim of a search.
-const USUAL: &str = "property invariants";
 /// The limit of a verdict on a protocol that makes random choices.
 pub(super) const RANDOMISED: &str = "only one outcome of each random choice was tried";
 /// The result of a search that Ctrl-C ended.
@@ -68,7 +65,7 @@ pub(super) enum Outcome {
     Exhausted,
     /// Something was found.
     Found,
-    /// A limit was reached before.
+    /// A limit was reached before, or something declared was not checked.
     Limited,
 }
 
@@ -82,8 +79,8 @@ impl From<Outcome> for Ending {
     }
 }
 
-/// A search that has ended, how it ended, and the histories that it judged.
-type Searched<S> = (Box<dyn Search<S>>, Waited, Histories);
+/// A search that has ended, how it ended, and its evidence.
+type Searched<S> = (Box<dyn Search<S>>, Waited, Evidence);
 
 /// Searches to the end, to a limit, or until Ctrl-C.
 fn run<S: Hints<State: Send> + 'static>(
@@ -101,8 +98,8 @@ fn run<S: Hints<State: Send> + 'static>(
             let layout = arguments.workers.layout(stdx::stable_hash::hash_of(&identity))?;
             let mut search = super::parallel::Parallel::start(task, limits, &layout)?;
             let waited = wait_for(&mut |_| search.poll(), (limits.states, &counted), &memory);
-            let (ended_by, histories) = search.finish(waited.ended_by);
-            return Ok((Box::new(search), Waited { ended_by, ..waited }, histories));
+            let (ended_by, evidence) = search.finish(waited.ended_by);
+            return Ok((Box::new(search), Waited { ended_by, ..waited }, evidence));
         }
         #[cfg(not(feature = "parallel"))]
         Some(option) => {
@@ -114,8 +111,8 @@ fn run<S: Hints<State: Send> + 'static>(
     let mut advance =
         |states| (search.advance(states) == Progress::Running).then(|| search.counts());
     let waited = wait_for(&mut advance, (limits.states, &counted), &memory);
-    let histories = (task.histories)(search.space());
-    Ok((search, waited, histories))
+    let evidence = (task.evidence)(search.space());
+    Ok((search, waited, evidence))
 }
 
 /// True if states are counted as often as a walk goes through them.
@@ -132,14 +129,14 @@ fn explore_model<M: Model + 'static>(
     let ExploreArguments { what, nodes, ballots, values, .. } = arguments;
     let task = Task {
         space: Box::new(move || ModelSpace(Box::new(model().expect("it was made before")))),
-        histories: |_| Histories::new(),
+        evidence: |_| Evidence::default(),
         identity: format!("{what} {nodes:?} {ballots:?} {values:?}"),
     };
     let (search, waited, _) = run(task, way, arguments.limits(), arguments)?;
     let actions = search.run().map(|(_, steps)| steps);
-    let mut value = summary(&*search, &waited, arguments, way);
+    let mut value = summary(&*search, search.finding(), &waited, arguments, way);
     value["actions"] = json!(actions);
-    print(arguments, &value, actions.as_deref().unwrap_or_default(), None);
+    print(arguments, &value, actions.as_deref().unwrap_or_default());
     Ok(outcome(search.progress()))
 }
 
@@ -150,29 +147,32 @@ fn explore_worlds(arguments: &ExploreArguments) -> Result<Outcome, BadInput> {
     // A found run is told within the budget that was searched.
     scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());
     let (budget, properties) = (plan.budget, plan.properties);
-    let broken = broken_already(&scenario)?;
+    worlds_after(&scenario, plan.clone())?;
     let (identity, origin) = (format!("{}{plan:?}", text::print(&scenario)), scenario.clone());
     let task = Task {
         space: Box::new(move || worlds_after(&origin, plan.clone()).expect("it was opened before")),
-        histories: |worlds: &Worlds| worlds.judged_histories().into_iter().collect(),
+        evidence: Worlds::evidence,
         identity,
     };
-    let (search, waited, histories) = run(task, way, limits, arguments)?;
-    let mut value = summary(&*search, &waited, arguments, way);
+    let (search, waited, evidence) = run(task, way, limits, arguments)?;
+    let (worlds, found) = (search.space(), run_of(&*search).map_err(BadInput)?);
+    let mut value =
+        summary(&*search, found.as_ref().map(|run| &run.finding), &waited, arguments, way);
     let known = hunt.as_ref().map(|hunt| hunt.request()).unwrap_or_default();
-    let mut looked_for = arguments.looks_for();
-    looked_for.extend(known.lines().filter(|line| is_aim(line)).map(str::to_owned));
+    let mut looked_for = arguments.goals();
+    looked_for.extend(known.lines().filter(|line| line.starts_with("goal ")).map(str::to_owned));
     if looked_for.is_empty() {
-        looked_for.push(USUAL.to_owned());
+        looked_for.extend(properties.names().map(|word| format!("property {word}")));
     }
     value["lookedFor"] = json!(looked_for);
     if properties.has_models() {
-        let open: Vec<&String> = histories.values().flatten().collect();
-        value["histories"] =
-            json!({ "judged": histories.len(), "open": open.len(), "why": open.first() });
+        let (open, why) = (evidence.undecided().count(), evidence.undecided().next());
+        value["histories"] = json!({ "judged": evidence.judged(), "open": open, "why": why });
     }
-    if !broken.is_empty() {
-        value["alreadyViolated"] = json!(broken);
+    let invariants = scenario.sheet().invariants;
+    let ignored = worlds.ignored().iter().map(|it| invariants[usize::from(it.invariant)].id);
+    if !worlds.ignored().is_empty() {
+        value["alreadyViolated"] = ignored.collect();
     }
     value["randomised"] = json!(scenario.is_randomised());
     value["protocol"] = json!(scenario.sheet().id);
@@ -180,34 +180,34 @@ fn explore_worlds(arguments: &ExploreArguments) -> Result<Outcome, BadInput> {
     if let Some(hunt) = hunt {
         value["known"] = json!({ "found": hunt.found(), "length": hunt.length });
     }
-    let found = run_of(&*search).map_err(BadInput)?;
-    let story = match &found {
-        Some(run) => Some(tell(&scenario, run)?),
-        None => None,
-    };
+    let story = found.as_ref().map(|run| tell(&scenario, run)).transpose()?;
     if let Some(told) = &story {
         value["length"] = json!(told.lines.len());
         value["actions"] = json!(told.lines);
+        value["afterwards"] = json!(afterwards(&scenario, told));
         value["link"] = json!(told.link);
         value["scenario"] = json!(told.text);
     }
-    let lines = story.as_ref().map_or(&[][..], |story| &story.lines);
-    print(arguments, &value, lines, story.as_ref());
-    Ok(outcome(search.progress()))
+    let caveats = match &found {
+        Some(run) => run_caveats(worlds, run),
+        None => search_caveats(worlds, &evidence),
+    };
+    value["caveats"] = json!(caveats);
+    print(arguments, &value, story.as_ref().map_or(&[][..], |story| &story.lines));
+    if !arguments.json {
+        caveats::print(&caveats);
+    }
+    Ok(match outcome(search.progress()) {
+        Outcome::Exhausted if caveats::is_inconclusive(&caveats) => Outcome::Limited,
+        outcome => outcome,
+    })
 }
 
-/// The invariants that are false where a search begins: it looks for others.
-fn broken_already(scenario: &Scenario) -> Result<Vec<&'static str>, BadInput> {
-    let timeline = Timeline::open(scenario.clone()).map_err(|error| error.to_string())?;
-    let (first, invariants) = (BranchId(0), scenario.sheet().invariants);
-    let world = timeline.world_at(first, timeline.length(first));
-    let places = world.violations().iter().map(|violation| usize::from(violation.invariant));
-    Ok(places.filter_map(|place| Some(invariants.get(place)?.id)).collect())
-}
-
-/// True if a line of a request says what to look for.
-fn is_aim(line: &str) -> bool {
-    line.starts_with("goal ") || line.starts_with("property ")
+/// The lines that follow a found run and show that liveness fails: the repairs, and the time that passes.
+fn afterwards(scenario: &Scenario, story: &Story) -> Vec<String> {
+    let steps = story.scenario.steps.iter().skip(scenario.steps.len() + story.lines.len());
+    let acts = steps.filter(|step| !matches!(step, Step::Expect(_) | Step::Note(..)));
+    acts.map(|step| text::print_step(scenario.sheet(), step)).collect()
 }
 
 fn outcome(progress: Progress) -> Outcome {
@@ -220,6 +220,7 @@ fn outcome(progress: Progress) -> Outcome {
 
 fn summary<S: Space>(
     search: &dyn Search<S>,
+    finding: Option<&Finding>,
     waited: &Waited,
     arguments: &ExploreArguments,
     way: Way,
@@ -255,7 +256,7 @@ fn summary<S: Space>(
         },
         "expectedCollisions": counts.expected_collisions_millionths() as f64 / 1e6,
     });
-    match search.finding() {
+    match finding {
         Some(Finding::Violation { property, why }) => {
             value["violated"] = json!({ "property": property, "why": why });
         }
@@ -268,7 +269,7 @@ fn summary<S: Space>(
     value
 }
 
-fn print(arguments: &ExploreArguments, value: &Value, lines: &[String], story: Option<&Story>) {
+fn print(arguments: &ExploreArguments, value: &Value, lines: &[String]) {
     if arguments.json {
         say!("{value}");
         return;
@@ -285,6 +286,7 @@ fn print(arguments: &ExploreArguments, value: &Value, lines: &[String], story: O
     let words = |name: &str| value.get(name).and_then(Value::as_str);
     if let (Some(budget), Some(looked_for)) = (words("budget"), value["lookedFor"].as_array()) {
         let looked_for: Vec<&str> = looked_for.iter().filter_map(Value::as_str).collect();
+        let budget = if budget.is_empty() { "an empty budget" } else { budget };
         say!("looked for: {}; within {budget}", looked_for.join(", "));
     }
     let left_out: Vec<String> = (LEFT_OUT.iter())
@@ -299,7 +301,9 @@ fn print(arguments: &ExploreArguments, value: &Value, lines: &[String], story: O
     if value["randomised"] == true {
         say!("{RANDOMISED}");
     }
-    if let Some(broken) = value["alreadyViolated"].as_array() {
+    // Without a finding it is one of the caveats.
+    if let Some(broken) = value["alreadyViolated"].as_array().filter(|_| value["result"] == "found")
+    {
         let broken: Vec<&str> = broken.iter().filter_map(Value::as_str).collect();
         say!("already violated at the start, so ignored: {}", broken.join(", "));
     }
@@ -330,9 +334,6 @@ fn print(arguments: &ExploreArguments, value: &Value, lines: &[String], story: O
     if let Some(histories) = value.get("histories") {
         let (judged, open) = (&histories["judged"], &histories["open"]);
         say!("histories checked: {judged}, of which undecided: {open}");
-        if let Some(why) = histories["why"].as_str() {
-            say!("undecided because {why}");
-        }
     }
     if let Some(bytes) = memory::most_used() {
         let each = value["tableBytesPerState"].as_f64().unwrap_or_default();
@@ -345,7 +346,10 @@ fn print(arguments: &ExploreArguments, value: &Value, lines: &[String], story: O
     for (number, line) in (1..).zip(lines) {
         say!("{number:>3}  {line}");
     }
-    if let Some(story) = story {
-        say!("replay: consensus-playground run --link '{}'", story.link);
+    for line in value["afterwards"].as_array().into_iter().flatten().filter_map(Value::as_str) {
+        say!("then {line}");
+    }
+    if let Some(link) = words("link") {
+        say!("replay: consensus-playground run --link '{link}'");
     }
 }

@@ -1,6 +1,7 @@
 //! The command line: its commands, and its messages about errors.
 
 mod asked;
+mod caveats;
 mod check;
 mod connection;
 mod explore;

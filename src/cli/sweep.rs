@@ -5,13 +5,14 @@ use std::path::Path;
 use std::sync::atomic::Ordering;
 
 use clap::Args;
-use consensus_playground::experiments::sweep::{SweepRun, sweep_seed_of};
+use consensus_playground::experiments::sweep::{Sweep, SweepRun};
 use consensus_playground::model::ids::RuleId;
 use consensus_playground::protocols;
 use consensus_playground::scenario::Scenario;
 use consensus_playground::scenario::link::{self, Link};
 use serde_json::json;
 
+use super::caveats;
 use super::watch::{Told, listen};
 use super::{BadInput, Ending, input, say};
 
@@ -23,8 +24,8 @@ pub(super) const ENDS: &str = "Each seed gives two runs. The first has random fa
     A rule may be necessary even if no seed fails without it, because a sweep tries only random runs. \
     `explore PROTOCOL --counterexample RULE` finds the run that the rule prevents. \
     docs/sweeping.md lists the rules that sweeps miss.\n\n\
-    It ends with 0 if all held, 1 if a seed failed, 2 for bad input, and 3 if Ctrl-C was pressed before the \
-    last seed and none had failed.";
+    It ends with 0 if all held, 1 if a seed failed, 2 for bad input, and 3 if none failed, but Ctrl-C was \
+    pressed before the last seed or something declared was not checked.";
 
 /// The arguments of `sweep`.
 #[derive(Args)]
@@ -96,11 +97,12 @@ pub(super) fn sweep(arguments: &SweepArguments) -> Result<Ending, BadInput> {
     }
     let (first, last) = range(seeds)?;
     let (mut found, mut told, interrupted) = (Found::default(), Told::new(), listen());
+    let mut sweep = Sweep::new(&scenario, &rules);
     for seed in first..=last {
         if interrupted.load(Ordering::Relaxed) {
             break;
         }
-        found.add(sweep_seed_of(&scenario, seed, &rules)?);
+        found.add(sweep.run(seed)?);
         told.tell(|seconds| {
             let (done, failed) = (found.runs, found.failures.len());
             let rate = done as f64 / seconds;
@@ -109,6 +111,7 @@ pub(super) fn sweep(arguments: &SweepArguments) -> Result<Ending, BadInput> {
     }
     told.wipe();
     let is_stopped = found.runs <= last - first;
+    let caveats = if found.failures.is_empty() { sweep.caveats() } else { Vec::new() };
     if *json {
         let failed: Vec<_> = (found.failures.iter())
             .map(|(run, link)| json!({ "seed": run.seed, "why": run.failure, "link": link }))
@@ -119,10 +122,15 @@ pub(super) fn sweep(arguments: &SweepArguments) -> Result<Ending, BadInput> {
                 "protocol": protocol, "seeds": found.runs, "actions": found.actions,
                 "answered": found.answered, "failures": failed, "judged": found.judged,
                 "unjudged": found.unjudged, "stopped": is_stopped, "seconds": told.seconds(),
+                "caveats": caveats,
             })
         );
     } else {
-        tell(protocol, without, &found);
+        // Only built-in protocols have known counterexamples.
+        let option =
+            if protocols::find(protocol).is_none() { "--without" } else { "--counterexample" };
+        tell(protocol, without, option, &found);
+        caveats::print(&caveats);
         if is_stopped {
             say!("stopped by Ctrl-C after {} of {} seeds", found.runs, last - first + 1);
         }
@@ -130,11 +138,12 @@ pub(super) fn sweep(arguments: &SweepArguments) -> Result<Ending, BadInput> {
     Ok(match (found.failures.is_empty(), is_stopped) {
         (false, _) => Ending::Failed,
         (true, true) => Ending::Limited,
+        (true, false) if caveats::is_inconclusive(&caveats) => Ending::Limited,
         (true, false) => Ending::Held,
     })
 }
 
-fn tell(protocol: &str, without: &[String], found: &Found) {
+fn tell(protocol: &str, without: &[String], option: &str, found: &Found) {
     for (run, link) in &found.failures {
         say!("seed {}: {}", run.seed, run.failure.as_deref().unwrap_or_default());
         say!("  replay: consensus-playground run --link '{link}'");
@@ -153,7 +162,7 @@ fn tell(protocol: &str, without: &[String], found: &Found) {
         for rule in without {
             say!(
                 "No seed needed {rule}, but it may still be necessary: `consensus-playground explore \
-                 {protocol} --counterexample {rule}` looks for the run that it prevents."
+                 {protocol} {option} {rule}` looks for the run that it prevents."
             );
         }
     }

@@ -1,21 +1,18 @@
 //! A search as a task that any number of workers can take up, and the options that say how many do.
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use clap::{Args, value_parser};
+use consensus_playground::explore::Evidence;
 
 /// The most threads of a process, and the most processes.
 const WORKERS_MAX: i64 = 256;
-
-/// Judged histories by their hashes, each with the reason if it stayed undecided.
-pub(super) type Histories = BTreeMap<u64, Option<String>>;
 
 /// The space to search.
 pub(super) struct Task<S> {
     /// Makes the space, once for each worker.
     pub space: Box<dyn Fn() -> S + Send + Sync>,
-    pub histories: fn(&S) -> Histories,
+    pub evidence: fn(&S) -> Evidence,
     /// All that decides the space, as text: processes make sure that they search the same.
     #[cfg_attr(not(feature = "parallel"), expect(dead_code))]
     pub identity: String,

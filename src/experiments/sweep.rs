@@ -8,13 +8,14 @@ mod plain;
 
 use crate::history::promise::judge_promise;
 use crate::model::action::ActionKind;
-use crate::model::ids::{ClientId, NodeId, NodeSet, RuleId};
+use crate::model::caveat::Caveat;
+use crate::model::ids::{ClientId, NodeId, NodeSet, RuleId, RuleSet};
 use crate::model::operation::{GET, Operation, PUT, Text};
 use crate::protocol::SettingRange;
 use crate::scenario::{Language, Scenario};
 use crate::timeline::{BranchId, Moment, Timeline};
-use crate::world::World;
 use crate::world::repair::{PROGRESS_MS, repairs_of_all};
+use crate::world::{Coverage, World};
 use consistency::Verdict;
 use stdx::stable_hash::{Purpose, draw};
 
@@ -59,6 +60,63 @@ pub fn sweep_seed_of(
     seed: u64,
     without: &[RuleId],
 ) -> Result<SweepRun, String> {
+    Sweep::new(scenario, without).run(seed)
+}
+
+/// Any number of seeds of one protocol, with the evidence of all.
+pub struct Sweep<'a> {
+    scenario: &'a Scenario,
+    without: &'a [RuleId],
+    coverage: Coverage,
+    judged: u64,
+    /// Why a history was not judged.
+    unjudged: Option<&'static str>,
+    has_run: bool,
+}
+
+impl<'a> Sweep<'a> {
+    /// No seed yet, of a scenario's protocol with these rules switched off.
+    pub fn new(scenario: &'a Scenario, without: &'a [RuleId]) -> Self {
+        let coverage = Coverage::default();
+        Sweep { scenario, without, coverage, judged: 0, unjudged: None, has_run: false }
+    }
+
+    /// Runs one seed.
+    ///
+    /// # Errors
+    /// As [`sweep_seed`].
+    pub fn run(&mut self, seed: u64) -> Result<SweepRun, String> {
+        let run = run_seed(self.scenario, seed, self.without, &mut self.coverage)?;
+        self.judged += u64::from(run.judged);
+        self.unjudged = self.unjudged.or(run.unjudged.first().copied());
+        self.has_run = true;
+        Ok(run)
+    }
+
+    /// What the seeds so far have not checked. If none failed, that is a pass only if no caveat is
+    /// inconclusive.
+    pub fn caveats(&self) -> Vec<Caveat> {
+        let Scenario { config, .. } = self.scenario;
+        let mut off = RuleSet::default();
+        self.without.iter().for_each(|rule| off.insert(*rule));
+        let mut caveats = self.coverage.caveats(self.scenario.sheet(), config, off);
+        let promises = config.source().is_some_and(|source| source.promised().is_some());
+        if let Some(why) = self.unjudged.filter(|_| promises && self.judged == 0) {
+            caveats.push(Caveat::gap("no-evidence", format!("No history was checked: {why}.")));
+        }
+        if !self.has_run {
+            caveats.push(Caveat::gap("no-evidence", "No seed was run.".to_owned()));
+        }
+        caveats
+    }
+}
+
+fn run_seed(
+    scenario: &Scenario,
+    seed: u64,
+    without: &[RuleId],
+    coverage: &mut Coverage,
+) -> Result<SweepRun, String> {
     let mut run = SweepRun {
         seed,
         actions: 0,
@@ -80,6 +138,7 @@ pub fn sweep_seed_of(
         let failure = play(&mut timeline, &mut chaos)
             .or_else(|| plain::read_in_the_end(&mut timeline))
             .or_else(|| broken_promise(&timeline, &mut run));
+        coverage.add(timeline.world().coverage());
         let records = timeline.world().history().records();
         run.answered += records.iter().filter(|record| record.completion.is_some()).count();
         let index = timeline.cursor().index;
@@ -301,8 +360,7 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
             return Some(found);
         }
         let mut clients = (0..clients).map(ClientId);
-        if clients.all(|client| answered(timeline, client)) && timeline.world().awaited().is_none()
-        {
+        if clients.all(|client| answered(timeline, client)) && !timeline.world().is_awaiting() {
             return None;
         }
     }

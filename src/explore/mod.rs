@@ -27,14 +27,17 @@ pub mod spec;
 mod states;
 
 pub use crate::model::budget::{Budget, Surprise};
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) use request::kind_of_offer;
 pub use request::{
     ANSWERED, CONVERGED, Goal, Hunt, OFFERS_MAX, Plan, Properties, Reductions, Request,
     SearchOptions, UNREPAIRED, WAIT_MS, goal_of, hunt, hunts, options,
 };
 pub(crate) use request::{leads, surprise_of};
 pub use result::{
-    After, Caption, Exploration, ExplorationView, FoundRun, PRUNED, Story, after, minimise, open,
-    run_of, searchable, tell, tell_with, worlds_after,
+    After, Caption, Exploration, ExplorationView, FoundRun, PRUNED, Story, add_second_client,
+    after, minimise, open, run_caveats, run_of, search_caveats, searchable, tell, tell_with,
+    worlds_after,
 };
 #[cfg(not(target_arch = "wasm32"))]
 #[allow(deprecated)]
@@ -45,4 +48,4 @@ pub use search::{
     Breadth, Counts, Finding, Hints, Limits, Progress, Pruned, Search, Space, Strategy, Visit,
     Visited, Way, begin, run_along,
 };
-pub use states::{Move, Situation, Worlds};
+pub use states::{Evidence, Move, Situation, Worlds};

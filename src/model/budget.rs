@@ -134,6 +134,13 @@ impl Budget {
         Some(self)
     }
 
+    /// One of each kind that the text of a budget names, even with the number zero.
+    pub(crate) fn named(text: &str) -> Self {
+        let words = text.split(',').filter_map(|part| part.trim().split_once('='));
+        let kinds = words.filter_map(|(word, _)| Surprise::of_word(word));
+        kinds.fold(Budget::default(), |named, kind| named.with(kind, 1))
+    }
+
     /// Reads numbers by kind, such as `timers=3,crashes=1`; kinds that are not named have none.
     ///
     /// # Errors

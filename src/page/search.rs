@@ -10,12 +10,13 @@ mod tests;
 use serde::Serialize;
 
 use super::fields::Fields;
-use crate::explore::{self, Budget, Hunt, SearchOptions, Strategy, Surprise};
+use crate::explore::{self, Budget, Hunt, SearchOptions, Strategy, Surprise, kind_of_offer};
+use crate::model::budget::MOST;
 use crate::model::ids::RuleSet;
 use crate::scenario::{Pace, Scenario, text};
 use crate::timeline::{Moment, Timeline};
 
-/// The choice of any violation of an invariant.
+/// The choice of any violation of what the protocol declares.
 const VIOLATION: &str = "violation";
 /// The choice of goals that are typed.
 const EXPECT: &str = "expect";
@@ -45,6 +46,8 @@ pub(crate) struct SearchForm {
     asks_leaders: bool,
     /// True if stale messages are dropped.
     is_timely: bool,
+    /// True if the protocol's other declared properties are not checked.
+    is_only: bool,
     /// The length of a wait, in milliseconds.
     wait_ms: String,
     /// The strategy's word.
@@ -132,6 +135,7 @@ impl SearchForm {
             off: owned(&options.unusual),
             asks_leaders: false,
             is_timely: false,
+            is_only: false,
             wait_ms: options.wait_ms.to_string(),
             search: options.searches[0].to_owned(),
             seed: options.seed.to_string(),
@@ -143,21 +147,13 @@ impl SearchForm {
     /// The defaults for a search from [`start_of`] a run.
     pub(crate) fn from_start(scenario: &Scenario) -> Self {
         let mut form = SearchForm::new(&explore::options(scenario));
-        if scenario.config.definition.is_some() {
-            // A user's protocol may do nothing without commands, and a kind that it lacks only repeats
-            // searches.
-            let sheet = scenario.sheet();
-            let mut budget = form.budget();
-            if sheet.operations.is_empty() {
-                budget = budget.with(Surprise::Operation, 0);
-            }
-            if sheet.timers.is_empty() {
-                budget = budget.with(Surprise::Timer, 0);
-            }
-            if !sheet.commands.is_empty() && budget.of(Surprise::Command) == 0 {
-                budget = budget.with(Surprise::Command, 2);
-            }
-            form.budget = by_kind(budget);
+        // A found run brings the smallest budget that found it, and source code may do nothing without
+        // commands.
+        let budget = form.budget();
+        let has_commands =
+            scenario.config.definition.is_some() && !scenario.sheet().commands.is_empty();
+        if has_commands && budget.of(Surprise::Command) == 0 {
+            form.budget = by_kind(budget.with(Surprise::Command, 2));
         }
         form
     }
@@ -180,6 +176,7 @@ impl SearchForm {
             off: owned(&fields.all("off")),
             asks_leaders: fields.is_on("asksLeaders"),
             is_timely: fields.is_on("isTimely"),
+            is_only: fields.is_on("isOnly"),
             wait_ms: text("waitMs"),
             search: text("search"),
             seed: text("seed"),
@@ -203,6 +200,7 @@ impl SearchForm {
                 "reduce" => form.off.retain(|name| *name != value),
                 "ask-leaders" => form.asks_leaders = true,
                 "drop-stale" | "timely" => form.is_timely = true,
+                "only" => form.is_only = true,
                 "wait" => form.wait_ms = value,
                 "search" => form.search = value,
                 "seed" => form.seed = value,
@@ -227,6 +225,15 @@ impl SearchForm {
 
     fn budget(&self) -> Budget {
         Budget::of_numbers(&self.budget.iter().map(|(_, number)| *number).collect::<Vec<_>>())
+    }
+
+    /// The budget, raised for allowed actions of a kind that it lacks. The form always lists operations, so
+    /// their zero is meant.
+    fn budget_with_offers(&self) -> Budget {
+        let own = self.budget();
+        let kinds = self.offers.lines().map(kind_of_offer);
+        let lacking = kinds.filter(|kind| *kind != Surprise::Operation && own.of(*kind) == 0);
+        lacking.fold(own, |budget, kind| budget.with(kind, (budget.of(kind) + 1).min(MOST)))
     }
 
     fn is_seeded(&self) -> bool {
@@ -273,6 +280,7 @@ impl SearchForm {
             prefixed("reduce", &self.switched(options, false).join("\n")),
             flag("ask-leaders", self.asks_leaders),
             flag("drop-stale", self.is_timely),
+            flag("only", self.is_only),
             changed("wait", &self.wait_ms, &usual.wait_ms),
             prefixed("states", &self.states),
             prefixed("depth", &self.depth),
@@ -285,8 +293,8 @@ impl SearchForm {
     pub(crate) fn plan(&self, options: &SearchOptions, is_known: bool, workers: u32) -> SearchPlan {
         let details = self.detail_lines(options);
         let has_details = details != SearchForm::new(options).detail_lines(options);
-        let lines = [self.goal_lines(), details].concat().join("\n");
-        let budget = self.budget();
+        let lines = [self.goal_lines(), details].concat();
+        let budget = self.budget_with_offers();
         let searches: Vec<(Budget, Option<u32>)> = match self.seed.parse::<u32>() {
             _ if is_known => vec![(budget, None)],
             Ok(seed) if self.is_seeded() => (0..workers.max(1))
@@ -297,6 +305,12 @@ impl SearchForm {
         };
         let level = |(budget, seed): &(Budget, Option<u32>)| {
             let seed_line = seed.map_or(String::new(), |seed| format!("seed {seed}\n"));
+            // An offer would bring its budget to a level that has none of its kind.
+            let is_kept = |line: &&str| {
+                line.strip_prefix("allow ").is_none_or(|offer| budget.of(kind_of_offer(offer)) > 0)
+            };
+            let lines =
+                lines.iter().map(String::as_str).filter(is_kept).collect::<Vec<_>>().join("\n");
             let covered =
                 (0..).zip(&searches).filter(|(_, (other, _))| budgets::covers(*budget, *other));
             BudgetLevel {
@@ -357,9 +371,6 @@ pub(crate) fn start_of(timeline: &Timeline, rule: Option<&str>) -> Scenario {
         start.config.rules_off_at.clear();
     }
     start.pace = Pace::ByHand;
-    // A conflict takes two clients, and a user's protocol begins with one.
-    if start.config.definition.is_some() && !sheet.operations.is_empty() {
-        start.config.clients = start.config.clients.max(2);
-    }
+    explore::add_second_client(&mut start);
     start
 }

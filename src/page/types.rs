@@ -46,6 +46,7 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<explore::After>();
     types.visit::<explore::ExplorationView>();
     types.visit::<explore::Story>();
+    types.visit::<crate::model::caveat::Caveat>();
     types.visit::<course::Chapter>();
     types.visit::<course::assignment::Assignment>();
     types.visit::<course::Quiz>();

@@ -38,6 +38,8 @@ pub(crate) struct ClusterState<'a> {
     pub(crate) replies: &'a [(ClientId, Reply)],
     pub(crate) rules: RuleSet,
     pub(crate) settings: &'a [u32],
+    /// A bit for each property, by its place, whose reason nobody will read.
+    pub(crate) unexplained: u64,
 }
 
 impl<'a, P: Protocol> Cluster<'a, P> {
@@ -69,6 +71,11 @@ impl<'a, P: Protocol> Cluster<'a, P> {
     /// The number of times a node has started.
     pub fn boots(&self, id: NodeId) -> u32 {
         self.state.members.boots(id)
+    }
+
+    /// False if nobody will read why the property at this place is false; a reason may be costly.
+    pub(crate) fn needs_reason(&self, place: usize) -> bool {
+        self.state.unexplained >> place.min(63) & 1 == 0
     }
 
     /// The requests that took effect in the last action.

@@ -27,12 +27,26 @@ pub struct Definition {
     /// The field that is `None` until a node has recorded its part of a snapshot.
     pub(crate) cut: Option<Text>,
     pub(crate) names: Arc<[Name]>,
+    pub(crate) declarations: Arc<Declarations>,
     /// The disk of a node that never ran; it knows the text.
     pub(crate) disk: Opaque,
     /// The machine of a native protocol: one that a Rust program brings through [`crate::api`]. It has no
     /// text.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) machine: Option<&'static dyn Machine>,
+}
+
+/// What a checker must know of a text beside its descriptor.
+#[derive(Default)]
+pub(crate) struct Declarations {
+    /// True if it has an `eventually_` function.
+    pub has_liveness: bool,
+    /// True if it has an `obsolete_` function.
+    pub has_obsolete: bool,
+    /// The functions that nothing calls, other than `misnamed` ones.
+    pub uncalled: Vec<Text>,
+    /// The unused functions and constants that have the form of a property or a promise, but not the name.
+    pub misnamed: Vec<Text>,
 }
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -48,6 +62,7 @@ impl Definition {
             is_randomised: false,
             cut: None,
             names: Arc::new([]),
+            declarations: Arc::default(),
             disk: Arc::new(P::Disk::default()),
             machine: Some(&Typed::<P>(std::marker::PhantomData)),
         }

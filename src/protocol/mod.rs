@@ -9,6 +9,7 @@
 
 pub(crate) mod cluster;
 pub(crate) mod definition;
+pub(crate) mod draws;
 pub(crate) mod machine;
 pub(crate) mod sheet_macros;
 pub mod symmetry;
@@ -27,6 +28,7 @@ pub use crate::model::request::{Answer, Execution, Reply, Request, SESSION_BEFOR
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 pub use crate::protocol::cluster::Cluster;
 pub use crate::protocol::definition::{Definition, Fault, Name, Source};
+use crate::protocol::draws::Draws;
 pub use crate::protocol::sheet_macros::{
     CommandKind, Invariant, MessageKind, Rule, Setting, SettingRange, Sheet, TimerKind, Tone,
 };
@@ -361,6 +363,7 @@ pub struct Context<'a, P: Protocol> {
     /// True if writes are held back: what the node writes now is not on its disk yet.
     pub is_disk_held: bool,
     chance: Chance,
+    draws: &'a Draws<'a>,
     effects: &'a mut Effects,
     protocol: PhantomData<P>,
 }
@@ -384,15 +387,36 @@ pub(crate) struct Surroundings<'a> {
     pub(crate) settings: &'a [u32],
     pub(crate) is_disk_held: bool,
     pub(crate) chance: Chance,
+    pub(crate) draws: &'a Draws<'a>,
     pub(crate) effects: &'a mut Effects,
 }
 
 impl<'a, P: Protocol> Context<'a, P> {
     pub(crate) fn new(surroundings: Surroundings<'a>) -> Self {
-        let Surroundings { me, node_count, now_ms, rules, settings, is_disk_held, chance, effects } =
-            surroundings;
+        let Surroundings {
+            me,
+            node_count,
+            now_ms,
+            rules,
+            settings,
+            is_disk_held,
+            chance,
+            draws,
+            effects,
+        } = surroundings;
         let protocol = PhantomData;
-        Context { me, node_count, now_ms, rules, settings, is_disk_held, chance, effects, protocol }
+        Context {
+            me,
+            node_count,
+            now_ms,
+            rules,
+            settings,
+            is_disk_held,
+            chance,
+            draws,
+            effects,
+            protocol,
+        }
     }
 
     /// True if `rule` holds; call it where the rule decides what happens next. The world records
@@ -408,9 +432,11 @@ impl<'a, P: Protocol> Context<'a, P> {
     }
 
     /// A random word that the world draws for a text that asks for one: by the node, the moment, what the
-    /// handler is called for, and how often it has asked. So it is the same in every replay.
+    /// handler is called for, how often it has asked, and how often that event has drawn at this moment
+    /// before. So it is the same in every replay.
     pub fn draw(&self, event: u64, count: u64) -> u64 {
-        let key = [u64::from(self.me.0) << 32 | count, self.chance.now_ms, event];
+        let asker = self.draws.repetitions(event) << 48 | u64::from(self.me.0) << 32;
+        let key = [asker | count, self.chance.now_ms, event];
         draw(self.chance.seed, Purpose::Handler, key)
     }
 

@@ -336,6 +336,7 @@ impl World {
     }
 
     fn crash(&mut self, id: NodeId) {
+        self.cover_crash(id);
         let rules = self.rules_of(id);
         let slot = Arc::make_mut(&mut self.nodes[id.index()]);
         // A disk whose writes are held tells by itself what is on it.
@@ -350,13 +351,17 @@ impl World {
     }
 
     /// Boots a crashed node: whatever is not on the disk is gone.
-    pub(super) fn start(&mut self, id: NodeId) {
+    fn start(&mut self, id: NodeId) {
+        let (machine, disk) = (self.machine, self.power_on(id));
+        self.run_with(id, |surroundings, node| *node = Some(machine.boot(surroundings, disk)));
+    }
+
+    /// Marks a crashed node as running, and takes the disk from which it boots.
+    pub(super) fn power_on(&mut self, id: NodeId) -> crate::protocol::Opaque {
         let slot = Arc::make_mut(&mut self.nodes[id.index()]);
         slot.boots += 1;
-        let disk = slot.disk.take().unwrap_or_else(|| self.machine.empty_disk());
         slot.status = Status::Up;
-        let machine = self.machine;
-        self.run_with(id, |surroundings, node| *node = Some(machine.boot(surroundings, disk)));
+        slot.disk.take().unwrap_or_else(|| self.machine.empty_disk())
     }
 
     fn invoke(&mut self, id: ClientId, node: Option<NodeId>, operation: Operation) {

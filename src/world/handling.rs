@@ -15,6 +15,7 @@ use super::{Violation, World};
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::protocol::Opaque;
 use crate::protocol::cluster::ClusterState;
+use crate::protocol::draws::Draws;
 use crate::protocol::machine::Input;
 use crate::protocol::{Chance, Effects, Execution, Reply, Surroundings, TimerChange};
 use stdx::Phrase;
@@ -24,6 +25,7 @@ impl World {
     /// Calls a node's handler and carries out what it asked for.
     pub(super) fn run(&mut self, id: NodeId, input: Input<'_>) {
         let machine = self.machine;
+        self.cover(id, &input);
         self.run_with(id, |surroundings, node| match node {
             Some(node) => machine.handle(surroundings, node, input),
             None => unreachable!("check() lets only running nodes act"),
@@ -43,6 +45,24 @@ impl World {
         self.scratch = effects;
     }
 
+    /// Starts the nodes of a new world. The checkers look once all run: a half-started cluster is no state
+    /// of the run, and an invariant such as “the coins add up” is false in it.
+    pub(super) fn start_all(&mut self) {
+        let (machine, mut started) = (self.machine, Vec::new());
+        for id in (0..self.config.nodes).map(NodeId) {
+            let (disk, mut effects) = (self.power_on(id), Effects::default());
+            let boot = |surroundings: Surroundings<'_>, node: &mut Option<Opaque>| {
+                *node = Some(machine.boot(surroundings, disk));
+            };
+            self.run_handler(id, boot, &mut effects);
+            started.push((id, effects));
+        }
+        for (id, mut effects) in started {
+            self.observe(id, &effects.executions, &effects.replies);
+            self.dispatch(id, &mut effects);
+        }
+    }
+
     /// Calls a node's handler and sets its timers. What else it asked for is left in `effects`.
     pub(super) fn run_handler(
         &mut self,
@@ -51,6 +71,7 @@ impl World {
         effects: &mut Effects,
     ) {
         let slot = Arc::make_mut(&mut self.nodes[id.index()]);
+        let draws = Draws::after(slot.drawn.at(self.now_ms));
         let surroundings = Surroundings {
             me: id,
             node_count: self.config.nodes,
@@ -63,12 +84,17 @@ impl World {
                 now_ms: self.now_ms,
                 clients: self.config.clients,
             },
+            draws: &draws,
             effects,
         };
         call(surroundings, &mut slot.node);
+        if let Some(event) = draws.event() {
+            slot.drawn.add(self.now_ms, event);
+        }
         slot.touch();
         self.last.applied.0 |= effects.applied.0;
         self.last.missed.0 |= effects.missed.0;
+        self.coverage.miss(effects.missed);
         effects.applied = Default::default();
         effects.missed = Default::default();
         self.last.refusal = effects.refused.take();
@@ -208,6 +234,8 @@ impl World {
         executions: &[Execution],
         replies: &[(ClientId, Reply)],
     ) {
+        let known = self.violations.iter().filter(|violation| violation.invariant < 63);
+        let unexplained = known.fold(0, |bits, violation| bits | 1 << violation.invariant);
         let (step, at_ms, violations) = (self.step, self.now_ms, &mut self.violations);
         let mut report = |invariant: u8, said: Phrase| {
             // The first reason is the one to explain; later ones follow from it.
@@ -219,7 +247,7 @@ impl World {
         let (nodes, clients, machine) = (&self.nodes, &self.clients, self.machine);
         let members = &WorldMembers { nodes, clients, machine, tracker: None };
         let (rules, settings) = (self.rules, &*self.config.settings);
-        let cluster = ClusterState { members, executions, replies, rules, settings };
+        let cluster = ClusterState { members, executions, replies, rules, settings, unexplained };
         self.machine.observe(&mut self.ghost, cluster, touched, &mut report);
         self.ghost_hash.take();
     }

@@ -12,6 +12,7 @@ use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, NodeSet, Operatio
 use crate::model::initial_data::Owner;
 use crate::model::operation::{Operation, Text};
 use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::protocol::cluster::ClusterState;
 use crate::protocol::{Answer, Definition, Sheet};
 use consistency::Model;
 use stdx::worded;
@@ -332,7 +333,13 @@ impl World {
 
     /// The liveness condition that is not true yet, but must be after all repairs, in words.
     pub fn awaited(&self) -> Option<String> {
-        self.machine.awaited(self.cluster(&self.members(), &[], &[]))
+        let members = self.members();
+        self.machine.awaited(ClusterState { unexplained: 0, ..self.cluster(&members, &[], &[]) })
+    }
+
+    /// True if there is such a condition.
+    pub(crate) fn is_awaiting(&self) -> bool {
+        self.machine.awaited(self.cluster(&self.members(), &[], &[])).is_some()
     }
 
     /// The arithmetic that safety rests on, with the numbers of this cluster.

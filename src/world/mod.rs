@@ -10,6 +10,7 @@ use std::sync::{Arc, OnceLock};
 mod apply;
 mod client;
 mod config;
+mod coverage;
 pub(crate) mod describe;
 mod explored;
 mod handling;
@@ -29,6 +30,7 @@ pub use client::{Client, OpenOperation};
 pub use config::{
     ClientConditions, ClockConditions, Config, LinkConditions, WorkloadConditions, bounds,
 };
+pub use coverage::Coverage;
 pub(crate) use explored::{GhostState, HandlerResult, Remainder, RenamedParts, SplitWorld};
 pub use info::{
     ClientInfo, MessageInfo, REPLY_KIND, REQUEST_KIND, SetupError, TimerInfo, kind_name,
@@ -111,6 +113,7 @@ pub struct World {
     /// The hash of the ghost, made when first asked for after a change.
     ghost_hash: OnceLock<u64>,
     violations: Vec<Violation>,
+    coverage: Coverage,
     last: LastAction,
     scratch: Effects,
     /// The number of messages that led to the action that is being carried out.
@@ -158,6 +161,7 @@ impl World {
             ghost: machine.empty_ghost(),
             ghost_hash: OnceLock::new(),
             violations: Vec::new(),
+            coverage: Coverage::default(),
             last: LastAction::default(),
             scratch: Effects::default(),
             hops: 0,
@@ -168,9 +172,7 @@ impl World {
         for (node, off) in ruled {
             off.iter().for_each(|rule| world.set_rule_at(*node, rule, false));
         }
-        for id in (0..world.config.nodes).map(NodeId) {
-            world.start(id);
-        }
+        world.start_all();
         for id in (0..world.config.clients).map(ClientId) {
             world.rest(id);
         }
@@ -314,7 +316,7 @@ impl World {
         WorldMembers { nodes, clients, machine: *machine, tracker: None }
     }
 
-    /// The checkers' view, after these executions and replies.
+    /// The checkers' view after these executions and replies, for verdicts without reasons.
     fn cluster<'a>(
         &'a self,
         members: &'a WorldMembers<'_>,
@@ -322,6 +324,6 @@ impl World {
         replies: &'a [(ClientId, Reply)],
     ) -> ClusterState<'a> {
         let (rules, settings) = (self.rules, &*self.config.settings);
-        ClusterState { members, executions, replies, rules, settings }
+        ClusterState { members, executions, replies, rules, settings, unexplained: u64::MAX }
     }
 }

@@ -6,6 +6,7 @@ use std::sync::OnceLock;
 
 use crate::model::ids::{Endpoint, RuleSet, TimerId};
 use crate::protocol::Opaque;
+use crate::protocol::draws::Drawn;
 use crate::protocol::machine::Machine;
 use crate::world::network::Payload;
 use stdx::stable_hash::StableHasher;
@@ -99,6 +100,8 @@ pub struct NodeSlot {
     pub(crate) boots: u32,
     /// The rules that do not hold here, although another node keeps them.
     pub(crate) rules_off: RuleSet,
+    /// No part of `hash`, which stored links contain; a search adds it to its states.
+    pub(crate) drawn: Drawn,
     /// The hash of what belongs to the cluster's state, made when first asked for after a change.
     hash: OnceLock<u64>,
 }
@@ -115,6 +118,7 @@ impl NodeSlot {
             clock,
             boots: 0,
             rules_off: RuleSet::default(),
+            drawn: Drawn::default(),
             hash: OnceLock::new(),
         }
     }

@@ -177,10 +177,10 @@ fn what_is_broken_where_a_search_begins_is_told_and_not_found_again() {
     let run = json(&ends(1, &hunt, None));
     let text = run["scenario"].as_str();
     let on = ["explore", "-", "--budget", "timers=0"];
-    let output = ends(0, &on, text);
-    let line = "\nalready violated at the start, so ignored: election-safety\n";
+    let output = ends(3, &on, text);
+    let line = "\nno verdict: Already violated at the start, so ignored: election-safety.\n";
     assert!(output.contains(line), "{output}");
-    let value = json(&ends(0, &[&on[..], &["--json"]].concat(), text));
+    let value = json(&ends(3, &[&on[..], &["--json"]].concat(), text));
     assert_eq!(value["alreadyViolated"], object!(["election-safety"]));
     assert_eq!(run.get("alreadyViolated"), None);
 }

@@ -3,6 +3,7 @@
 #[path = "../common/command.rs"]
 mod command;
 mod commands;
+mod designs;
 mod explore;
 mod glossary;
 mod histories;

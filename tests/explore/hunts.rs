@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 
 use consensus_playground::explore::{
-    Finding, Progress, Properties, Request, begin, hunts, minimise, run_of, searchable, tell,
-    worlds_after,
+    Finding, Progress, Properties, Request, begin, hunts, minimise, run_of, search_caveats,
+    searchable, tell, worlds_after,
 };
 use consensus_playground::protocols::REGISTRY;
 use consensus_playground::scenario::{link, presets, text, transcript};
@@ -34,6 +34,15 @@ pub fn find(
     while search.advance(777) == Progress::Running {}
     let Some(found) = run_of(&*search).unwrap() else { return Err(search.progress()) };
     let told = tell(&scenario, &found).unwrap();
+    // The run needs the last rule that is off, so no result may call that unused.
+    let caveats = search_caveats(search.space(), &search.space().evidence());
+    let last_off = header.lines().filter_map(|line| line.strip_prefix("without ")).next_back();
+    if let Some(unused) = caveats.iter().find(|caveat| caveat.kind == "rules") {
+        let is_it = |word: &str| Some(word) == last_off;
+        // The invariants of these two read the rule before any handler does.
+        let is_of_checker = last_off.is_some_and(|rule| rule.starts_with("tie-broken-by-"));
+        assert!(is_of_checker || !unused.text.split([' ', ',', '.']).any(is_it), "{header}");
+    }
     let read = text::parse(&told.text).unwrap();
     let report = transcript::report(&read);
     assert_eq!(report.failures, Vec::<String>::new(), "{}", told.text);

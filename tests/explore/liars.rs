@@ -13,7 +13,11 @@ fn one_liar_splits_three_nodes() {
         ("pbft", "one-decision", 9),
         ("hotstuff", "one-decision", 17),
     ] {
-        let found = find(&format!("protocol written {name}\nnodes 3\n"), "", None);
+        let found = find(
+            &format!("protocol written {name}\nnodes 3\n"),
+            "only\nbudget commands=1,liars=1",
+            None,
+        );
         assert_eq!(found, Ok((Some(property.to_owned()), length)), "{name}");
     }
 }
@@ -21,9 +25,11 @@ fn one_liar_splits_three_nodes() {
 #[test]
 fn four_nodes_survive_one_liar_and_not_two() {
     // PBFT's leader lies from the start: with any liar at any moment its search is several times as long.
-    for (name, steps, request) in
-        [("generals", "", ""), ("hotstuff", "", ""), ("pbft", "corrupt n1", "budget liars=0")]
-    {
+    for (name, steps, request) in [
+        ("generals", "", ""),
+        ("hotstuff", "", "budget commands=1,liars=1"),
+        ("pbft", "corrupt n1", "budget liars=0"),
+    ] {
         let scenario = format!("protocol written {name}\nnodes 4\npace by-hand\n{steps}\n");
         assert_eq!(find(&scenario, request, None), Err(Progress::Exhausted), "{name}");
     }

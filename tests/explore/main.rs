@@ -6,6 +6,8 @@ mod allocator;
 mod chain;
 mod counts;
 mod ends;
+mod generated;
+mod generator;
 mod hunts;
 mod liars;
 mod modes;

@@ -90,14 +90,14 @@ fn a_run_with_other_values_is_the_same_run() {
                 let space = worlds(&format!("{header}{without}"), &format!("{request}{property}"));
                 for (seed, offers) in (0..4).flat_map(|seed| swaps.iter().map(move |it| (seed, it)))
                 {
-                    walk_twins(&space, seed, offers);
+                    walk_twins(&space, seed, offers, &format!("{header}{without}{property}"));
                 }
             }
         }
     }
 }
 
-fn walk_twins(space: &Worlds, seed: u64, offers: &[u8]) {
+fn walk_twins(space: &Worlds, seed: u64, offers: &[u8], case: &str) {
     let mut one = space.initial().remove(0);
     let (mut other, mut drawn) = (one.clone(), seed);
     for _ in 0..60 {
@@ -110,8 +110,12 @@ fn walk_twins(space: &Worlds, seed: u64, offers: &[u8]) {
         let place = (drawn % steps.len() as u64) as usize;
         let (step, fingerprint, next) = &steps[place];
         let (_, twin_fingerprint, twin_next) = twin(place, step, offers, &twins);
-        assert_eq!(fingerprint, twin_fingerprint, "{step:?}");
+        assert_eq!(fingerprint, twin_fingerprint, "{case}{step:?}");
         assert_eq!(name(space, next), name(space, twin_next), "{step:?}");
+        // A search ends here. Later, Raft's history variables mix entries of different logs.
+        if name(space, next).is_some() {
+            return;
+        }
         (one, other) = (next.clone(), twin_next.clone());
     }
 }

@@ -103,6 +103,7 @@ const PARTS: &[Part] = &[
         exports: &[
             "__wbg_explorer_free",
             "explorer_advance",
+            "explorer_caveats",
             "explorer_fromText",
             "explorer_grade",
             "explorer_isRandomised",

@@ -1,5 +1,7 @@
 //! A program: what its text declares, checked as a whole.
 
+mod usage;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -10,6 +12,7 @@ use crate::run::Run;
 use crate::tree::{Expression, Function, Name};
 use crate::value::{Graph, Value};
 use stdx::worded;
+use usage::Mentions;
 
 /// The version of the language. A text is read by the rules of the version with which it was stored.
 pub const VERSION: u32 = 1;
@@ -18,6 +21,8 @@ pub const VERSION: u32 = 1;
 pub const SOURCE_BYTES_MAX: usize = 64 << 10;
 /// The most rules, timers, and kinds of message.
 pub const NAMES_MAX: usize = 60;
+/// The most invariants, and the most commands: a byte names each.
+const BYTE_NAMES_MAX: usize = 255;
 
 /// The kind of a record that is a node; messages have the numbers after it.
 pub(crate) const NODE: u16 = 0;
@@ -54,6 +59,8 @@ pub struct Program {
     pub(crate) start: Option<u16>,
     pub(crate) lies: Option<u16>,
     pub(crate) functions: Vec<Function>,
+    /// What each function names; after them, what the lines outside the functions do.
+    mentions: Vec<Mentions>,
     pub(crate) names: Vec<Arc<str>>,
     /// For each kind of record the place of each field.
     pub(crate) places: Vec<Vec<u16>>,
@@ -116,6 +123,7 @@ pub(crate) struct Known<'a> {
 pub(crate) struct Uses {
     pub rules: Vec<Arc<str>>,
     pub is_randomised: bool,
+    pub mentions: Mentions,
 }
 
 impl Program {
@@ -220,6 +228,7 @@ fn read(source: &str) -> Checked<Program> {
         start: handlers.start,
         lies: handlers.lies,
         functions: Vec::new(),
+        mentions: Vec::new(),
         names,
         constants: Vec::new(),
         initial: Graph::default(),
@@ -259,6 +268,7 @@ fn read(source: &str) -> Checked<Program> {
     let mut uses = Uses::default();
     for function in &mut functions {
         resolve(function, &mut program.known(&counts, &first, &node, &mut uses))?;
+        program.mentions.push(std::mem::take(&mut uses.mentions));
     }
     if uses.rules.len() > NAMES_MAX {
         return problem(
@@ -274,6 +284,7 @@ fn read(source: &str) -> Checked<Program> {
             format!("the rule “{rule}” is asked outside the functions, before any node runs");
         return problem(Spot { line: 1, column: 1 }, text);
     }
+    program.mentions.push(unused.mentions);
     program.constants = first;
     program.rules = uses.rules;
     program.is_randomised = uses.is_randomised;
@@ -482,7 +493,7 @@ impl Handlers {
                 obsolete: None,
                 function: number,
             });
-            return within(self.messages.len(), "kinds of message", *spot);
+            return within(self.messages.len(), NAMES_MAX, "kinds of message", *spot);
         }
         let handler = |prefix: &str| {
             let name = name.strip_prefix(prefix).filter(|rest| !rest.is_empty())?;
@@ -498,7 +509,7 @@ impl Handlers {
         if let Some(timer) = handler("timeout_") {
             needs(0, "")?;
             self.timers.push(timer);
-            return within(self.timers.len(), "timers", *spot);
+            return within(self.timers.len(), NAMES_MAX, "timers", *spot);
         }
         if let Some(operation) = handler("client_") {
             if inputs.is_empty() {
@@ -508,9 +519,11 @@ impl Handlers {
         } else if let Some(command) = handler("command_") {
             needs(1, "node")?;
             self.commands.push(command);
+            within(self.commands.len(), BYTE_NAMES_MAX, "commands", *spot)?;
         } else if let Some(invariant) = handler("always_") {
             needs(1, "nodes")?;
             self.invariants.push(invariant);
+            within(self.invariants.len(), BYTE_NAMES_MAX, "invariants", *spot)?;
         } else if let Some(goal) = handler("eventually_") {
             needs(1, "nodes")?;
             self.goals.push(goal);
@@ -519,9 +532,9 @@ impl Handlers {
     }
 }
 
-fn within(count: usize, what: &str, spot: Spot) -> Checked<()> {
-    match count > NAMES_MAX {
-        true => problem(spot, format!("a protocol has at most {NAMES_MAX} {what}")),
+fn within(count: usize, most: usize, what: &str, spot: Spot) -> Checked<()> {
+    match count > most {
+        true => problem(spot, format!("a protocol has at most {most} {what}")),
         false => Ok(()),
     }
 }

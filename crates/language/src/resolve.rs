@@ -141,7 +141,7 @@ impl Scope<'_, '_> {
         }
     }
 
-    fn name(&self, name: &mut Name) -> Checked<()> {
+    fn name(&mut self, name: &mut Name) -> Checked<()> {
         if let Some(place) = self.local(&name.text) {
             name.place = Place::Local(place);
             return Ok(());
@@ -150,6 +150,7 @@ impl Scope<'_, '_> {
             self.known.constants.iter().position(|(constant, _)| *constant == name.text)
         {
             name.place = Place::Constant(place as u16);
+            self.known.uses.mentions.constants.push(place as u16);
             return Ok(());
         }
         let is_function = Builtin::of(&name.text).is_some()
@@ -204,6 +205,7 @@ impl Scope<'_, '_> {
                 if !is_of_message {
                     self.own(field)?;
                 }
+                self.known.uses.mentions.fields.push(field.number);
                 self.expression(of)
             }
             Expression::Item(one, other, _)
@@ -301,6 +303,7 @@ impl Scope<'_, '_> {
                 );
             }
             call.callee = Callee::Function(place as u16);
+            self.known.uses.mentions.functions.push(place as u16);
             return Ok(());
         }
         if name.starts_with(|c: char| c.is_ascii_uppercase()) {

@@ -16,9 +16,11 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use cluster::{End, Layout, Peers};
-use consensus_playground::explore::{Counts, Finding, Limits, Progress, Search, Space, run_along};
+use consensus_playground::explore::{
+    Counts, Evidence, Finding, Limits, Progress, Search, Space, run_along,
+};
 
-use super::task::{Histories, Task};
+use super::task::Task;
 use super::watch::Interruption;
 use frontier::Frontier;
 use worker::{Report, Shared, Worker};
@@ -28,8 +30,8 @@ const POLL: Duration = Duration::from_millis(10);
 
 enum Event {
     Round(Report),
-    /// The path back from the finding, and the histories that any worker judged.
-    Evidence(Vec<u64>, Histories),
+    /// The path back from the finding, and the evidence of all workers.
+    Evidence(Vec<u64>, Evidence),
     End(End),
 }
 
@@ -40,7 +42,7 @@ pub(super) struct Parallel<S: Space> {
     events: Receiver<Event>,
     report: Report,
     path: Vec<u64>,
-    histories: Histories,
+    evidence: Evidence,
     has_ended: bool,
 }
 
@@ -56,7 +58,7 @@ impl<S: Space<State: Send> + 'static> Parallel<S> {
             events,
             report: Report::default(),
             path: Vec::new(),
-            histories: Histories::new(),
+            evidence: Evidence::default(),
             has_ended: false,
         };
         let ends = sender.clone();
@@ -71,8 +73,9 @@ impl<S: Space<State: Send> + 'static> Parallel<S> {
             let space = ManuallyDrop::new((task.space)());
             let mut worker = ManuallyDrop::new(Worker::new(&*space, &shared, peers));
             worker.search(peers, &|report| send(Event::Round(report.clone())));
-            let histories = peers.gather(&(task.histories)(&space)).into_iter().flatten().collect();
-            send(Event::Evidence(worker.trace(peers), histories));
+            let mut evidence = Evidence::default();
+            peers.gather(&(task.evidence)(&space)).into_iter().for_each(|part| evidence.add(part));
+            send(Event::Evidence(worker.trace(peers), evidence));
         };
         let ended = move |end| drop(ends.send(Event::End(end)));
         cluster::start(layout, Box::new(work), Box::new(ended))?;
@@ -86,15 +89,15 @@ impl<S: Space<State: Send> + 'static> Parallel<S> {
     }
 
     /// Passes this process's interruption on to all, and waits for the end. Returns the interruption that
-    /// ended the search, in whichever process, and the histories that were judged.
-    pub fn finish(&mut self, own: Option<Interruption>) -> (Option<Interruption>, Histories) {
+    /// ended the search, in whichever process, and the evidence of all workers.
+    pub fn finish(&mut self, own: Option<Interruption>) -> (Option<Interruption>, Evidence) {
         if let Some(interruption) = own {
             self.shared.interruption.get_or_init(|| interruption);
         }
         while !self.has_ended {
             self.go_on();
         }
-        (self.report.interruption, std::mem::take(&mut self.histories))
+        (self.report.interruption, std::mem::take(&mut self.evidence))
     }
 }
 
@@ -105,7 +108,7 @@ impl<S: Space> Search<S> for Parallel<S> {
             match event {
                 _ if self.has_ended => {}
                 Event::Round(report) => self.report = report,
-                Event::Evidence(path, histories) => (self.path, self.histories) = (path, histories),
+                Event::Evidence(path, evidence) => (self.path, self.evidence) = (path, evidence),
                 Event::End(End::Finished) => self.has_ended = true,
                 Event::End(End::Panicked(panic)) => resume_unwind(panic),
                 Event::End(End::Disconnected(why)) => {

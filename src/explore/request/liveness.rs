@@ -6,11 +6,15 @@
 //! protocols promise it of every state: the plan has to say what may be down.
 //! **Converged**: all is repaired, and at some moment all copies of a key must be the same. The protocol says
 //! who keeps one: a view service, a spare server or a shard of other accounts has none.
+//! **Liveness**: all is repaired, and at some moment all `eventually_` functions of source code must be true.
+//! Convergence demands that too.
 //!
 //! This is liveness for one fair schedule and a bounded time: what it finds is a run after which that
 //! schedule does not lead there, and not a proof that none would.
 
-use super::properties::{ANSWERED, CONVERGED, Properties, UNREPAIRED};
+use serde::{Deserialize, Serialize};
+
+use super::properties::{ANSWERED, CONVERGED, LIVENESS, Properties, UNREPAIRED};
 use crate::explore::search::Finding;
 use crate::history::OperationRecord;
 use crate::model::ids::NodeId;
@@ -23,23 +27,54 @@ use stdx::worded;
 /// The most actions within which it must be so.
 const PROGRESS_ACTIONS: u32 = 5_000;
 
+/// What looking ahead from states has shown, beside findings.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub(in crate::explore) struct Outlook {
+    /// True if a client was waiting in some state.
+    pub has_waited: bool,
+    /// True if two nodes kept a copy of one key.
+    pub has_compared: bool,
+    /// The rules that were off where they would have decided something.
+    pub missed: u64,
+}
+
+impl Outlook {
+    pub fn add(&mut self, other: Outlook) {
+        self.has_waited |= other.has_waited;
+        self.has_compared |= other.has_compared;
+        self.missed |= other.missed;
+    }
+}
+
+/// True if a finding's property is one of those here.
+pub(in crate::explore) fn is_liveness(property: &str) -> bool {
+    [ANSWERED, UNREPAIRED, CONVERGED, LIVENESS].contains(&property)
+}
+
 /// The first liveness property that fails.
-pub(in crate::explore) fn finding(world: &World, properties: Properties) -> Option<Finding> {
+pub(in crate::explore) fn finding(
+    world: &World,
+    properties: Properties,
+    outlook: &mut Outlook,
+) -> Option<Finding> {
+    let awaits = properties.contains(LIVENESS) && !properties.converged;
     let asked = [
-        (properties.answered, ANSWERED, unanswered as fn(&World, bool) -> Option<String>, true),
-        (properties.unrepaired, UNREPAIRED, unanswered, false),
-        (properties.converged, CONVERGED, apart, true),
+        (properties.answered, ANSWERED),
+        (properties.unrepaired, UNREPAIRED),
+        (properties.converged, CONVERGED),
+        (awaits, LIVENESS),
     ];
-    asked.into_iter().filter(|(is_asked, ..)| *is_asked).find_map(
-        |(_, property, look, repaired)| {
-            let why = look(world, repaired)?;
-            Some(Finding::Violation { property: property.to_owned(), why })
-        },
-    )
+    asked.into_iter().filter(|(is_asked, _)| *is_asked).find_map(|(_, property)| {
+        let why = match property {
+            ANSWERED | UNREPAIRED => unanswered(world, property == ANSWERED, outlook),
+            _ => apart(world, property == CONVERGED, outlook),
+        }?;
+        Some(Finding::Violation { property: property.to_owned(), why })
+    })
 }
 
 /// The world later on; sooner where it is as it must be.
-fn later(world: &World, is_repaired: bool, is_so: &dyn Fn(&World) -> bool) -> World {
+fn later(world: &World, is_repaired: bool, is_so: &mut dyn FnMut(&World) -> bool) -> World {
     let mut later = world.clone();
     if is_repaired {
         for repair in repairs(world) {
@@ -66,7 +101,7 @@ fn when(is_repaired: bool) -> &'static str {
 }
 
 /// The client that gets no answer, in words.
-fn unanswered(world: &World, is_repaired: bool) -> Option<String> {
+fn unanswered(world: &World, is_repaired: bool, outlook: &mut Outlook) -> Option<String> {
     let records = world.history().records();
     let open =
         |record: &&OperationRecord| record.completion.is_none() && record.gave_up_step.is_none();
@@ -78,8 +113,10 @@ fn unanswered(world: &World, is_repaired: bool) -> Option<String> {
         let records = world.history().records();
         records.get(place).is_some_and(|record| record.completion.is_none())
     };
-    let is_so = |world: &World| !asked.iter().any(|id| is_open(world, id.0 as usize));
-    let later = later(world, is_repaired, &is_so);
+    let mut is_so = |world: &World| !asked.iter().any(|id| is_open(world, id.0 as usize));
+    let later = later(world, is_repaired, &mut is_so);
+    outlook.has_waited = true;
+    outlook.missed |= later.coverage().missed().0;
     let left = asked.iter().find(|id| is_open(&later, id.0 as usize))?;
     let record = later.history().records().get(left.0 as usize)?;
     Some(worded!(
@@ -91,22 +128,25 @@ fn unanswered(world: &World, is_repaired: bool) -> Option<String> {
     ))
 }
 
-/// Two nodes that do not come to hold the same, or the `eventually_` of a text that stays false, in words.
-fn apart(world: &World, is_repaired: bool) -> Option<String> {
-    let later = later(world, is_repaired, &|world| {
-        difference(world).is_none() && world.awaited().is_none()
-    });
+/// The `eventually_` of a text that stays false or, if copies are compared, two nodes that do not come to
+/// hold the same, in words.
+fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<String> {
+    let mut differs =
+        |world: &World| compares.then(|| compared(world, &mut outlook.has_compared))?;
+    let later = later(world, true, &mut |world| differs(world).is_none() && !world.is_awaiting());
+    let difference = differs(&later);
+    outlook.missed |= later.coverage().missed().0;
     if let Some(awaited) = later.awaited() {
         return Some(awaited);
     }
-    let Difference { key, sides: [(one, _), (other, _)] } = difference(&later)?;
+    let Difference { key, sides: [(one, _), (other, _)] } = difference?;
     Some(worded!(
         "{0} and {1} differ in {2} all the {3} ms {4}, with every message and timer on time.",
         one,
         other,
         key,
         PROGRESS_MS,
-        when(is_repaired)
+        when(true)
     ))
 }
 
@@ -119,6 +159,11 @@ pub(in crate::explore) struct Difference {
 
 /// The difference between the data of two nodes, if there is one.
 pub(in crate::explore) fn difference(world: &World) -> Option<Difference> {
+    compared(world, &mut false)
+}
+
+/// The same; `has_compared` is set if any two copies were compared.
+fn compared(world: &World, has_compared: &mut bool) -> Option<Difference> {
     let nodes = (0..world.config().nodes).map(NodeId);
     let data: Vec<_> = nodes.map(|node| (node, world.node_view(node).data)).collect();
     let keys: SortedSet<&String> =
@@ -131,7 +176,8 @@ pub(in crate::explore) fn difference(world: &World) -> Option<Difference> {
         let holders = data.iter().filter(|(node, _)| world.keeps_copy(*node, key));
         let mut copies = holders.map(|(node, data)| (*node, value(data)));
         let first = copies.next()?;
-        let other = copies.find(|(_, value)| *value != first.1)?;
+        let other =
+            copies.inspect(|_| *has_compared = true).find(|(_, value)| *value != first.1)?;
         Some(Difference { key: key.clone(), sides: [first, other] })
     })
 }

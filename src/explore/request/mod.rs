@@ -3,13 +3,15 @@
 //!
 //! One option a line, its value behind it: `budget timers=3,crashes=1`, `allow put x 1`,
 //! `allow command n1 add-server n4`, `silent election`, `ask-leaders`, `drop-stale`, `wait 1000`,
-//! `goal leaders 2`, `property linearizable`, `no equal`, `reduce symmetry`, `search deepening`, `seed 7`,
+//! `goal leaders 2`, `property linearizable`, `only`, `no equal`, `reduce symmetry`, `search deepening`, `seed 7`,
 //! `depth 20`, `states 100000`. What is not said is as [`Plan::usual`], [`Way`] and [`Limits`] have it.
 //! `offer`, `timely` and `no dead` are the released names of `allow`, `drop-stale` and `no obsolete`.
 //!
 //! What is allowed happens once. It is either an operation, which some client may call, or an action as a
 //! scenario writes it (`timeout n1 election`, `crash n1 n2`, `command n1 add-server n4`), which excludes
-//! all other events of its kind.
+//! all other events of its kind. It brings its budget, unless a budget names that kind.
+//!
+//! A search checks all that the protocol declares. `property` adds to that; with `only` it replaces it.
 
 mod known_counterexamples;
 pub(super) mod liveness;
@@ -21,6 +23,7 @@ pub use known_counterexamples::{Hunt, hunt, hunts};
 pub use options::{SearchOptions, options};
 pub use plan::{Goal, OFFERS_MAX, Plan, Reductions, WAIT_MS};
 pub(crate) use plan::{leads, surprise_of};
+pub(crate) use properties::LIVENESS;
 pub use properties::{ANSWERED, CONVERGED, Properties, UNREPAIRED};
 pub(super) use properties::{Judged, history_sum};
 
@@ -41,24 +44,51 @@ pub struct Request {
     /// The limits at which the search ends.
     pub limits: Limits,
     offers_are_usual: bool,
-    properties_are_usual: bool,
+    /// The budget before offers bring theirs.
+    budget: Budget,
+    /// Not zero for the kinds whose number somebody chose.
+    chosen: Budget,
+    /// The properties that options name.
+    named: Properties,
+    /// True if no others are checked.
+    is_only: bool,
 }
 
 impl Request {
     /// The request of a person who names nothing.
     pub fn usual(scenario: &Scenario) -> Self {
-        let mut plan = Plan::usual(scenario.sheet());
-        if scenario.config.has_lies() {
-            plan.budget = Budget::default().with(Surprise::Command, 1).with(Surprise::Liar, 1);
-        }
-        plan.budget = scenario.budget.unwrap_or(plan.budget);
-        Request {
-            plan,
+        let mut request = Request {
+            plan: Plan::usual(scenario.sheet()),
             way: Way::default(),
             limits: Limits::default(),
             offers_are_usual: true,
-            properties_are_usual: true,
+            budget: scenario.budget.unwrap_or_else(|| plan::usual_budget(scenario)),
+            chosen: scenario.budget.unwrap_or_default(),
+            named: Properties::NONE,
+            is_only: false,
+        };
+        request.derive_plan(scenario);
+        request
+    }
+
+    /// Sets the parts of the plan that several options decide, in whatever order these come.
+    fn derive_plan(&mut self, scenario: &Scenario) {
+        let plan = &mut self.plan;
+        let operations = if self.offers_are_usual { 0 } else { plan.offers.len() };
+        let acts = plan.acts.iter().filter_map(surprise_of);
+        let mut offered = Budget::default();
+        plan.budget = self.budget;
+        for kind in std::iter::repeat_n(Surprise::Operation, operations).chain(acts) {
+            offered = offered.with(kind, offered.of(kind) + 1);
+            if self.chosen.of(kind) == 0 {
+                plan.budget = plan.budget.with(kind, offered.of(kind).max(self.budget.of(kind)));
+            }
         }
+        plan.properties = match (self.is_only, plan.goal.is_empty()) {
+            (true, _) if self.named != Properties::NONE => self.named,
+            (false, true) => Properties::declared(&scenario.config).union(self.named),
+            _ => Properties::USUAL.union(self.named),
+        };
     }
 
     /// Reads options, one a line.
@@ -70,6 +100,9 @@ impl Request {
         for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
             let (option, value) = line.split_once(' ').unwrap_or((line, ""));
             request.set(scenario, option, value.trim())?;
+        }
+        if request.plan.properties.has_models() {
+            judge_is_there().map_err(|why| why.english())?;
         }
         Ok(request)
     }
@@ -88,14 +121,16 @@ impl Request {
         };
         let done = match option {
             "budget" => Budget::parse(value)
-                .map(|budget| plan.budget = budget)
+                .map(|budget| (self.budget, self.chosen) = (budget, Budget::named(value)))
                 .map_err(|expected| phrase!("expected {0}", expected)),
-            "allow" if begins_as_act(value) => add_acts(plan, scenario, value),
+            "allow" if kind_of_offer(value) != Surprise::Operation => {
+                add_acts(plan, scenario, value)
+            }
             "allow" => {
                 if std::mem::take(&mut self.offers_are_usual) {
                     plan.offers.clear();
                 }
-                add_offer(plan, value)
+                add_offer(plan, scenario, value)
             }
             "silent" => silence(plan, scenario, value),
             "ask-leaders" => {
@@ -108,11 +143,10 @@ impl Request {
             }
             "wait" => number(value, "milliseconds").map(|wait_ms| plan.wait_ms = wait_ms),
             "goal" => goal_in(value, scenario).map(|goal| plan.goal.push(goal)),
-            "property" => {
-                if std::mem::take(&mut self.properties_are_usual) {
-                    plan.properties = Properties::NONE;
-                }
-                add_property(&mut plan.properties, value)
+            "property" => add_property(&mut self.named, value),
+            "only" => {
+                self.is_only = true;
+                Ok(())
             }
             "no" | "reduce" => match plan.reductions.switch(value) {
                 Some(switch) => {
@@ -137,12 +171,13 @@ impl Request {
             "states" => number(value, "a number").map(|states| self.limits.states = states.into()),
             _ => return Err(unknown("an option", &OPTIONS, option).english()),
         };
+        self.derive_plan(scenario);
         done.map_err(|expected| phrase!("{0}: {1}", option, expected).english())
     }
 }
 
 /// The options.
-const OPTIONS: [&str; 14] = [
+const OPTIONS: [&str; 15] = [
     "budget",
     "allow",
     "silent",
@@ -151,6 +186,7 @@ const OPTIONS: [&str; 14] = [
     "wait",
     "goal",
     "property",
+    "only",
     "no",
     "reduce",
     "search",
@@ -167,31 +203,44 @@ fn number(word: &str, what: &str) -> Result<u32, Phrase> {
     word.parse().map_err(|_| phrase!("expected {0}, found “{1}”", what, word))
 }
 
-fn add_offer(plan: &mut Plan, value: &str) -> Result<(), Phrase> {
+fn add_offer(plan: &mut Plan, scenario: &Scenario, value: &str) -> Result<(), Phrase> {
     let words: Vec<&str> = value.split_whitespace().collect();
     let operation = Operation::parse(&words)
         .map_err(|expected| phrase!("expected {0}, found “{1}”", expected, value))?;
+    let known = scenario.sheet().operations;
+    if !known.contains(&operation.kind()) {
+        let names: Vec<&str> = known.iter().map(|kind| kind.name).collect();
+        return Err(match names.is_empty() {
+            true => {
+                phrase!("expected an action, as the protocol has no operations; found “{0}”", value)
+            }
+            false => unknown("an operation of this protocol", &names, value),
+        });
+    }
     plan.offers.push(operation);
     has_room(plan)
 }
 
-/// The words that an action on offer may begin with, as in a scenario.
-const ACTS: [&str; 11] = [
-    "timeout",
-    "crash",
-    "partition",
-    "cut",
-    "retry",
-    "give-up",
-    "command",
-    "hold-disk",
-    "lose-disk",
-    "clock",
-    "corrupt",
+/// The words that an action on offer may begin with, as in a scenario, and what it costs.
+const ACTS: [(&str, Surprise); 11] = [
+    ("timeout", Surprise::Timer),
+    ("crash", Surprise::Crash),
+    ("partition", Surprise::Cut),
+    ("cut", Surprise::Cut),
+    ("retry", Surprise::Retry),
+    ("give-up", Surprise::GiveUp),
+    ("command", Surprise::Command),
+    ("hold-disk", Surprise::Hold),
+    ("lose-disk", Surprise::Disk),
+    ("clock", Surprise::Jump),
+    ("corrupt", Surprise::Liar),
 ];
 
-fn begins_as_act(value: &str) -> bool {
-    ACTS.contains(&value.split_whitespace().next().unwrap_or_default())
+/// The kind of event that the value of `allow` is.
+pub(crate) fn kind_of_offer(value: &str) -> Surprise {
+    let first = value.split_whitespace().next();
+    let act = ACTS.iter().find(|(word, _)| Some(*word) == first);
+    act.map_or(Surprise::Operation, |(_, kind)| *kind)
 }
 
 /// Adds the actions of a scenario's line.
@@ -305,7 +354,7 @@ mod tests {
         assert_eq!(limits, Limits { states: 77, depth: 9 });
         assert_eq!(way, Way { strategy: Strategy::Swarm, seed: 7 });
         let Properties { invariants, answered, .. } = plan.properties;
-        assert!(!invariants && answered && plan.properties.has_models());
+        assert!(invariants && answered && plan.properties.has_models());
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::{Properties, Reductions, Request};
+use super::{LIVENESS, Properties, Reductions, Request};
 use crate::explore::search::Strategy;
 use crate::model::budget::Budget;
 use crate::scenario::Scenario;
@@ -43,7 +43,8 @@ pub fn options(scenario: &Scenario) -> SearchOptions {
     SearchOptions {
         budget: Budget::words().zip(plan.budget.numbers()).collect(),
         searches: Strategy::WORDS.map(|(_, word)| word),
-        properties: Properties::words().collect(),
+        // The first stands for all that the protocol declares, which includes its liveness.
+        properties: Properties::words().filter(|word| *word != LIVENESS).collect(),
         offers: plan.offers.iter().map(ToString::to_string).collect(),
         timers: scenario.sheet().timers.iter().map(|timer| timer.name).collect(),
         wait_ms: plan.wait_ms,

@@ -7,7 +7,7 @@ use crate::model::ids::NodeId;
 use crate::model::operation::{Operation, OperationKind, PROPOSE, PUT, TRANSFER, Text};
 use crate::model::view::Shape;
 use crate::protocol::Sheet;
-use crate::scenario::{Expectation, expect};
+use crate::scenario::{Expectation, Scenario, expect};
 use crate::world::{Envelope, SplitWorld, Status, World};
 
 /// The most operations and other actions on offer: each is a bit of a state.
@@ -205,11 +205,31 @@ impl Plan {
         of_goal || (self.goal.is_empty() && self.properties.look_ahead())
     }
 
+    /// The plan without the reductions that would hide runs of it.
+    pub(in crate::explore) fn sound(mut self) -> Self {
+        // A request that has arrived cannot be copied, or be overtaken by what its client does next.
+        let of_requests = [Surprise::Duplicate, Surprise::Retry, Surprise::GiveUp];
+        let may_lose = self.needs_messages() && self.budget.of(Surprise::Drop) > 0;
+        if may_lose || of_requests.iter().any(|kind| self.budget.of(*kind) > 0) {
+            self.reductions.prompt = false;
+        }
+        self
+    }
+
+    /// True if clients that have called nothing are interchangeable. A protocol that is not built in may look
+    /// at a client's number, and a goal may name a client.
+    pub(in crate::explore) fn has_alike_clients(&self, world: &World) -> bool {
+        let names_client = |goal: &Goal| matches!(goal, Goal::Expect(Expectation::Reply(..)));
+        self.reductions.clients
+            && world.config().definition.is_none()
+            && !self.goal.iter().any(names_client)
+    }
+
     /// The usual plan for a protocol.
     pub fn usual(sheet: &Sheet) -> Self {
         Plan {
             budget: Budget::usual(),
-            offers: usual_offers(sheet),
+            offers: covering_offers(sheet),
             acts: Vec::new(),
             silent_timers: 0,
             asks_leaders: false,
@@ -220,6 +240,50 @@ impl Plan {
             properties: Properties::USUAL,
         }
     }
+}
+
+/// The budget of a search that names none. For source code it has each kind of event that has a handler.
+pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
+    if scenario.config.source().is_none() {
+        return Budget::usual();
+    }
+    let sheet = scenario.sheet();
+    // Forged messages multiply the states.
+    let (each, fault) = match scenario.config.has_lies() {
+        true => (1, Surprise::Liar),
+        false => (2, Surprise::Crash),
+    };
+    let count = |handlers: usize| if handlers > 0 { each } else { 0 };
+    (Budget::default().with(fault, 1))
+        .with(Surprise::Operation, count(sheet.operations.len()))
+        .with(Surprise::Timer, count(sheet.timers.len()))
+        .with(Surprise::Command, count(sheet.commands.len()))
+}
+
+/// An operation of a kind.
+fn example(kind: &OperationKind) -> Option<Operation> {
+    let parts = kind.parts.iter().map(|part| if *part == "amount" { "1" } else { "x" });
+    let words: Vec<&str> = std::iter::once(kind.name).chain(parts).collect();
+    Operation::parse(&words).ok()
+}
+
+/// The usual operations that a protocol has; for source code, also one for each other handler.
+fn covering_offers(sheet: &Sheet) -> Vec<Operation> {
+    let mut offers = usual_offers(sheet);
+    offers.retain(|offer| sheet.operations.contains(&offer.kind()));
+    for kind in sheet.operations.iter().filter(|_| sheet.id == crate::protocols::WRITTEN) {
+        if offers.iter().any(|offer| offer.kind() == *kind) {
+            continue;
+        }
+        offers.extend(match example(kind) {
+            // It can succeed after the usual write.
+            Some(Operation::Cas { key, .. }) => {
+                Some(Operation::Cas { key, expected: "1".into(), value: "3".into() })
+            }
+            other => other,
+        });
+    }
+    offers
 }
 
 /// Two writes of one key and two reads, two proposals, or two payments; of other operations each twice, since
@@ -236,11 +300,6 @@ fn usual_offers(sheet: &Sheet) -> Vec<Operation> {
     } else if sheet.operations.contains(&PUT) {
         vec![put("x", "1"), put("x", "2"), get(), get()]
     } else {
-        let example = |kind: &OperationKind| {
-            let parts = kind.parts.iter().map(|part| if *part == "amount" { "1" } else { "x" });
-            let words: Vec<&str> = std::iter::once(kind.name).chain(parts).collect();
-            Operation::parse(&words).ok()
-        };
         let twice = sheet.operations.iter().flat_map(|kind| [example(kind), example(kind)]);
         twice.flatten().take(OFFERS_MAX).collect()
     }

@@ -14,8 +14,9 @@ use std::sync::{Mutex, PoisonError};
 use crate::explore::search::Finding;
 use crate::history::OperationRecord;
 use crate::history::judge_run;
+use crate::history::promise::judge_promise;
 use crate::model::operation::Text;
-use crate::world::World;
+use crate::world::{Config, World};
 use consistency::{MODELS, Model, Verdict};
 use stdx::compact_sort;
 use stdx::stable_hash::hash_reading;
@@ -31,6 +32,8 @@ pub struct Properties {
     pub unrepaired: bool,
     /// All nodes come to hold the same data once everything has healed.
     pub converged: bool,
+    /// The `eventually_` functions of source code become true; `converged` includes this.
+    liveness: bool,
     models: u32,
 }
 
@@ -42,6 +45,8 @@ pub const ANSWERED: &str = "answered";
 pub const UNREPAIRED: &str = "answered-unrepaired";
 /// The word for replicas that come to agree.
 pub const CONVERGED: &str = "converged";
+/// The word for the `eventually_` functions of source code.
+pub(crate) const LIVENESS: &str = "liveness";
 
 impl Properties {
     /// The protocol's invariants alone.
@@ -52,12 +57,46 @@ impl Properties {
         answered: false,
         unrepaired: false,
         converged: false,
+        liveness: false,
         models: 0,
     };
 
+    /// All that a protocol declares: its invariants and, in source code, `eventually_` and `promises`.
+    pub(in crate::explore) fn declared(config: &Config) -> Self {
+        let Some(source) = config.source() else { return Self::USUAL };
+        let declared = Properties { liveness: source.declarations.has_liveness, ..Self::USUAL };
+        match source.promised() {
+            // These speak of the end of a run, and replicas may differ in its middle.
+            Some(Model::Eventual | Model::StrongEventual) => {
+                Properties { converged: true, ..declared }
+            }
+            Some(model) => Properties { models: 1 << model as u32, ..declared },
+            None => declared,
+        }
+    }
+
+    /// These and the others.
+    pub(in crate::explore) fn union(mut self, others: Self) -> Self {
+        for word in others.names() {
+            self.add(word);
+        }
+        self
+    }
+
+    /// The words of these properties.
+    pub fn names(self) -> impl Iterator<Item = &'static str> {
+        Self::words().filter(move |word| self.contains(word))
+    }
+
+    /// True if the property of this word is among them.
+    pub(in crate::explore) fn contains(self, word: &str) -> bool {
+        let mut more = self;
+        more.add(word) && more == self
+    }
+
     /// All words.
     pub fn words() -> impl Iterator<Item = &'static str> {
-        [INVARIANTS, ANSWERED, UNREPAIRED, CONVERGED]
+        [INVARIANTS, ANSWERED, UNREPAIRED, CONVERGED, LIVENESS]
             .into_iter()
             .chain(MODELS.iter().map(|info| info.id))
     }
@@ -69,6 +108,7 @@ impl Properties {
             (ANSWERED, _) => self.answered = true,
             (UNREPAIRED, _) => self.unrepaired = true,
             (CONVERGED, _) => self.converged = true,
+            (LIVENESS, _) => self.liveness = true,
             (_, Some(model)) => self.models |= 1 << model as u32,
             (_, None) => return false,
         }
@@ -82,7 +122,7 @@ impl Properties {
 
     /// True if it matters what becomes of a state later.
     pub(in crate::explore) fn look_ahead(&self) -> bool {
-        self.answered || self.unrepaired || self.converged
+        self.answered || self.unrepaired || self.converged || self.liveness
     }
 
     fn models(self) -> impl Iterator<Item = Model> {
@@ -148,8 +188,13 @@ impl Judged {
 
 fn judge(world: &World, properties: Properties) -> Judgement {
     let mut open = None;
+    let promised = world.config().source().and_then(|source| source.promised());
     for model in properties.models() {
-        match judge_run(world, model) {
+        let verdict = match Some(model) == promised {
+            true => judge_promise(world).map(|(_, verdict)| verdict),
+            false => judge_run(world, model),
+        };
+        match verdict {
             Ok(Verdict::Holds(_)) => {}
             Ok(Verdict::Violated(violation)) => {
                 let property = model.info().id.to_owned();

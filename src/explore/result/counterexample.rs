@@ -4,8 +4,8 @@
 use serde::Serialize;
 
 use crate::explore::request::Goal;
-use crate::explore::request::liveness::difference;
-use crate::explore::request::{ANSWERED, CONVERGED, UNREPAIRED};
+use crate::explore::request::liveness::{difference, is_liveness};
+use crate::explore::request::{CONVERGED, LIVENESS, UNREPAIRED};
 use crate::explore::search::Finding;
 use crate::model::action::Action;
 use crate::model::ids::ClientId;
@@ -96,7 +96,9 @@ pub fn tell_with(
     }
     if let Finding::Violation { .. } = finding {
         // One action can break several invariants at once, and all are expected.
-        let before = timeline.world_at(end.branch, begun).violations().len();
+        // Those of the initial state are findings too.
+        let origin = timeline.world_at(end.branch, begun);
+        let before = if begun == 0 { 0 } else { origin.violations().len() };
         let after = timeline.world_at(end.branch, end.index);
         let broken = after.violations().iter().skip(before);
         let expected = |place| Step::Expect(Expectation::Invariant(place, true));
@@ -108,7 +110,7 @@ pub fn tell_with(
         Goal::Leaders(_) | Goal::Candidates(_) => None,
     }));
     if let Finding::Violation { property, .. } = finding {
-        told.steps.extend(afterwards(&timeline, end, property));
+        told.steps.extend(afterwards(&timeline, end, property, caption.is_some()));
     }
     // The steps may unfold to more than was found.
     let recorded = Timeline::open(told.clone())
@@ -135,11 +137,11 @@ fn one_line(words: &str) -> String {
 
 /// The steps that show a violation that no invariant tells of, at the end of the run to it: the model that
 /// the history not, or what becomes of it later: who is not answered, or whose data differ.
-fn afterwards(timeline: &Timeline, end: Moment, property: &str) -> Vec<Step> {
+fn afterwards(timeline: &Timeline, end: Moment, property: &str, has_note: bool) -> Vec<Step> {
     if let Some(model) = Model::of_id(property) {
         return vec![Step::Expect(Expectation::History(model, false))];
     }
-    if ![ANSWERED, UNREPAIRED, CONVERGED].contains(&property) {
+    if !is_liveness(property) {
         return Vec::new();
     }
     let world = timeline.world_at(end.branch, end.index);
@@ -150,11 +152,19 @@ fn afterwards(timeline: &Timeline, end: Moment, property: &str) -> Vec<Step> {
     let done = steps.iter().all(|step| run::step(&mut after, Pace::ByHand, step).is_ok());
     let broken = after.violations().iter().skip(world.violations().len());
     steps.extend(broken.map(|it| Step::Expect(Expectation::Invariant(it.invariant, true))));
-    if property == CONVERGED {
-        let sides = difference(&after).into_iter().flat_map(|found| {
-            let fact = format!("value {}", found.key);
-            found.sides.map(|(node, value)| Expectation::Fact { node, fact: fact.clone(), value })
-        });
+    if [CONVERGED, LIVENESS].contains(&property) {
+        // A scenario cannot expect an `eventually_` function.
+        let awaited = after.awaited().filter(|_| !has_note);
+        steps.extend(awaited.map(|why| Step::Note(Language::En, one_line(&why))));
+        let sides =
+            difference(&after).filter(|_| property == CONVERGED).into_iter().flat_map(|found| {
+                let fact = format!("value {}", found.key);
+                found.sides.map(|(node, value)| Expectation::Fact {
+                    node,
+                    fact: fact.clone(),
+                    value,
+                })
+            });
         steps.extend(sides.map(Step::Expect));
         return steps;
     }
@@ -170,6 +180,13 @@ fn afterwards(timeline: &Timeline, end: Moment, property: &str) -> Vec<Step> {
         Some(Step::Expect(Expectation::Reply(client, reply.to_owned())))
     }));
     steps
+}
+
+/// Gives source code with operations a second client: a conflict takes two, and it begins with one.
+pub fn add_second_client(scenario: &mut Scenario) {
+    if scenario.config.definition.is_some() && !scenario.sheet().operations.is_empty() {
+        scenario.config.clients = scenario.config.clients.max(2);
+    }
 }
 
 /// A scenario as a search takes it: nothing happens by itself, and chance neither loses nor copies

@@ -7,16 +7,20 @@
 //!
 //! The trait has no type parameter: a worker, a server or a test holds any search, however it searches.
 
+use std::cell::OnceCell;
+
 use serde::Serialize;
 
+use super::caveats::{run_caveats, search_caveats};
 use super::counterexample::{FoundRun, searchable};
-use super::minimise::minimise;
+use super::found::run_of;
 use crate::explore::request::Plan;
 use crate::explore::request::Request;
 use crate::explore::search::Finding;
 use crate::explore::search::Progress;
 use crate::explore::search::{Search, begin};
 use crate::explore::states::Worlds;
+use crate::model::caveat::Caveat;
 use crate::scenario::Scenario;
 use crate::timeline::{BranchId, Timeline};
 
@@ -36,6 +40,11 @@ pub trait Exploration {
 
     /// The scenario from whose end the search began, for [`crate::explore::tell`].
     fn scenario(&self) -> &Scenario;
+
+    /// What the found run assumes; without one, what was not checked.
+    fn caveats(&self) -> Vec<Caveat> {
+        Vec::new()
+    }
 }
 
 /// The progress of an exploration, as plain data.
@@ -79,6 +88,8 @@ struct WorldsExploration {
     scenario: Scenario,
     search: Box<dyn Search<Worlds>>,
     strategy: &'static str,
+    /// Made once something is found.
+    found: OnceCell<Result<Option<FoundRun>, String>>,
 }
 
 /// Begins to explore what can happen after a scenario's steps.
@@ -91,7 +102,8 @@ pub fn open(scenario: &Scenario, request: &str) -> Result<Box<dyn Exploration>, 
     scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());
     let worlds = worlds_after(&scenario, plan)?;
     let strategy = way.strategy.word();
-    Ok(Box::new(WorldsExploration { search: begin(worlds, way, limits), strategy, scenario }))
+    let search = begin(worlds, way, limits);
+    Ok(Box::new(WorldsExploration { search, strategy, scenario, found: OnceCell::new() }))
 }
 
 /// The worlds that can be reached from where a scenario's steps end.
@@ -103,21 +115,6 @@ pub fn worlds_after(scenario: &Scenario, plan: Plan) -> Result<Worlds, String> {
     Ok(Worlds::new(timeline.world_at(BranchId(0), timeline.length(BranchId(0))), plan))
 }
 
-/// The run to what a search found, without what does not matter; `None` where nothing was found.
-///
-/// # Errors
-/// The run cannot be repeated, a bug.
-pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
-    let (Some((_, steps)), Some(finding)) = (search.run(), search.finding()) else {
-        return Ok(None);
-    };
-    let actions = search.space().actions(&steps);
-    let actions = actions.ok_or("a run that cannot be repeated; a bug")?;
-    let actions = minimise(search.space(), &actions);
-    let goal = search.space().plan().goal.clone();
-    Ok(Some(FoundRun { actions, finding: finding.clone(), goal }))
-}
-
 impl Exploration for WorldsExploration {
     fn advance(&mut self, states: u64) -> Progress {
         self.search.advance(states)
@@ -127,7 +124,8 @@ impl Exploration for WorldsExploration {
         let counts = self.search.counts();
         let pruned = counts.pruned;
         let (judged, open, _) = self.search.space().judged();
-        let (property, why) = match self.search.finding() {
+        let run = self.run().ok().flatten();
+        let (property, why) = match run.as_ref().map(|run| &run.finding).or(self.search.finding()) {
             Some(Finding::Violation { property, why }) => {
                 (Some(property.clone()), Some(why.clone()))
             }
@@ -159,7 +157,18 @@ impl Exploration for WorldsExploration {
     }
 
     fn run(&self) -> Result<Option<FoundRun>, String> {
-        run_of(&*self.search)
+        match self.search.finding() {
+            Some(_) => self.found.get_or_init(|| run_of(&*self.search)).clone(),
+            None => Ok(None),
+        }
+    }
+
+    fn caveats(&self) -> Vec<Caveat> {
+        let worlds = self.search.space();
+        match self.run() {
+            Ok(Some(run)) => run_caveats(worlds, &run),
+            _ => search_caveats(worlds, &worlds.evidence()),
+        }
     }
 
     fn scenario(&self) -> &Scenario {

@@ -4,20 +4,46 @@
 //! A breadth-first search needs none of this; a random walk or a deep search finds long runs. Leaving
 //! an action out changes the ids of all later messages, so a run is carried over by what its actions
 //! are about: the message with the same sender, receiver and content that is oldest.
+//!
+//! A shorter run must be one that the search could have found: no message overtakes another on an ordered
+//! link, and a message that a crash or a cut lost is not lost without it.
 
 use crate::explore::search::Finding;
-use crate::explore::states::Worlds;
-use crate::explore::states::message_of as find;
+use crate::explore::states::{Worlds, key_of, message_of as find};
 use crate::model::action::{Action, ActionKind};
 use crate::model::ids::MessageId;
 use crate::world::World;
 
 /// An action whose message is known by content.
 #[derive(Clone)]
-struct Named {
+pub(super) struct Named {
     action: Action,
-    /// The hash of the message.
+    /// The key of the message.
     content: Option<u64>,
+    /// True if it drops a message that could not have arrived.
+    is_forced_loss: bool,
+}
+
+impl Named {
+    /// An action that is about to happen in a world.
+    pub fn new(world: &World, action: &Action) -> Self {
+        let message = message_of(&action.kind);
+        let content = message.and_then(|message| key_of(world, message));
+        Named {
+            action: action.clone(),
+            content,
+            is_forced_loss: is_forced_loss(world, &action.kind),
+        }
+    }
+
+    /// The same action in another world; `None` where its message is not in flight.
+    pub fn action_in(&self, world: &World) -> Option<Action> {
+        let mut action = self.action.clone();
+        if let Some(content) = self.content {
+            set_message(&mut action.kind, find(world, content)?);
+        }
+        Some(action)
+    }
 }
 
 /// The shortest run that leaving out single actions leads to; it finds the same.
@@ -39,39 +65,59 @@ pub fn minimise(worlds: &Worlds, actions: &[Action]) -> Vec<Action> {
     best
 }
 
-/// Each action with what it is about, and what the run finds.
+/// Each action with what it is about, and what the run finds. A copy on an ordered link and its arrival are
+/// one entry.
 fn name(worlds: &Worlds, actions: &[Action]) -> Option<(Vec<Named>, Finding)> {
     let mut world = worlds.origin().clone();
-    let mut named = Vec::new();
+    let (mut named, mut arrival) = (Vec::new(), None);
     for action in actions {
-        let content = message_of(&action.kind).and_then(|message| content_of(&world, message));
-        named.push(Named { action: action.clone(), content });
+        if arrival.as_ref() != Some(&action.kind) {
+            named.push(Named::new(&world, action));
+        }
         world.apply(action).ok()?;
+        arrival = arrival_of_copy(&world, &action.kind);
     }
     Some((named, worlds.finding_in(&world)?))
+}
+
+/// The delivery that follows an action at once, if that has copied a message on an ordered link.
+fn arrival_of_copy(world: &World, done: &ActionKind) -> Option<ActionKind> {
+    let copy = *world.last().sent.first().filter(|_| matches!(done, ActionKind::Duplicate(_)))?;
+    world.is_ordered(world.envelope(copy)?).then_some(ActionKind::Deliver(copy))
+}
+
+fn is_forced_loss(world: &World, kind: &ActionKind) -> bool {
+    let ActionKind::Drop(message) = kind else { return false };
+    world.envelope(*message).is_some_and(|envelope| world.is_undeliverable(envelope))
 }
 
 /// Carries out the actions that are possible; the run up to the same finding, if it is reached.
 fn replay(worlds: &Worlds, named: &[Named], finding: &Finding) -> Option<Vec<Action>> {
     let mut world = worlds.origin().clone();
     let mut done = Vec::new();
-    for Named { action, content } in named {
-        let mut action = action.clone();
-        if let Some(content) = content {
-            let Some(message) = find(&world, *content) else { continue };
-            set_message(&mut action.kind, message);
-        }
+    for step in named {
+        let Some(mut action) = step.action_in(&world) else { continue };
         // A wait that was left out takes its time with it.
         if action.kind != ActionKind::Wait {
             action.at_ms = world.now_ms();
         }
-        if world.apply(&action).is_err() {
+        let is_allowed = match action.kind {
+            ActionKind::Deliver(message) | ActionKind::Duplicate(message) => {
+                world.ahead_of(message).is_none()
+            }
+            _ => !step.is_forced_loss || is_forced_loss(&world, &action.kind),
+        };
+        if !is_allowed || world.apply(&action).is_err() {
             continue;
         }
+        let arrival = arrival_of_copy(&world, &action.kind).map(|kind| kind.at(world.now_ms()));
         done.push(action);
-        let found = worlds.finding_in(&world);
-        if found.is_some_and(|found| is_same(&found, finding)) {
-            return (done.len() <= named.len()).then_some(done);
+        if let Some(arrival) = arrival {
+            world.apply(&arrival).ok()?;
+            done.push(arrival);
+        }
+        if worlds.finding_in(&world).is_some_and(|found| is_same(&found, finding)) {
+            return Some(done);
         }
     }
     None
@@ -85,10 +131,6 @@ fn is_same(one: &Finding, other: &Finding) -> bool {
         }
         _ => false,
     }
-}
-
-fn content_of(world: &World, message: MessageId) -> Option<u64> {
-    world.envelopes().find(|envelope| envelope.id == message).map(|envelope| envelope.hash)
 }
 
 fn message_of(kind: &ActionKind) -> Option<MessageId> {

@@ -1,12 +1,18 @@
 //! The result of a search: its progress, the run that it found, made as short as it can be and told as a
 //! scenario, and a look one action ahead.
 
+mod caveats;
 mod counterexample;
 mod exploration;
+mod found;
 mod minimise;
 mod preview;
 
-pub use counterexample::{Caption, FoundRun, Story, searchable, tell, tell_with};
-pub use exploration::{Exploration, ExplorationView, PRUNED, open, run_of, worlds_after};
+pub use caveats::{run_caveats, search_caveats};
+pub use counterexample::{
+    Caption, FoundRun, Story, add_second_client, searchable, tell, tell_with,
+};
+pub use exploration::{Exploration, ExplorationView, PRUNED, open, worlds_after};
+pub use found::run_of;
 pub use minimise::minimise;
 pub use preview::{After, after};

@@ -21,6 +21,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
 
 use super::effect::{Effect, Errand, LostMessages, Made, Memory, Outcome, Reaction};
 use super::enabled::EnabledMoves;
+use super::evidence::Evidence;
 use super::lies::claims;
 use super::moves::Move;
 use super::symmetry::SymmetryHashes;
@@ -50,6 +51,8 @@ pub(super) struct BaseStates {
     table: Mutex<Table>,
     /// The step since when what clients saw is part of a base state, where it is.
     history_since: Option<u64>,
+    /// Gathered where handlers run, which is far less often than their results are used.
+    pub evidence: Mutex<Evidence>,
 }
 
 #[derive(Default)]
@@ -86,7 +89,7 @@ pub(super) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl BaseStates {
     /// None yet, of worlds that are alike so; what clients saw since a step is part of them, or not.
     pub fn new(renamings: Renamings, history_since: Option<u64>) -> Self {
-        BaseStates { renamings, table: Mutex::default(), history_since }
+        BaseStates { renamings, table: Mutex::default(), history_since, evidence: Mutex::default() }
     }
 
     /// The base state of a world, and the messages in flight that are not lost.
@@ -247,6 +250,11 @@ impl BaseStates {
             let made = Made::Whole(Arc::default());
             return (Effect { after: None, base: Weak::new(), made, kept: None }, None, None);
         }
+        {
+            let evidence = &mut *locked(&self.evidence);
+            evidence.coverage.add(world.coverage());
+            evidence.offers |= step.offers(plan);
+        }
         let touched = match message {
             Some(message) => Some(message.to),
             None => world.last().touched.map(Endpoint::Node),
@@ -312,6 +320,7 @@ impl BaseStates {
             return Some(Arc::clone(known));
         }
         let (handled, sent) = base.split.handled(key, message)?;
+        locked(&self.evidence).coverage.add(handled.coverage);
         let sent = self.known(sent);
         let lost = plan.loses_any().then(|| self.lost_at(base.split.hash_after(&handled)));
         let table = &mut *locked(&self.table);

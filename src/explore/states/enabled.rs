@@ -127,7 +127,7 @@ impl EnabledMoves {
                 continue;
             }
             let is_fresh = world.is_fresh(client);
-            if plan.reductions.clients && is_fresh && !is_first_fresh {
+            if plan.has_alike_clients(world) && is_fresh && !is_first_fresh {
                 equal += 1;
                 continue;
             }

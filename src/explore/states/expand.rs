@@ -165,7 +165,12 @@ impl<'a> Expansion<'a> {
         let effect = &self.memory.effects[remembered];
         let Some(sums) = &effect.after else { return };
         let (sent, is_same_core) = (effect.sent(), sums[0] == state.base.sums[0]);
-        if plan.reductions.idle && sent.is_empty() && is_same_core {
+        // A message that is used up is missed by liveness, and makes way on an ordered link.
+        let is_missed = || {
+            let used = envelope.filter(|_| step.message.is_some());
+            used.is_some_and(|used| plan.needs_messages() || space.is_ordered(used))
+        };
+        if plan.reductions.idle && sent.is_empty() && is_same_core && !is_missed() {
             self.pruned.idle += 1;
             return;
         }
@@ -205,28 +210,37 @@ impl<'a> Expansion<'a> {
     }
 
     fn messages(&mut self) {
-        let state = self.state;
+        let (state, plan) = (self.state, self.space.plan());
         let copied = state.left.less(Surprise::Duplicate);
         let dropped = state.left.less(Surprise::Drop);
         for (place, flying) in state.messages.iter().enumerate() {
             let envelope = &flying.envelope;
             let before = &state.messages[..place];
-            if self.space.plan().reductions.equal
-                && before.iter().any(|other| other.hash == flying.hash)
-            {
+            let is_ordered = self.space.is_ordered(envelope);
+            let equal = || before.iter().filter(|other| other.hash == flying.hash);
+            if plan.reductions.equal && !is_ordered && equal().next().is_some() {
                 self.pruned.equal += 1;
                 continue;
             }
             let (hash, called) = (flying.hash, state.called);
             if let Some(left) = copied {
-                let sent = [Arc::clone(flying)];
-                let change = Change { without: None, lost: Vec::new(), sent: &sent };
-                let step = &Move::Duplicate(hash);
-                self.remain(&Step { step, key: 0, message: None, left, called }, &change);
+                let step =
+                    Step { step: &Move::Duplicate(hash), key: hash, message: None, left, called };
+                if !is_ordered {
+                    let sent = [Arc::clone(flying)];
+                    self.remain(&step, &Change { without: None, lost: Vec::new(), sent: &sent });
+                } else if self.can_arrive(envelope, before) {
+                    self.act_as(&step, &Move::Deliver(hash), Some(envelope));
+                }
             }
-            if let Some(left) = dropped {
+            // As in a run by time, a crash or a cut loses messages. Elsewhere that equals never arriving.
+            let is_free = !self.enabled.is_whole
+                && (is_ordered || plan.needs_messages())
+                && state.base.split.is_undeliverable(envelope);
+            if let Some(left) = if is_free { Some(state.left) } else { dropped } {
                 let change = Change { without: Some(place), lost: Vec::new(), sent: &[] };
-                let step = &Move::Drop(hash);
+                let older = if is_ordered { equal().count() as u64 } else { 0 };
+                let step = &Move::Drop(hash.wrapping_add(older));
                 self.remain(&Step { step, key: 0, message: None, left, called }, &change);
             }
             if self.can_arrive(envelope, before) {
@@ -239,8 +253,7 @@ impl<'a> Expansion<'a> {
     /// True if a message can arrive while these older ones are in flight.
     fn can_arrive(&self, envelope: &Envelope, before: &[Arc<Flying>]) -> bool {
         // On a link that keeps the order only the oldest can arrive.
-        let is_behind = self.space.keeps_order()
-            && self.space.origin().is_ordered(envelope)
+        let is_behind = self.space.is_ordered(envelope)
             && before
                 .iter()
                 .map(|other| &other.envelope)

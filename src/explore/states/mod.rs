@@ -4,6 +4,7 @@
 mod base_state;
 mod effect;
 mod enabled;
+mod evidence;
 mod expand;
 mod hints;
 mod lies;
@@ -12,6 +13,7 @@ mod symmetry;
 mod values;
 mod worlds;
 
+pub use evidence::Evidence;
 pub use moves::Move;
-pub(super) use moves::message_of;
+pub(super) use moves::{key_of, message_of};
 pub use worlds::{Situation, Worlds};

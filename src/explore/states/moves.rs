@@ -4,7 +4,9 @@
 use crate::explore::request::{Plan, leads};
 use crate::model::action::{Action, ActionKind};
 use crate::model::ids::{ClientId, MessageId, NodeId};
-use crate::world::World;
+use crate::model::operation::Operation;
+use crate::world::bounds::MESSAGES_MAX;
+use crate::world::{Envelope, World};
 use stdx::stable_hash::hash_of;
 
 /// An action, wherever it happens.
@@ -12,9 +14,10 @@ use stdx::stable_hash::hash_of;
 pub enum Move {
     /// The message of this hash arrives.
     Deliver(u64),
-    /// It is lost.
+    /// It is lost. On an ordered link the number of equal messages before it is added to the hash.
     Drop(u64),
-    /// It is copied.
+    /// It is copied. On an ordered link a copy stays beside its original: the first message is copied, and
+    /// the copy arrives at once.
     Duplicate(u64),
     /// A client calls an operation on offer.
     Call {
@@ -31,6 +34,9 @@ pub enum Move {
     Act(ActionKind),
 }
 
+/// Applies an action; `None` where it is impossible.
+type Apply<'a> = &'a mut dyn FnMut(&mut World, Action) -> Option<()>;
+
 impl Move {
     /// A number that tells it apart from other messages and calls that may happen in one world.
     pub(super) fn key(&self) -> u64 {
@@ -38,6 +44,14 @@ impl Move {
             Move::Deliver(hash) => *hash,
             other => hash_of(other),
         }
+    }
+
+    /// A bit for each operation or other action on offer that it is.
+    pub(super) fn offers(&self, plan: &Plan) -> u32 {
+        let called = |offer: &Operation| matches!(self, Move::Call { offer: own, .. } if plan.offers[usize::from(*own)] == *offer);
+        let done = |act: &ActionKind| matches!(self, Move::Act(own) if own == act);
+        let all = plan.offers.iter().map(called).chain(plan.acts.iter().map(done));
+        all.rev().fold(0, |bits, is_it| bits << 1 | u32::from(is_it))
     }
 
     /// Makes the move in a world and tells of each of its actions; `None` where it is impossible.
@@ -52,15 +66,32 @@ impl Move {
             tell(action);
             Some(())
         };
+        // In a whole run, a link still holds the messages that the search has taken out.
+        let clear_link = |world: &mut World, message, apply: Apply<'_>| {
+            while let Some(ahead) = world.ahead_of(message) {
+                let kind = if plan.is_timely { ActionKind::Drop } else { ActionKind::Deliver };
+                apply(world, kind(ahead).at(world.now_ms()))?;
+            }
+            Some(())
+        };
         let action = self.action(world, plan)?;
+        let mut is_ordered_copy = false;
+        if let ActionKind::Deliver(message) | ActionKind::Duplicate(message) = action.kind {
+            clear_link(world, message, &mut apply)?;
+            is_ordered_copy =
+                matches!(self, Move::Duplicate(_)) && world.is_ordered(world.envelope(message)?);
+        }
         apply(world, action)?;
         let is_lie = matches!(self, Move::Act(ActionKind::Lie { .. }));
-        if is_lie || (matches!(self, Move::Call { .. }) && plan.reductions.prompt) {
-            let request = *world.last().sent.first()?;
+        let is_prompt = matches!(self, Move::Call { .. }) && plan.reductions.prompt;
+        if is_lie || is_prompt || is_ordered_copy {
+            let sent = *world.last().sent.first()?;
             // A node that does not run, or cannot be reached, gets it later or never.
-            if world.check(&ActionKind::Deliver(request)).is_ok() {
-                let arrival = ActionKind::Deliver(request).at(world.now_ms());
-                apply(world, arrival)?;
+            if world.check(&ActionKind::Deliver(sent)).is_ok() {
+                if !is_ordered_copy {
+                    clear_link(world, sent, &mut apply)?;
+                }
+                apply(world, ActionKind::Deliver(sent).at(world.now_ms()))?;
             }
         }
         Some(())
@@ -87,7 +118,18 @@ impl Move {
     }
 }
 
-/// The oldest message of that hash, which is that of sender, receiver and content.
-pub(in crate::explore) fn message_of(world: &World, hash: u64) -> Option<MessageId> {
-    world.envelopes().find(|envelope| envelope.hash == hash).map(|envelope| envelope.id)
+/// The message of a key: the hash of sender, receiver and content, plus the number of older equal messages.
+pub(in crate::explore) fn message_of(world: &World, key: u64) -> Option<MessageId> {
+    let older = |envelope: &Envelope| key.wrapping_sub(envelope.hash);
+    let first = world.envelopes().find(|envelope| older(envelope) < MESSAGES_MAX as u64)?;
+    let mut equal = world.envelopes().filter(|envelope| envelope.hash == first.hash);
+    equal.nth(older(first) as usize).map(|envelope| envelope.id)
+}
+
+/// The key of a message. Equal messages have one key, unless their link keeps their order.
+pub(in crate::explore) fn key_of(world: &World, message: MessageId) -> Option<u64> {
+    let own = world.envelope(message)?;
+    let is_older = |other: &&Envelope| other.hash == own.hash && other.id < own.id;
+    let older = if world.is_ordered(own) { world.envelopes().filter(is_older).count() } else { 0 };
+    Some(own.hash.wrapping_add(older as u64))
 }

@@ -11,12 +11,14 @@
 //! long a timer has still to run is not.
 //!
 //! **Loss** is a message that is never delivered: no step, no budget, and every message stays
-//! deliverable until it is delivered or dead.
+//! deliverable until it is delivered or dead. Liveness and ordered links can tell that from a loss; there a
+//! message is dropped, at the cost of a budget or because its receiver is down or cut off.
 
 use std::sync::Arc;
 
-use super::base_state::{BaseState, BaseStates};
+use super::base_state::{BaseState, BaseStates, locked};
 use super::effect::Memory;
+use super::evidence::Evidence;
 use super::expand::Expansion;
 use super::moves::Move;
 use super::symmetry::{Flying, Renamings, Sums};
@@ -27,7 +29,7 @@ use crate::explore::search::{Finding, Pruned, Space, Visit};
 use crate::model::action::Action;
 use crate::model::budget::Budget;
 use crate::model::ids::Endpoint;
-use crate::world::{SplitWorld, Violation, World};
+use crate::world::{Envelope, SplitWorld, Violation, World};
 use stdx::compact_sort::{self, pair};
 use stdx::stable_hash::{hash_of, scramble};
 
@@ -82,6 +84,7 @@ pub struct Worlds {
 impl Worlds {
     /// The worlds that can be reached from `origin`.
     pub fn new(origin: World, plan: Plan) -> Self {
+        let plan = plan.sound();
         // Of what clients saw a goal can tell as well as a model can.
         let tells = plan.properties.has_models() || plan.goal.iter().any(Goal::tells_of_history);
         let history_since = tells.then(|| origin.step());
@@ -122,6 +125,20 @@ impl Worlds {
         self.judged.histories()
     }
 
+    /// What the states so far have exercised and judged.
+    pub fn evidence(&self) -> Evidence {
+        let mut evidence = locked(&self.bases.evidence).clone();
+        evidence.coverage.add(self.origin.coverage());
+        Evidence { histories: self.judged.histories(), ..evidence }
+    }
+
+    /// The violations from before the search began, which are not its findings. One in the initial state is,
+    /// if invariants are looked for.
+    pub fn ignored(&self) -> &[Violation] {
+        let is_checked = self.plan.goal.is_empty() && self.plan.properties.invariants;
+        if is_checked && self.origin.step() == 0 { &[] } else { self.origin.violations() }
+    }
+
     /// The finding in a world.
     pub fn finding_in(&self, world: &World) -> Option<Finding> {
         if !self.plan.goal.is_empty() {
@@ -134,13 +151,15 @@ impl Worlds {
             return violated;
         }
         let judged = self.judged.finding(world, properties, self.origin.step());
-        judged.or_else(|| liveness::finding(world, properties))
+        if judged.is_some() || !properties.look_ahead() {
+            return judged;
+        }
+        liveness::finding(world, properties, &mut locked(&self.bases.evidence).outlook)
     }
 
     /// The first invariant that is false, if they are looked for.
     fn violated(&self, violations: &[Violation]) -> Option<Finding> {
-        // Violations from before the search began are not its findings.
-        let violation = violations.get(self.origin.violations().len());
+        let violation = violations.get(self.ignored().len());
         let violation = violation.filter(|_| self.plan.properties.invariants)?;
         let invariant = &self.origin.sheet().invariants[usize::from(violation.invariant)];
         let property = invariant.id.to_owned();
@@ -175,6 +194,11 @@ impl Worlds {
 
     pub(super) fn keeps_order(&self) -> bool {
         self.keeps_order
+    }
+
+    /// True if a message may not overtake those before it on its link.
+    pub(super) fn is_ordered(&self, envelope: &Envelope) -> bool {
+        self.keeps_order && self.origin.is_ordered(envelope)
     }
 }
 

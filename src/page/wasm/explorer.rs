@@ -144,6 +144,12 @@ impl Explorer {
         plain(&self.exploration.view())
     }
 
+    /// What the found run assumes; without one, what was not checked.
+    #[wasm_bindgen(unchecked_return_type = "Caveat[]")]
+    pub fn caveats(&self) -> Result<JsValue, JsValue> {
+        plain(&self.exploration.caveats())
+    }
+
     /// The run to what was found, under a title and with a note at its end if both are given, in English or
     /// in the language of these letters; null where nothing was found.
     #[wasm_bindgen(unchecked_return_type = "Story | null")]

@@ -1,9 +1,9 @@
 //! The invariants of a written protocol, and what must hold once all is repaired. A text says what must be
-//! so; which nodes and values are to blame is found out here.
+//! so; the sentence that says why it is not is made here.
 
 use language::{Handler, Verdict};
 
-use super::comments::is_word_in;
+use super::blame::blamed;
 use super::state::{Code, Node, Setup};
 use super::{Running, Written};
 use crate::model::ids::NodeId;
@@ -32,35 +32,41 @@ impl<'a> Checked<'a> {
         }
     }
 
+    fn states(&self) -> Vec<&'a language::Node> {
+        self.running.iter().map(|(_, node)| &*node.state).collect()
+    }
+
     /// Why something does not hold of some nodes, in the program's words; `None` where it holds.
-    fn broken(&self, code: &Code, property: &Handler, nodes: &[Running<'_>]) -> Option<String> {
+    fn broken(
+        &self,
+        code: &Code,
+        property: &Handler,
+        states: &[&language::Node],
+    ) -> Option<String> {
         let mut random = |least, _| least;
         let surroundings = self.setup.surroundings(&mut random);
-        let states: Vec<&language::Node> = nodes.iter().map(|(_, node)| &*node.state).collect();
-        match code.program.check(property, &states, surroundings) {
+        match code.program.check(property, states, surroundings) {
             Ok(Verdict::Holds) => None,
             Ok(Verdict::Broken(why)) => Some(why),
             Err(problem) => Some(format!("it cannot be checked: {problem}")),
         }
     }
 
-    /// Why a property does not hold, with the nodes and values that are to blame; `None` where it holds.
-    pub fn reason(&self, code: &Code, property: &Handler) -> Option<Phrase> {
-        let why = self.broken(code, property, &self.running)?;
+    /// Why a property does not hold, if `blames` with the nodes and values at fault; `None` where it holds.
+    pub fn reason(&self, code: &Code, property: &Handler, blames: bool) -> Option<Phrase> {
+        let states = self.states();
+        let why = self.broken(code, property, &states)?;
         let is_said = property.about.as_deref().unwrap_or(&property.name) != why;
-        if is_said {
+        if is_said || !blames {
             return Some(Phrase::Plain(why));
         }
-        // Whoever can be left out is not to blame.
-        let mut blamed = self.running.clone();
-        for (id, _) in &self.running {
-            let others: Vec<_> = blamed.iter().filter(|(other, _)| other != id).copied().collect();
-            if !others.is_empty() && self.broken(code, property, &others).is_some() {
-                blamed = others;
-            }
-        }
-        let fields = fields_in(code, property);
-        let facts = |(id, node): &Running<'_>| facts(code, &fields, *id, node);
+        let fields = code.program.fields_read_by(property);
+        let holds = |states: &[&language::Node]| self.broken(code, property, states).is_none();
+        let blamed = blamed(&code.program, &states, &fields, &holds);
+        let has_culprit = !blamed.is_empty() || states.len() == 1;
+        let blamed = if blamed.is_empty() { (0..states.len()).collect() } else { blamed };
+        let facts =
+            |place: &usize| facts(code, &fields, self.running[*place].0, self.running[*place].1);
         let mut nodes: Vec<String> = blamed.iter().take(NAMED_MAX).map(facts).collect();
         if blamed.len() > NAMED_MAX {
             nodes.push("…".to_owned());
@@ -69,36 +75,25 @@ impl<'a> Checked<'a> {
         if !promise.ends_with('.') {
             promise.push('.');
         }
-        Some(phrase!("{0} But {1}.", promise, nodes.join("; ")))
+        Some(match has_culprit {
+            true => phrase!("{0} But {1}.", promise, nodes.join("; ")),
+            false => phrase!(
+                "{0} This is false, and no single node is to blame: {1}.",
+                promise,
+                nodes.join("; ")
+            ),
+        })
     }
 
     /// A meter for each thing that must hold in the end.
     pub fn meters(&self, code: &Code) -> Vec<Meter> {
         let meter = |goal: &Handler| Meter {
             name: super::kept::word(goal.about.as_deref().unwrap_or(&goal.name)),
-            value: u64::from(self.broken(code, goal, &self.running).is_none()),
+            value: u64::from(self.broken(code, goal, &self.states()).is_none()),
             of: 1,
         };
         code.program.goals.iter().map(meter).collect()
     }
-}
-
-/// The places of the fields that a function reads of nodes.
-fn fields_in(code: &Code, function: &Handler) -> Vec<usize> {
-    let lines = code.source.lines().skip(function.line as usize);
-    let body: Vec<&str> = lines
-        .take_while(|line| line.trim().is_empty() || line.starts_with([' ', '\t', ')']))
-        .collect();
-    let is_read = |name: &str| {
-        body.iter().any(|line| {
-            let parts = line.split('.').skip(1);
-            parts
-                .filter_map(|part| part.split(|c: char| !c.is_alphanumeric() && c != '_').next())
-                .any(|word| is_word_in(name, word))
-        })
-    };
-    let fields = code.program.fields.iter().enumerate();
-    fields.filter(|(_, field)| is_read(&field.name)).map(|(place, _)| place).collect()
 }
 
 /// `n1: role leader, term 2`.

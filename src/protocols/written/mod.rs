@@ -3,6 +3,7 @@
 //! The machine is one for all texts. Which program runs is told by the values that a world holds: nodes,
 //! disks and messages carry it with them, and the first disk gets it from the world's configuration.
 
+mod blame;
 mod check;
 mod comments;
 mod kept;
@@ -260,9 +261,9 @@ impl Protocol for Written {
         true
     }
 
-    fn is_dead(&self, node: &Node, message: &Message, _: RuleSet) -> bool {
+    fn is_dead(&self, node: &Node, message: &Message, rules: RuleSet) -> bool {
         let mut random = |least, _| least;
-        let surroundings = node.setup.surroundings(&mut random);
+        let surroundings = Surroundings { rules: rules.0, ..node.setup.surroundings(&mut random) };
         node.is_liar || node.code.program.is_obsolete(&node.state, &message.held, surroundings)
     }
 
@@ -284,9 +285,9 @@ impl Protocol for Written {
         }
         let checked = Checked::new(cluster);
         let Some((_, node)) = checked.running.first() else { return };
-        for (place, invariant) in (0..).zip(&node.code.program.invariants) {
-            if let Some(why) = checked.reason(&node.code, invariant) {
-                report(place, why);
+        for (place, invariant) in node.code.program.invariants.iter().enumerate() {
+            if let Some(why) = checked.reason(&node.code, invariant, cluster.needs_reason(place)) {
+                report(place as u8, why);
             }
         }
     }
@@ -302,8 +303,8 @@ impl Protocol for Written {
     fn awaited(&self, cluster: &Cluster<'_, Self>) -> Option<String> {
         let checked = Checked::new(cluster);
         let (_, node) = checked.running.first()?;
-        let why = node.code.program.goals.iter().find_map(|goal| checked.reason(&node.code, goal));
-        why.map(|why| why.english())
+        let reason = |goal| checked.reason(&node.code, goal, cluster.needs_reason(0));
+        node.code.program.goals.iter().find_map(reason).map(|why| why.english())
     }
 
     fn meters(&self, cluster: &Cluster<'_, Self>) -> Vec<Meter> {

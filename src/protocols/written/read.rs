@@ -9,6 +9,7 @@ use super::comments::is_word_in;
 use super::sheet::{self, SETTING_MAX};
 use super::state::{Code, Disk};
 use crate::model::operation::{OPERATION_KINDS, OperationKind};
+use crate::protocol::definition::Declarations;
 use crate::protocol::{Definition, Fault, Name, Source};
 use consistency::{MODELS, Model};
 use stdx::worded;
@@ -101,10 +102,10 @@ fn read(text: &str) -> Result<Definition, Fault> {
     let promised = promised(&program, text)?;
     let source: Arc<str> = text.into();
     let sheet = sheet::of(&program, text, operations, promised);
-    let names = names(&program);
+    let (names, declarations) = (names(&program), Arc::new(declarations(&program)));
     let (has_lies, is_randomised) = (program.has_lies(), program.is_randomised);
     let cut = program.shown.iter().find(|(way, _)| **way == *"cut").map(|(_, field)| field.clone());
-    let code = Arc::new(Code { program, source: Arc::clone(&source), sheet });
+    let code = Arc::new(Code { program, sheet });
     let disk = Arc::new(Disk { code: Some(code), ..Disk::default() });
     Ok(Definition {
         source,
@@ -115,10 +116,28 @@ fn read(text: &str) -> Result<Definition, Fault> {
         is_randomised,
         cut,
         names,
+        declarations,
         disk,
         #[cfg(not(target_arch = "wasm32"))]
         machine: None,
     })
+}
+
+fn declarations(program: &Program) -> Declarations {
+    let (has_liveness, has_obsolete) = (!program.goals.is_empty(), program.has_obsolete());
+    let mut declarations = Declarations { has_liveness, has_obsolete, ..Declarations::default() };
+    for (name, is_property) in program.uncalled() {
+        match is_property {
+            true => declarations.misnamed.push(name),
+            false => declarations.uncalled.push(name),
+        }
+    }
+    let is_misnamed = |name: &Arc<str>| match program.constant(name) {
+        Some(word) => **name != *PROMISES && Model::of_id(word).is_some(),
+        None => **name == *PROMISES,
+    };
+    declarations.misnamed.extend(program.unread_constants().into_iter().filter(is_misnamed));
+    declarations
 }
 
 /// The names for an editor: first those of the text.

@@ -14,7 +14,6 @@ use stdx::added::Added;
 #[derive(Debug)]
 pub struct Code {
     pub(super) program: Program,
-    pub(super) source: Arc<str>,
     pub(super) sheet: &'static Sheet,
 }
 

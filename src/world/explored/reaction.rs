@@ -13,9 +13,9 @@ use crate::model::ids::{ClientId, Endpoint, NodeId, RuleSet};
 use crate::protocol::machine::Input;
 use crate::protocol::symmetry::Renaming;
 use crate::protocol::{Effects, Execution, Reply, Surroundings};
-use crate::world::NodeSlot;
 use crate::world::members::{ReadTracker, WorldMembers};
 use crate::world::network::{Envelope, Payload};
+use crate::world::{Coverage, NodeSlot};
 use stdx::stable_hash::hash_of;
 
 /// The result of one message handler.
@@ -30,6 +30,8 @@ pub(crate) struct HandlerResult {
     replies: Vec<(ClientId, Reply)>,
     /// The rules that decided something, and those that would have, were they on.
     decided: (RuleSet, RuleSet),
+    /// With this handler.
+    pub coverage: Coverage,
 }
 
 impl SplitWorld {
@@ -62,6 +64,7 @@ impl SplitWorld {
         world.hops = envelope.hops;
         let machine = world.machine;
         world.nodes[node.index()].node()?;
+        world.cover(node, &input);
         let call = |surroundings: Surroundings<'_>, held: &mut Option<_>| {
             if let Some(held) = held {
                 machine.handle(surroundings, held, input);
@@ -73,7 +76,8 @@ impl SplitWorld {
         let decided = (world.last.applied, world.last.missed);
         let sent = world.take_messages();
         let slot = world.nodes.swap_remove(node.index());
-        Some((HandlerResult { node, key, slot, executions, replies, decided }, sent))
+        let coverage = world.coverage;
+        Some((HandlerResult { node, key, slot, executions, replies, decided, coverage }, sent))
     }
 
     /// [`SplitWorld::endpoint_hash`] of a node after it handled a message.

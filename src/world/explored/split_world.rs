@@ -162,6 +162,12 @@ impl SplitWorld {
         is_up && !self.rest.world.network.is_cut(envelope.from, envelope.to)
     }
 
+    /// As [`World::is_undeliverable`].
+    pub fn is_undeliverable(&self, envelope: &Envelope) -> bool {
+        envelope.to.node().is_some_and(|node| self.status(node) == Status::Down)
+            || self.rest.world.network.is_cut(envelope.from, envelope.to)
+    }
+
     /// A hash of all that decides whether a message to it is dead or late: the state of a node, or the
     /// operation that a client waits for.
     pub fn endpoint_hash(&self, endpoint: Endpoint) -> u64 {

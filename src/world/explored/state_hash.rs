@@ -2,15 +2,15 @@
 //! flight apart from all else.
 //!
 //! **What a state is.** Nodes with their disks, running timers and what they withhold; clocks; cuts;
-//! rules; clients with their open operations; what the checkers remember and have found; and messages
+//! rules; random draws so far; clients with their open operations; what the checkers remember and have found; and messages
 //! in flight as a multiset, which a search keeps itself. Left out are message ids, the number of
 //! actions, due times and the history, on which nothing that can happen depends: a search lets any
-//! message arrive and any timer fire, and random draws decide due times only.
+//! message arrive and any timer fire.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, TimerId};
+use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, RuleSet, TimerId};
 use crate::protocol::Effects;
 use crate::protocol::Opaque;
 use crate::world::network::Envelope;
@@ -36,7 +36,8 @@ impl World {
     /// A node's part of the sum where it has this name and was hashed to this.
     pub(in crate::world) fn node_part(&self, name: NodeId, slot: &NodeSlot, hash: u64) -> u64 {
         let place = (u64::from(name.0) + 1).wrapping_mul(NODE);
-        scramble(hash ^ place ^ scramble(slot.clock.local_ms(self.now_ms)))
+        let clock = scramble(slot.clock.local_ms(self.now_ms));
+        scramble(hash ^ place ^ clock ^ slot.drawn.sum(self.now_ms))
     }
 
     /// The part of all in which no name stands of nodes that are alike, but in cuts.
@@ -95,9 +96,32 @@ impl World {
         ids.into_iter().filter_map(|id| self.network.remove(id)).collect()
     }
 
-    /// Puts a message that was taken out under way again, with a new id.
+    /// Puts a message that was taken out under way again, with a new id. On an ordered link it is the last.
     pub(crate) fn put_back(&mut self, envelope: &Envelope) -> Option<MessageId> {
-        self.network.insert(envelope.clone())
+        let mut envelope = envelope.clone();
+        if self.is_ordered(&envelope) {
+            let last_ms = self.network.last_due_ms(envelope.from, envelope.to);
+            envelope.due_ms = envelope.due_ms.max(last_ms.unwrap_or(0));
+        }
+        self.network.insert(envelope)
+    }
+
+    /// The message of this id.
+    pub(crate) fn envelope(&self, message: MessageId) -> Option<&Envelope> {
+        self.network.get(message)
+    }
+
+    /// The oldest message that this one may not overtake.
+    pub(crate) fn ahead_of(&self, message: MessageId) -> Option<MessageId> {
+        let own = self.envelope(message).filter(|own| self.is_ordered(own))?;
+        let first = self.envelopes().find(|other| (other.from, other.to) == (own.from, own.to))?;
+        Some(first.id).filter(|first| *first != message)
+    }
+
+    /// True if a message would be lost if it fell due now, since its receiver is down or its link is cut.
+    pub(crate) fn is_undeliverable(&self, envelope: &Envelope) -> bool {
+        envelope.to.node().is_some_and(|node| self.status(node) == Status::Down)
+            || self.network.is_cut(envelope.from, envelope.to)
     }
 
     /// True if every message could arrive: every node runs and no link is cut.
@@ -124,6 +148,17 @@ impl World {
     /// True if a client waits for nothing.
     pub(crate) fn is_idle(&self, client: ClientId) -> bool {
         self.clients[client.index()].open.is_none()
+    }
+
+    /// The time for which a running timer was set, on its node's clock.
+    pub(crate) fn timer_span_ms(&self, node: NodeId, timer: TimerId) -> u64 {
+        let armed = self.nodes[node.index()].timers.iter().find(|armed| armed.timer == timer);
+        armed.map_or(0, |armed| armed.due_local_ms - armed.armed_local_ms)
+    }
+
+    /// The rules that are off at some node.
+    pub(crate) fn rules_off_anywhere(&self) -> RuleSet {
+        RuleSet(self.rules_off().0 | self.rules_split.0)
     }
 
     /// The running timers of a node.

@@ -15,7 +15,7 @@ import { learn } from "../../i18n/i18n.js";
  * @typedef {{language: string, title: string, note: string}} Caption the words under which a run is sent to others
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState
  * @typedef {Plan["levels"][number] & {state: LevelState, view: View | null, searchedMs: number, lane: number, memoryBytes: number, worker: Worker | null,
- *   why: string}} Level lane: several budgets are searched beside each other, a worker each
+ *   why: string, caveats: import("../../../src/page/types.js").Caveat[]}} Level lane: several budgets are searched beside each other, a worker each
  * @typedef {{text: string, form: Form, plan: Plan, from: From}} Request
  * @typedef {"running"|"paused"|"found"|"exhausted"|"limited"|"stopped"|"died"|"refused"} SearchState
  */
@@ -63,6 +63,7 @@ export class Search {
       memoryBytes: 0,
       worker: null,
       why: "",
+      caveats: [],
     }));
     this.#fill();
   }
@@ -139,6 +140,12 @@ export class Search {
     return done.filter((level) => !done.some((other) => other !== level && this.#covers(other, level)));
   }
 
+  /** What the found run assumes; without one, what the largest finished search did not check. */
+  get caveats() {
+    const finished = this.covered().at(-1) ?? this.levels.findLast(({ caveats }) => caveats.length > 0);
+    return (this.found ?? finished)?.caveats ?? [];
+  }
+
   /** True if every run within one budget is a run within the other. @param {Level} large @param {Level} small */
   #covers(large, small) {
     return large.covers.includes(this.levels.indexOf(small));
@@ -205,6 +212,7 @@ export class Search {
     } else if (data.kind === "failed") {
       this.#die(level, data.why);
     } else {
+      level.caveats = data.caveats;
       this.#finish(level, data.story);
     }
   }

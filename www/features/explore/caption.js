@@ -1,7 +1,7 @@
 // The words under which a found run is sent to others: a title that says what it shows, and a sentence for its end
 // that says why. The explorer writes both into the run.
 
-import { goalWords } from "./parts.js";
+import { goalWords, propertyWords } from "./parts.js";
 import { plain } from "../../core/names.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -20,7 +20,7 @@ export function captionOf(app, { form, from: { sheet } }, { property, why }) {
     language: app.language,
     title: invariant
       ? app.t("explore.title.breaks", { property: plain(invariant.id, sheet) })
-      : app.t("explore.title.reaches", { goal }),
+      : app.t("explore.title.reaches", { goal: property ? propertyWords(app, property) : goal }),
     note: property && why ? app.say(why) : app.t("explore.reached", { goal }),
   };
 }

@@ -68,7 +68,8 @@ export function createForm(app, onStart) {
     return [
       app.t("explore.fromHere", { index: cursor.index }),
       off.length > 0 ? app.t("explore.rulesOff", { names: off.join(app.t("page.and")) }) : app.t("explore.rulesOn"),
-      ...(violated.length > 0 ? [app.t("explore.brokenAlready", { names: app.run.named(violated) })] : []),
+      // A violation in the initial state is found like any other.
+      ...(violated.length > 0 && cursor.index > 0 ? [app.t("explore.brokenAlready", { names: app.run.named(violated) })] : []),
     ].join(" ");
   }
 
@@ -129,7 +130,7 @@ export function createForm(app, onStart) {
   function goalFields() {
     const goals = [
       ...GOALS.map((value) => ({ value, words: app.t(`explore.goal.${value}`) })),
-      // The first property is the invariants, which `violation` stands for.
+      // The first property stands for all that the protocol declares, as `violation` does.
       ...offered.properties.slice(1).map((word) => ({ value: `property ${word}`, words: propertyWords(app, word) })),
     ];
     const expectation = textArea("expect", "goalText", 2, "n1 committed 1");
@@ -185,6 +186,7 @@ export function createForm(app, onStart) {
         ${timers.length > 0 && html`<fieldset><legend>${app.t("explore.timersFire")}</legend>${timers}</fieldset>`}
         ${checkbox(app.t("explore.askLeaders"), values.asksLeaders, (isOn) => (values.asksLeaders = isOn))}
         ${checkbox(app.t("explore.timely"), values.isTimely, (isOn) => (values.isTimely = isOn))}
+        ${checkbox(app.t("explore.only"), values.isOnly, (isOn) => (values.isOnly = isOn))}
         <fieldset><legend>${app.t("explore.reductions")}</legend>${reductions}</fieldset>
         ${row("wait", app.t("explore.wait"), wait, app.t("explore.waitHint"))}
         ${row("states", app.t("explore.statesMost"), numberInput("states", values.states, setStates, { min: 1 }))}

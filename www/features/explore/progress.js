@@ -11,8 +11,11 @@ import { originWords, resultView, violationWords } from "./result.js";
 const count = (app, value) => Math.round(value).toLocaleString(app.language);
 
 /** @param {App} app @param {Search} search */
-const stateWords = (app, { state, isRandomised }) =>
-  app.t(`explore.state.${state === "exhausted" && isRandomised ? "randomised" : state}`);
+function stateWords(app, { state, isRandomised, caveats }) {
+  if (state !== "exhausted") return app.t(`explore.state.${state}`);
+  if (caveats.some(({ inconclusive }) => inconclusive)) return app.t("explore.state.inconclusive");
+  return app.t(isRandomised ? "explore.state.randomised" : "explore.state.exhausted");
+}
 
 /** The progress in one sentence, for screen readers. @param {App} app @param {Search} search */
 export function statusWords(app, search) {

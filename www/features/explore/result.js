@@ -20,6 +20,8 @@ import { PRUNED, goalWords, propertyWords } from "./parts.js";
 const FIND_SHORTEST = ["breadth", "deepening"];
 /** The limits that end a search early, in the core's words. */
 const [STATES_REACHED, DEPTH_REACHED] = ["states reached", "depth reached"];
+/** The kinds of caveat that nearly every search has. */
+const ROUTINE = ["cluster", "budget", "liveness", "obsolete"];
 /** Only the smallest unfinished budgets are listed. */
 const UNFINISHED_MAX = 4;
 
@@ -30,7 +32,16 @@ const opened = new WeakMap();
 export function resultView(app, search, statistics) {
   if (search.isOpen) return statistics;
   if (search.state === "refused") return html`<p class="warn" role="alert">${app.say(search.problem)}</p>`;
-  return [search.state === "found" ? foundRun(app, search) : coverage(app, search), statistics, limits(app, search)];
+  const result = search.state === "found" ? foundRun(app, search) : [caveats(app, search), coverage(app, search)];
+  return [result, statistics, limits(app, search)];
+}
+
+/** The caveats that a reader must not miss; the others are folded away. @param {App} app @param {Search} search */
+function caveats(app, search) {
+  const shown = search.caveats.filter(({ kind }) => !ROUTINE.includes(kind));
+  const item = (/** @type {(typeof shown)[number]} */ { text, inconclusive }) =>
+    html`<li class=${inconclusive ? "warn" : ""}>${app.say(text)}</li>`;
+  return shown.length > 0 && html`<ul class="explore-caveats">${shown.map(item)}</ul>`;
 }
 
 /** The searched protocol need not be the open one; if it is, that has the page's language. @param {App} app @param {Search} search */
@@ -79,6 +90,7 @@ function foundRun(app, search) {
       ${property && html`<p class="why">${app.say(why ?? "")}</p>`}
       ${quiet(app.t(within, { budget: budgetWords(app, found.budget) }) + seedWords(app, found.seed))}
     </div>
+    ${caveats(app, search)}
     ${buttons(
       button(app.t("explore.play"), () => play(app, search), { look: "strong", name: "play" }),
       opened.get(app.run.playground) === story &&
@@ -175,8 +187,10 @@ function limits(app, search) {
   const { off } = search.plan;
   const collisions = (collisionsMillionths / 1e6).toLocaleString(app.language, { maximumFractionDigits: 6 });
   const items = [
+    // This stands for the core's note on the budget, whose words are those of the command line.
     app.t("explore.assumes.budget"),
     app.t("explore.assumes.time"),
+    ...search.caveats.map(({ kind, text }) => ROUTINE.includes(kind) && kind !== "budget" && app.say(text)),
     ...PRUNED.map(
       (name, index) =>
         pruned[index] > 0 && app.t(`explore.pruned.${name}`, { count: pruned[index].toLocaleString(app.language) }),

@@ -1,0 +1,79 @@
+//! From the steps that a search found to a run that shows the finding when it is replayed.
+
+use super::counterexample::FoundRun;
+use super::minimise::{Named, minimise};
+use crate::explore::request::UNREPAIRED;
+use crate::explore::request::liveness::is_liveness;
+use crate::explore::search::{Finding, Search, Space};
+use crate::explore::states::{Move, Situation, Worlds};
+use crate::model::action::Action;
+use crate::world::repair::repairs;
+use crate::world::{Schedule, World};
+
+/// The most actions by which a run follows the schedule that the search looked ahead with.
+const FOLLOWED_MAX: usize = 500;
+
+/// The run to what a search found, without what does not matter; `None` where nothing was found.
+///
+/// # Errors
+/// The run cannot be repeated, a bug.
+pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
+    const UNREPEATABLE: &str = "a run that cannot be repeated; a bug";
+    let (Some((initial, steps)), Some(finding)) = (search.run(), search.finding()) else {
+        return Ok(None);
+    };
+    let worlds = search.space();
+    let mut actions = worlds.actions(&steps).ok_or(UNREPEATABLE)?;
+    if let Finding::Violation { property, .. } = finding
+        && is_liveness(property)
+    {
+        let state = state_after(worlds, initial, &steps).ok_or(UNREPEATABLE)?;
+        let followed = follow(worlds, &actions, state.world(), property != UNREPAIRED);
+        actions.extend(followed.unwrap_or_default());
+    }
+    let actions = minimise(worlds, &actions);
+    // The reason names nodes and values, which may be others in the shorter run.
+    let world = world_after(worlds, &actions).ok_or(UNREPEATABLE)?;
+    let finding = worlds.finding_in(&world).unwrap_or_else(|| finding.clone());
+    Ok(Some(FoundRun { actions, finding, goal: worlds.plan().goal.clone() }))
+}
+
+pub(super) fn world_after(worlds: &Worlds, actions: &[Action]) -> Option<World> {
+    let mut world = worlds.origin().clone();
+    actions.iter().try_for_each(|action| world.apply(action)).ok()?;
+    Some(world)
+}
+
+fn state_after(worlds: &Worlds, initial: Situation, steps: &[Move]) -> Option<Situation> {
+    steps.iter().try_fold(initial, |state, step| {
+        let mut next = None;
+        worlds.successors(&state, &mut |other, _, make| {
+            next = (other == step).then(make);
+            next.is_none()
+        });
+        next
+    })
+}
+
+/// The further actions after which a replay violates liveness as the searched state did. A state has no due
+/// times of its own, so a replay may go on in another order; it then takes the search's until it fails too.
+fn follow(
+    worlds: &Worlds,
+    actions: &[Action],
+    mut searched: World,
+    is_repaired: bool,
+) -> Option<Vec<Action>> {
+    let (mut replayed, mut followed) = (world_after(worlds, actions)?, Vec::new());
+    let mut repairs = if is_repaired { repairs(&searched) } else { Vec::new() }.into_iter();
+    while worlds.finding_in(&replayed).is_none() {
+        let repair = repairs.next().map(|kind| kind.at(searched.now_ms()));
+        let next = repair.or_else(|| searched.next_action(Schedule::ByTime))?;
+        let action = Named::new(&searched, &next).action_in(&replayed)?;
+        searched.apply(&next).and_then(|()| replayed.apply(&action)).ok()?;
+        followed.push(action);
+        if followed.len() > FOLLOWED_MAX {
+            return None;
+        }
+    }
+    Some(followed)
+}

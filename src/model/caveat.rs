@@ -1,0 +1,28 @@
+//! What a checker says beside its verdict: what it did not check, and what the verdict assumes.
+
+use serde::Serialize;
+
+/// One limit of a verdict.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Caveat {
+    /// A stable word for programs; `docs/exploring.md` lists them.
+    pub kind: &'static str,
+    /// A sentence.
+    pub text: String,
+    /// True if something declared was not checked, so that finding nothing is no pass.
+    pub inconclusive: bool,
+}
+
+impl Caveat {
+    /// A limit within which the verdict stands.
+    pub(crate) fn note(kind: &'static str, text: String) -> Self {
+        Caveat { kind, text, inconclusive: false }
+    }
+
+    /// A reason why there is no verdict.
+    pub(crate) fn gap(kind: &'static str, text: String) -> Self {
+        Caveat { kind, text, inconclusive: true }
+    }
+}

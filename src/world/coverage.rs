@@ -1,0 +1,183 @@
+//! The parts of a protocol that runs have exercised. A verdict says nothing about the others.
+
+use std::hash::Hasher;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Config, World};
+use crate::model::caveat::Caveat;
+use crate::model::ids::{NodeId, RuleSet};
+use crate::protocol::Sheet;
+use crate::protocol::machine::Input;
+use stdx::stable_hash::StableHasher;
+use stdx::worded;
+
+/// The handlers that have run, and the rules that were off where they would have decided something: a bit
+/// for each, by its place in the descriptor. No part of a state or a fingerprint.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Coverage {
+    messages: u64,
+    timers: u64,
+    commands: u64,
+    /// By their numbers among all kinds of operation.
+    operations: u64,
+    missed: u64,
+}
+
+/// Commands beyond the last bit share it.
+fn bit(place: usize) -> u64 {
+    1 << place.min(63)
+}
+
+impl World {
+    /// The coverage of the run so far.
+    pub fn coverage(&self) -> Coverage {
+        self.coverage
+    }
+
+    /// Records that a node's handler runs.
+    pub(super) fn cover(&mut self, node: NodeId, input: &Input<'_>) {
+        if self.config.has_lies() && self.is_liar(node) {
+            return;
+        }
+        if self.is_disk_held(node) && self.config.source().is_none() {
+            // Any rule may decide which messages wait for the disk, and no handler cites it for that.
+            self.coverage.miss(self.rules_off_at(node));
+        }
+        let coverage = &mut self.coverage;
+        let (bits, place) = match input {
+            Input::Message { message, .. } => {
+                (&mut coverage.messages, self.machine.message_kind(message))
+            }
+            Input::Timer(timer) => (&mut coverage.timers, timer.0),
+            Input::Request(request) | Input::RepeatedRequest(request) => {
+                (&mut coverage.operations, request.operation.kind().number())
+            }
+            Input::Command { command, .. } => (&mut coverage.commands, *command),
+            Input::Corrupt => return,
+        };
+        *bits |= bit(place.into());
+    }
+
+    /// Records the rules that are off and would have saved more of a node's disk from a crash.
+    pub(super) fn cover_crash(&mut self, node: NodeId) {
+        let (machine, rules) = (self.machine, self.rules_of(node));
+        let disk = self.nodes[node.index()].disk_now(machine);
+        let surviving = |rules| {
+            let mut hasher = StableHasher::default();
+            machine.hash_disk(&machine.surviving(disk, rules), &mut hasher);
+            hasher.finish()
+        };
+        for rule in self.rules_off_at(node).iter() {
+            if surviving(RuleSet(rules.0 | bit(rule.0.into()))) != surviving(rules) {
+                self.coverage.missed |= bit(rule.0.into());
+            }
+        }
+    }
+
+    fn rules_off_at(&self, node: NodeId) -> RuleSet {
+        RuleSet(self.sheet.all_rules().0 & !self.rules_of(node).0)
+    }
+}
+
+impl Coverage {
+    /// Adds that of other runs of the same protocol.
+    pub fn add(&mut self, other: Coverage) {
+        self.messages |= other.messages;
+        self.timers |= other.timers;
+        self.commands |= other.commands;
+        self.operations |= other.operations;
+        self.missed |= other.missed;
+    }
+
+    pub(crate) fn miss(&mut self, rules: RuleSet) {
+        self.missed |= rules.0;
+    }
+
+    /// The rules that were off where they would have decided something.
+    pub(crate) fn missed(&self) -> RuleSet {
+        RuleSet(self.missed)
+    }
+
+    /// The handlers that never ran, by the names that source code gives them, and the number of all.
+    fn idle_handlers(&self, sheet: &Sheet, is_source: bool) -> (Vec<String>, usize) {
+        let (mut idle, mut count) = (Vec::new(), 0);
+        let mut note = |bits: u64, place: usize, prefix: &str, name: &str| {
+            count += 1;
+            if bits & bit(place) == 0 {
+                idle.push(match is_source {
+                    true => [prefix, &name.replace('-', "_")].concat(),
+                    false => name.to_owned(),
+                });
+            }
+        };
+        for (place, kind) in sheet.messages.iter().enumerate() {
+            note(self.messages, place, "on_", kind.name);
+        }
+        for (place, kind) in sheet.timers.iter().enumerate() {
+            note(self.timers, place, "timeout_", kind.name);
+        }
+        for kind in sheet.operations {
+            note(self.operations, kind.number().into(), "client_", kind.name);
+        }
+        for (place, kind) in sheet.commands.iter().enumerate() {
+            note(self.commands, place, "command_", kind.name);
+        }
+        (idle, count)
+    }
+
+    /// What runs with this coverage say nothing about. `off` are the rules that were switched off in them.
+    pub fn caveats(&self, sheet: &Sheet, config: &Config, off: RuleSet) -> Vec<Caveat> {
+        let mut caveats = config.source_caveats();
+        let is_source = config.source().is_some();
+        let (idle, count) = self.idle_handlers(sheet, is_source);
+        let names = idle.join(", ");
+        if idle.len() == count && count > 0 && is_source {
+            caveats.push(Caveat::gap("handlers", worded!("No handler ran: {0}.", names)));
+        } else if !idle.is_empty() {
+            caveats
+                .push(Caveat::note("handlers", worded!("These handlers never ran: {0}.", names)));
+        }
+        let unused = off.iter().filter(|rule| !self.missed().contains(*rule));
+        let unused: Vec<&str> = unused.map(|rule| sheet.rules[usize::from(rule.0)].id).collect();
+        if !unused.is_empty() {
+            let text = worded!(
+                "These rules are off but never decided anything, so they may still be needed: {0}.",
+                unused.join(", ")
+            );
+            caveats.push(Caveat::note("rules", text));
+        }
+        caveats
+    }
+}
+
+impl Config {
+    /// The definition, if source code defines the protocol.
+    pub(crate) fn source(&self) -> Option<&crate::protocol::Definition> {
+        self.definition.as_ref().filter(|definition| definition.machine().is_none())
+    }
+
+    /// What no run of a protocol's source code can check; nothing for a built-in protocol.
+    pub fn source_caveats(&self) -> Vec<Caveat> {
+        let Some(source) = self.source() else { return Vec::new() };
+        let (declared, mut caveats) = (&source.declarations, Vec::new());
+        if !declared.misnamed.is_empty() {
+            let text = worded!(
+                "Nothing calls or reads {0}. An invariant's name begins with always_, a liveness property's \
+                 with eventually_, and promises is the name of a consistency model.",
+                declared.misnamed.join(", ")
+            );
+            caveats.push(Caveat::gap("misnamed", text));
+        }
+        if !declared.uncalled.is_empty() {
+            let text = worded!("Nothing calls these functions: {0}.", declared.uncalled.join(", "));
+            caveats.push(Caveat::note("uncalled", text));
+        }
+        // The last invariant is `no-failure`, which every source has.
+        if source.sheet.invariants.len() == 1 {
+            let text = "The source code has no invariant, except that no handler may fail.";
+            caveats.push(Caveat::note("no-invariant", text.to_owned()));
+        }
+        caveats
+    }
+}

@@ -1,0 +1,228 @@
+//! Small designs with known mistakes, in `designs/`: a search finds them, or says what it did not check.
+
+use serde_json::{Value, json as object};
+
+use crate::command::{complains, ends, json};
+use crate::scratch::Scratch;
+
+fn path(name: &str) -> String {
+    format!("{}/tests/command/designs/{name}.py", env!("CARGO_MANIFEST_DIR"))
+}
+
+/// The result of a command on a file. `~` is a blank within an option.
+fn result(code: i32, command: &str, file: &str, options: &str) -> Value {
+    let options: Vec<String> =
+        options.split_whitespace().map(|word| word.replace('~', " ")).collect();
+    let options = options.iter().map(String::as_str);
+    let arguments: Vec<&str> = [command, file, "--json"].into_iter().chain(options).collect();
+    json(&ends(code, &arguments, None))
+}
+
+fn design(code: i32, name: &str, options: &str) -> Value {
+    result(code, "explore", &path(name), options)
+}
+
+fn source(code: i32, command: &str, text: &str, options: &str) -> Value {
+    result(code, command, Scratch::new("design.py", text.as_bytes()).path(), options)
+}
+
+/// The sentences of the caveats of a kind.
+fn caveat(result: &Value, kind: &str) -> String {
+    let all = result["caveats"].as_array().unwrap().iter();
+    all.filter(|caveat| caveat["kind"] == kind)
+        .map(|caveat| caveat["text"].as_str().unwrap())
+        .collect()
+}
+
+fn why(result: &Value) -> &str {
+    result["violated"]["why"].as_str().unwrap()
+}
+
+#[test]
+fn invariants_are_checked_once_all_nodes_have_started() {
+    let coins = design(1, "coins", "--budget commands=1");
+    assert_eq!((&coins["length"], coins.get("alreadyViolated")), (&1.into(), None));
+    let cache = design(1, "cache_lease_by_index", "--nodes 4 --without leases --budget commands=2");
+    assert_eq!(cache["length"], 12);
+    design(0, "cache_lease_by_index", "--nodes 4 --budget commands=2");
+    let constant =
+        "memory(coins = 1)\ndef always_all(nodes):\n    return len(nodes) == node_count()\n";
+    let file = Scratch::new("all.py", constant.as_bytes());
+    ends(0, &["check", file.path()], None);
+    // A sweep gets as far as the first crash.
+    let swept = result(1, "sweep", file.path(), "--seeds 1");
+    assert!(swept["actions"].as_u64().unwrap() > 0);
+    let link = swept["failures"][0]["link"].as_str().unwrap();
+    assert!(ends(1, &["run", "--link", link], None).contains(" crash n"));
+}
+
+#[test]
+fn a_violation_in_the_initial_state_is_found() {
+    let never = "def always_never(nodes):\n    return False\n";
+    let found = source(1, "explore", never, "");
+    assert_eq!((&found["length"], &found["violated"]["property"]), (&0.into(), &"never".into()));
+    assert!(found["scenario"].as_str().unwrap().contains("\nexpect violated never\n"));
+    assert!(caveat(&source(3, "explore", never, "--goal leaders~2"), "ignored").contains("never"));
+    source(1, "sweep", never, "--seeds 1");
+}
+
+#[test]
+fn a_plain_search_checks_all_that_is_declared_and_a_property_adds_to_it() {
+    let lost = design(1, "outbox", "--nodes 2 --without outbox --budget commands=1,drops=1");
+    assert_eq!(lost["lookedFor"], object!(["property invariants", "property liveness"]));
+    assert_eq!((&lost["length"], &lost["afterwards"]), (&2.into(), &object!(["run 10000"])));
+    let twice = "--nodes 2 --without idempotency-key --budget commands=1,timers=1";
+    let found = design(1, "outbox", &format!("{twice} --property converged"));
+    assert_eq!(found["violated"]["property"], "charged-once");
+    let narrow = design(3, "outbox", &format!("{twice} --property converged --only"));
+    assert_eq!(caveat(&narrow, "unchecked"), "These properties were not checked: invariants.");
+    assert_eq!(design(1, "promise", "")["violated"]["property"], "linearizable");
+    let eventual =
+        std::fs::read_to_string(path("promise")).unwrap().replace("linearizable", "eventual");
+    assert_ne!(source(3, "explore", &eventual, "--budget operations=1")["result"], "found");
+    let both = design(3, "promise", "--goal leaders~2 --property causal --budget operations=1");
+    assert!(caveat(&both, "unchecked").contains("causal"));
+}
+
+#[test]
+fn the_default_budget_has_each_kind_with_a_handler_and_an_offer_brings_its_own() {
+    assert_eq!(design(1, "coins", "")["budget"], "crashes=1,commands=2");
+    let offers =
+        "--nodes 4 --without leases --offer command~n3~read~n1 --offer command~n4~write~n1";
+    let found = design(1, "cache_lease_by_index", &format!("{offers} --budget timers=1"));
+    assert_eq!(found["budget"], "timers=1,commands=2");
+    let named = design(3, "cache_lease_by_index", &format!("{offers} --budget commands=0"));
+    assert!(caveat(&named, "allowed").ends_with(": command n3 read n1; command n4 write n1."));
+    let deletes = "memory(gone = False)\ndef client_put(client, key, value):\n    reply(client, True)\n\
+                   def client_delete(client, key):\n    my.gone = True\n\
+                   def always_there(nodes):\n    return not any(a.gone for a in nodes)\n";
+    assert_eq!(source(1, "explore", deletes, "")["actions"][0], "invoke A delete x to n1");
+    let error = complains(&["explore", &path("promise"), "--allow", "lock x"], b"");
+    assert!(error.contains("expected an operation of this protocol (put, get)"), "{error}");
+}
+
+#[test]
+fn liveness_sees_consumed_messages_and_those_that_a_crash_loses() {
+    assert_eq!(design(1, "lost_wakeup", "--budget timers=1 --property converged")["length"], 2);
+    let crash =
+        "--nodes 2 --without outbox --budget commands=1,crashes=1 --property liveness --only";
+    let found = design(1, "outbox", crash);
+    assert_eq!(
+        found["actions"],
+        object!(["command n1 order n1", "crash n2", "drop n1->n2 Placed"])
+    );
+    assert_eq!(found["afterwards"], object!(["restart n2", "run 10000"]));
+}
+
+#[test]
+fn an_ordered_link_keeps_its_order_with_copies_and_losses() {
+    let program = std::fs::read_to_string(path("alternating_bit")).unwrap();
+    for (network, budget, code) in [
+        ("", "timers=2", 1),
+        ("network ordered", "timers=2,duplicates=1", 0),
+        ("network ordered", "timers=3,drops=2", 0),
+    ] {
+        let text = format!("protocol written\nnodes 2\n{network}\nprogram\n{program}");
+        ends(code, &["explore", "-", "--budget", budget], Some(&text));
+    }
+}
+
+#[test]
+fn an_event_that_recurs_at_one_moment_draws_other_numbers() {
+    let found = design(1, "same_draw", "--budget timers=5");
+    // The first draw is that of earlier versions, so that stored runs stay the same.
+    assert!(why(&found).ends_with("draws [807, 854, 617, 126, 205]."), "{found}");
+    ends(0, &["run", "-"], found["scenario"].as_str());
+    let equal = "disk(draws = [])\ndef always_differ(nodes):\n    \
+                 return all(len(set(a.draws)) == len(a.draws) for a in nodes)\n";
+    for (handler, budget) in [("on_start()", "crashes=3"), ("command_go(node)", "commands=3")] {
+        let text = format!("{equal}def {handler}:\n    my.draws.append(random(0, 1000000))\n");
+        source(0, "explore", &text, &format!("--nodes 1 --budget {budget}"));
+    }
+}
+
+#[test]
+fn the_nodes_that_make_a_property_false_are_blamed() {
+    let blamed = |found: Value| {
+        let (_, nodes) = why(&found).split_once(" But ").unwrap();
+        nodes.split("; ").map(|node| &node[..2]).collect::<Vec<_>>().join(" ")
+    };
+    // n1 has announced termination, and n3 is active.
+    assert_eq!(blamed(design(1, "termination", "--without blacken --budget commands=9")), "n1 n3");
+    assert_eq!(
+        blamed(design(1, "chord", "--nodes 4 --without copy-list --budget commands=2,timers=1")),
+        "n2"
+    );
+    assert_eq!(blamed(design(1, "coins", "--offer command~n2~go~n1 --budget timers=0")), "n2");
+    assert!(
+        why(&design(1, "lost_wakeup", "--budget timers=0")).contains("no single node is to blame")
+    );
+}
+
+#[test]
+fn a_result_names_what_never_ran() {
+    let text = "memory(x = 0)\ndef on_start():\n    set_timer(\"t\", 10)\ndef timeout_t():\n    my.x = 1\n\
+                def command_go(node):\n    if rule(\"careful\"):\n        broadcast(Go())\n\
+                def on_Go(sender):\n    pass\ndef spare():\n    inner()\ndef inner():\n    pass\n\
+                def always_small(nodes):\n    return all(a.x < 2 for a in nodes)\n";
+    for threads in ["1", "2"] {
+        let options = format!("--without careful --budget timers=1 --threads {threads}");
+        let result = source(0, "explore", text, &options);
+        assert_eq!(caveat(&result, "handlers"), "These handlers never ran: on_Go, command_go.");
+        assert_eq!(caveat(&result, "uncalled"), "Nothing calls these functions: spare, inner.");
+        assert!(caveat(&result, "rules").ends_with(": careful."));
+    }
+    let all = source(0, "explore", text, "");
+    assert_eq!(caveat(&all, "handlers") + &caveat(&all, "rules"), "");
+    assert!(
+        caveat(&source(3, "explore", text, "--budget crashes=1"), "handlers")
+            .starts_with("No handler")
+    );
+    let swept = source(0, "sweep", text, "--without careful --seeds 1..3");
+    assert_eq!(
+        caveat(&swept, "handlers") + &caveat(&swept, "rules"),
+        "These handlers never ran: on_Go."
+    );
+}
+
+#[test]
+fn a_property_that_nothing_could_have_violated_is_no_pass() {
+    for command in ["explore", "sweep"] {
+        let result = result(
+            3,
+            command,
+            &path("misspelt"),
+            if command == "sweep" { "--seeds 1" } else { "" },
+        );
+        assert!(caveat(&result, "misnamed").starts_with("Nothing calls or reads invariant_zero."));
+        assert_ne!(caveat(&result, "no-invariant"), "");
+    }
+    let promise = std::fs::read_to_string(path("promise")).unwrap();
+    let misspelt =
+        source(3, "explore", &promise.replace("promises =", "promise ="), "--budget operations=1");
+    assert!(caveat(&misspelt, "misnamed").contains("reads promise."));
+    let silent = promise
+        .replace("reply(client, True)", "pass")
+        .replace("reply(client, my.d.get(key))", "pass");
+    let result = source(3, "explore", &silent, "--budget operations=1");
+    assert_eq!(caveat(&result, "no-evidence"), "No operation returned, so no history was checked.");
+    for property in ["converged", "answered", "liveness", "causal"] {
+        let result = design(3, "same_draw", &format!("--budget timers=1 --property {property}"));
+        assert_ne!(caveat(&result, "no-evidence"), "", "{property}");
+    }
+}
+
+#[test]
+fn a_result_states_the_limits_of_the_method() {
+    let cycle = design(0, "duelling", "--without one-proposer --budget timers=0");
+    assert!(caveat(&cycle, "liveness").contains("Cycles"));
+    assert!(
+        caveat(&design(0, "flapping", "--budget timers=6"), "liveness").contains("at one moment")
+    );
+    let alarm = design(1, "outbox", "--nodes 2 --budget commands=1,timers=1,crashes=1");
+    assert!(caveat(&alarm, "crashed").ends_with(": n1."));
+    let late = design(1, "s3_lease", "--budget commands=2,timers=2");
+    assert!(caveat(&late, "timer-order").contains("(300 ms) fires before “resign”"));
+    let race = design(1, "s3_lease", "--without if-match --budget commands=2");
+    assert_eq!(race["caveats"], object!([]));
+}
