@@ -197,6 +197,24 @@ skipped: number,
 };
 
 /**
+ * One limit of a verdict.
+ */
+export type Caveat = {
+/**
+ * A stable word for programs; `docs/exploring.md` lists them.
+ */
+kind: string,
+/**
+ * A sentence.
+ */
+text: string,
+/**
+ * True if something declared was not checked, so that finding nothing is no pass.
+ */
+inconclusive: boolean,
+};
+
+/**
  * Something that a learner is to bring about.
  */
 export type Challenge = {
@@ -1312,6 +1330,10 @@ asksLeaders: boolean,
  * True if stale messages are dropped.
  */
 isTimely: boolean,
+/**
+ * True if the protocol's other declared properties are not checked.
+ */
+isOnly: boolean,
 /**
  * The length of a wait, in milliseconds.
  */

@@ -10,64 +10,75 @@ const CHANGES_MAX: usize = 64;
 /// The most different values that are tried in one place.
 const DONORS_MAX: usize = 4;
 
-/// A property, asked about all nodes.
-type Holds<'a> = &'a dyn Fn(&[&Node]) -> bool;
+/// A property that is false for these nodes.
+pub(super) struct Inquiry<'a> {
+    pub program: &'a Program,
+    pub nodes: &'a [&'a Node],
+    pub holds: &'a dyn Fn(&[&Node]) -> bool,
+}
 
-/// The places of the nodes to blame for a property that reads these fields; none, if none stands out.
-pub(super) fn blamed(
-    program: &Program,
-    nodes: &[&Node],
-    fields: &[usize],
-    holds: Holds<'_>,
-) -> Vec<usize> {
-    let initial = program.node(0, None);
-    // The values that may stand in for others: the initial ones, and those of other nodes.
-    let donors = |fields: &[usize]| {
-        let mut donors: Vec<Node> = Vec::new();
-        for node in std::iter::once(&initial).chain(nodes.iter().copied()) {
-            let donor = program.with_fields(&initial, node, fields);
+impl Inquiry<'_> {
+    /// The places of the nodes to blame, if the property reads these fields; none, if none stands out.
+    pub fn blamed(&self, fields: &[usize]) -> Vec<usize> {
+        let mut causes = Vec::new();
+        if self.nodes.len() * fields.len() <= CHANGES_MAX {
+            for field in fields.chunks(1) {
+                let alone = self.single_causes(field);
+                causes.extend(if alone.is_empty() { self.joint_causes(field) } else { alone });
+            }
+        }
+        if causes.is_empty() {
+            causes = self.joint_causes(fields);
+        }
+        (0..self.nodes.len()).filter(|place| causes.contains(place)).collect()
+    }
+
+    /// The values that may stand in for others: the initial ones, and those of the nodes.
+    fn donors(&self, fields: &[usize]) -> Vec<Node> {
+        let (initial, mut donors) = (self.program.node(0, None), Vec::new());
+        for node in std::iter::once(&initial).chain(self.nodes.iter().copied()) {
+            let donor = self.program.with_fields(&initial, node, fields);
             if donors.len() < DONORS_MAX && !donors.contains(&donor) {
                 donors.push(donor);
             }
         }
         donors
-    };
-    let places = 0..nodes.len();
-    // A cause: another value in one field of one node would make the property true.
-    let is_cause = |place: &usize| {
-        fields.chunks(1).any(|field| {
-            donors(field).iter().any(|donor| {
-                let (changed, mut others) =
-                    (program.with_fields(nodes[*place], donor, field), nodes.to_vec());
-                others[*place] = &changed;
-                changed != *nodes[*place] && holds(&others)
+    }
+
+    /// The nodes at each of which other values in these fields would make the property true.
+    fn single_causes(&self, fields: &[usize]) -> Vec<usize> {
+        let donors = self.donors(fields);
+        let is_cause = |place: &usize| {
+            donors.iter().any(|donor| {
+                let changed = self.program.with_fields(self.nodes[*place], donor, fields);
+                let mut nodes = self.nodes.to_vec();
+                nodes[*place] = &changed;
+                changed != *self.nodes[*place] && (self.holds)(&nodes)
             })
-        })
-    };
-    if nodes.len() * fields.len() <= CHANGES_MAX {
-        let causes: Vec<usize> = places.clone().filter(is_cause).collect();
-        if !causes.is_empty() {
-            return causes;
-        }
-    }
-    // Several things are wrong. Where the property holds with one node's values in all, those nodes are to
-    // blame whose own values it takes to make it false.
-    for donor in donors(fields) {
-        let alike: Vec<Node> =
-            nodes.iter().map(|node| program.with_fields(node, &donor, fields)).collect();
-        if !holds(&alike.iter().collect::<Vec<_>>()) {
-            continue;
-        }
-        let mut mixed = nodes.to_vec();
-        let is_needed = |place: &usize| {
-            mixed[*place] = &alike[*place];
-            let is_needed = holds(&mixed);
-            if is_needed {
-                mixed[*place] = nodes[*place];
-            }
-            is_needed
         };
-        return places.filter(is_needed).collect();
+        (0..self.nodes.len()).filter(is_cause).collect()
     }
-    Vec::new()
+
+    /// The nodes that must all have other values in these fields for the property to be true.
+    fn joint_causes(&self, fields: &[usize]) -> Vec<usize> {
+        for donor in self.donors(fields) {
+            let changed = |node: &&Node| self.program.with_fields(node, &donor, fields);
+            let alike: Vec<Node> = self.nodes.iter().map(changed).collect();
+            let mut mixed: Vec<&Node> = alike.iter().collect();
+            if !(self.holds)(&mixed) {
+                continue;
+            }
+            // Each node gets its own values back, unless they make the property false.
+            let is_cause = |place: &usize| {
+                mixed[*place] = self.nodes[*place];
+                let is_cause = !(self.holds)(&mixed);
+                if is_cause {
+                    mixed[*place] = &alike[*place];
+                }
+                is_cause
+            };
+            return (0..self.nodes.len()).filter(is_cause).collect();
+        }
+        Vec::new()
+    }
 }

@@ -3,7 +3,7 @@
 
 use language::{Handler, Verdict};
 
-use super::blame::blamed;
+use super::blame::Inquiry;
 use super::state::{Code, Node, Setup};
 use super::{Running, Written};
 use crate::model::ids::NodeId;
@@ -62,7 +62,8 @@ impl<'a> Checked<'a> {
         }
         let fields = code.program.fields_read_by(property);
         let holds = |states: &[&language::Node]| self.broken(code, property, states).is_none();
-        let blamed = blamed(&code.program, &states, &fields, &holds);
+        let blamed =
+            Inquiry { program: &code.program, nodes: &states, holds: &holds }.blamed(&fields);
         let has_culprit = !blamed.is_empty() || states.len() == 1;
         let blamed = if blamed.is_empty() { (0..states.len()).collect() } else { blamed };
         let facts =

@@ -69,7 +69,9 @@ export function createForm(app, onStart) {
       app.t("explore.fromHere", { index: cursor.index }),
       off.length > 0 ? app.t("explore.rulesOff", { names: off.join(app.t("page.and")) }) : app.t("explore.rulesOn"),
       // A violation in the initial state is found like any other.
-      ...(violated.length > 0 && cursor.index > 0 ? [app.t("explore.brokenAlready", { names: app.run.named(violated) })] : []),
+      ...(violated.length > 0 && cursor.index > 0
+        ? [app.t("explore.brokenAlready", { names: app.run.named(violated) })]
+        : []),
     ].join(" ");
   }
 
