@@ -120,6 +120,9 @@ enum Command {
     /// Run your own programs as the nodes of a distributed system, and check their answers.
     #[command(after_help = programs::command::ENDS)]
     Nodes(Box<programs::command::NodesArguments>),
+    /// Run a command line of Maelstrom unchanged: `nodes` with Maelstrom's options and defaults.
+    #[command(after_help = programs::command::TEST_ENDS)]
+    Test(Box<programs::command::TestArguments>),
     /// Print a recorded run: a `nodes --record` file, a trace of etcd/raft or CCF, or a ShiViz log.
     Trace(programs::command::TraceArguments),
     /// Print a shell completion script for commands, options and scenario names. Example:
@@ -194,6 +197,7 @@ pub fn main() -> ExitCode {
         Some(Command::Check { files, json }) => check::check(&files, json),
         Some(Command::Explore(arguments)) => explore::explore(&arguments).map(Ending::from),
         Some(Command::Nodes(arguments)) => nodes::nodes(&arguments),
+        Some(Command::Test(arguments)) => nodes::test(&arguments),
         Some(Command::Trace(arguments)) => nodes::trace(&arguments),
         Some(Command::Completions { shell }) => names::completions(shell, &command()),
     };

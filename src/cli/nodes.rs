@@ -1,9 +1,8 @@
-//! `nodes` and `trace`: people's own programs as nodes, and what was recorded of them.
+//! `nodes`, `test` and `trace`: people's own programs as nodes, and what was recorded of them.
 
-use std::io::IsTerminal;
 use std::sync::atomic::Ordering;
 
-use programs::command::{self, NodesArguments, TraceArguments};
+use programs::command::{self, Console, NodesArguments, TestArguments, TraceArguments};
 
 use super::watch::{Told, listen};
 use super::{BadInput, Ending, say};
@@ -20,36 +19,44 @@ impl From<command::Ending> for Ending {
 
 /// Runs programs as nodes, on a page where somebody watches.
 pub(super) fn nodes(arguments: &NodesArguments) -> Result<Ending, BadInput> {
-    let (mut told, interrupted) = (Told::new(), listen());
-    let mut progress = |far: &str| told.tell(|_| far.to_owned());
-    let is_stopped = || interrupted.load(Ordering::Relaxed);
-    let is_live = arguments.is_live(std::io::stdout().is_terminal());
     #[cfg(unix)]
-    if is_live {
+    if arguments.is_live(std::io::IsTerminal::is_terminal(&std::io::stdout())) {
+        let interrupted = listen();
         // Bad input is told before any page opens.
         arguments.settings()?;
         let live = super::live::Live::open(!arguments.no_open)?;
         say!("The run is at {} (Ctrl-C stops it)", live.address());
         let mut show = |line: String| live.show(line);
-        let mut console = command::Console {
+        let mut console = Console {
             say: &mut |line| say!("{line}"),
             progress: &mut |_| {},
-            is_stopped: &is_stopped,
+            is_stopped: &|| interrupted.load(Ordering::Relaxed),
             audience: Some(command::Audience { orders: live.orders(), show: &mut show }),
         };
         let ending = command::nodes(arguments, &mut console);
         live.close();
         return Ok(ending?.into());
     }
-    let _ = is_live;
-    let mut console = command::Console {
+    at_the_terminal(|console| command::nodes(arguments, console))
+}
+
+/// Runs a command line of Maelstrom.
+pub(super) fn test(arguments: &TestArguments) -> Result<Ending, BadInput> {
+    at_the_terminal(|console| command::test(arguments, console))
+}
+
+/// Runs a command that nobody watches on a page.
+fn at_the_terminal(
+    run: impl FnOnce(&mut Console<'_>) -> Result<command::Ending, String>,
+) -> Result<Ending, BadInput> {
+    let (mut told, interrupted) = (Told::new(), listen());
+    let ending = run(&mut Console {
         say: &mut |line| say!("{line}"),
-        progress: &mut progress,
-        is_stopped: &is_stopped,
+        progress: &mut |far| told.tell(|_| far.to_owned()),
+        is_stopped: &|| interrupted.load(Ordering::Relaxed),
         #[cfg(unix)]
         audience: None,
-    };
-    let ending = command::nodes(arguments, &mut console);
+    });
     Ok(ending?.into())
 }
 

@@ -126,7 +126,7 @@ test("one's own programs are seen live, held, changed and judged", async (contex
   await button("End and check").click();
   await page
     .locator("#told")
-    .getByText(/all 3 nodes hold/)
+    .getByText(/^Passed: all 3 nodes hold/)
     .waitFor();
   assert.equal(await run.ended, 0, run.lines.join("\n"));
   assert.ok(run.lines.some((line) => line.startsWith("= held: all 3 nodes hold")));
@@ -181,6 +181,33 @@ test("a recorded run is opened from its file, and a wrong one is told", async ()
     .waitFor();
   await page.getByRole("button", { name: "Play" }).click();
   await page.waitForFunction(() => probe.programs.frame.messages.length > 0);
+  calm();
+  await page.close();
+});
+
+test("a verdict begins with its result, and is translated", async () => {
+  const file = join(mkdtempSync(join(tmpdir(), "recorded-")), "run.jsonl");
+  const alone = join(import.meta.dirname, "../../crates/programs/tests/nodes/central.py");
+  const env = { ...process.env, PYTHONPATH: join(EXAMPLES, "../python"), PYTHONDONTWRITEBYTECODE: "1" };
+  const options = ["nodes", "-w", "lin-kv", "--node-count", "2", "--time-limit", "1", "--record", file];
+  assert.equal(spawnSync(BINARY, [...options, "--", "python3", alone, "each"], { env }).status, 1);
+  const text = readFileSync(file, "utf8");
+
+  const { page, calm } = await visit(`${server.address}programs.html`);
+  await page.locator("#welcome button").waitFor();
+  await page.evaluate(readFileSync("node_modules/axe-core/axe.min.js", "utf8"));
+  assert.deepEqual(await page.evaluate(async () => (await globalThis.axe.run()).violations.map(({ id }) => id)), []);
+
+  const told = page.locator("#told");
+  await drop(page, text);
+  await told.getByText(/^Failed: not linearizable: /).waitFor();
+  await page.getByRole("button", { name: "中文" }).click();
+  await told.getByText(/^未通过：不满足 linearizable：.*客户端/).waitFor();
+  assert.doesNotMatch(await told.textContent(), /client/);
+  assert.equal(await page.locator("#details button", { hasText: "c1001" }).count(), 0);
+
+  await drop(page, `${text.split("\n").slice(0, 40).join("\n")}\n{"at":9,"do":"lo`);
+  await told.getByText("无法判定：文件在第 41 行被截断").waitFor();
   calm();
   await page.close();
 });

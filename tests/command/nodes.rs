@@ -1,4 +1,4 @@
-//! `nodes` and `trace` as people call them. What programs do on the stage is tested in `crates/programs`.
+//! `nodes`, `test` and `trace` as people call them. What programs do on the stage is tested in `crates/programs`.
 #![cfg(unix)]
 
 use crate::command::{complains, ends};
@@ -12,7 +12,7 @@ fn a_run_is_recorded_and_told() {
     let output = ends(0, &[&options[..], &program[..]].concat(), None);
     assert!(output.starts_with("= held: all "), "{output}");
     let told = ends(0, &["trace", record.path()], None);
-    assert!(told.contains("c1 -> n0 {") && told.contains("= all "), "{told}");
+    assert!(told.contains("c1 -> n0 {") && told.contains("= held: all "), "{told}");
     assert!(ends(0, &["trace", record.path(), "--mermaid"], None).starts_with("sequenceDiagram\n"));
 }
 
@@ -29,6 +29,22 @@ fn the_exit_code_tells_a_failure_from_bad_input() {
         complains(&["trace", "README.md"], b"")
             .contains("README.md: line 1: expected the first line")
     );
+}
+
+#[test]
+fn under_the_name_maelstrom_it_takes_maelstroms_command_line() {
+    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("as-maelstrom");
+    let _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).unwrap();
+    let maelstrom = folder.join("maelstrom");
+    std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_consensus-playground"), &maelstrom).unwrap();
+    let line = "test -w echo --bin node examples/nodes/javascript/echo.mjs --nodes n1 --time-limit 60 \
+        --time-limit 0.5 --log-stderr";
+    let output = std::process::Command::new(maelstrom).args(line.split(' ')).output().unwrap();
+    let told = String::from_utf8(output.stdout).unwrap();
+    assert_eq!(output.status.code(), Some(0), "{told}");
+    assert!(told.contains("= held: all ") && told.ends_with("Everything looks good!\n"), "{told}");
+    assert!(complains(&["test", "-w", "echo"], b"").contains("--bin"));
 }
 
 #[test]

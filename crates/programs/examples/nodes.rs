@@ -1,18 +1,28 @@
-//! The command `nodes` without the rest of the playground: `cargo run --example nodes -- -w echo -- ./node`.
+//! The commands for programs without the rest of the playground:
+//! `cargo run --example nodes -- -w echo -- ./node`, or with `test` or `trace` as the first argument.
 
 use std::io::Write;
+use std::process::ExitCode;
 
-use clap::Parser;
-use programs::command::{Console, ENDS, NodesArguments, nodes};
+use clap::{Parser, Subcommand};
+use programs::command::{self, Console, ENDS, NodesArguments, TestArguments, TraceArguments};
 
 #[derive(Parser)]
-#[command(after_help = ENDS)]
+#[command(after_help = ENDS, args_conflicts_with_subcommands = true)]
 struct Arguments {
+    #[command(subcommand)]
+    other: Option<Command>,
     #[command(flatten)]
     nodes: NodesArguments,
 }
 
-fn main() {
+#[derive(Subcommand)]
+enum Command {
+    Test(Box<TestArguments>),
+    Trace(TraceArguments),
+}
+
+fn main() -> ExitCode {
     let mut console = Console {
         // Whoever reads may stop, as `head` does.
         say: &mut |line| drop(writeln!(std::io::stdout(), "{line}")),
@@ -21,8 +31,19 @@ fn main() {
         #[cfg(unix)]
         audience: None,
     };
-    match nodes(&Arguments::parse().nodes, &mut console) {
-        Ok(ending) => std::process::exit(ending as i32),
-        Err(error) => eprintln!("error: {error}"),
-    }
+    let Arguments { other, nodes } = Arguments::parse();
+    let ending = match other {
+        None => command::nodes(&nodes, &mut console),
+        Some(Command::Test(test)) => command::test(&test, &mut console),
+        Some(Command::Trace(trace)) => command::trace(&trace, console.say),
+    };
+    ExitCode::from(match ending {
+        Ok(command::Ending::Held) => 0,
+        Ok(command::Ending::Failed) => 1,
+        Ok(command::Ending::Undecided) => 3,
+        Err(error) => {
+            eprintln!("error: {error}");
+            2
+        }
+    })
 }

@@ -16,16 +16,21 @@ pub enum Fault {
 impl Fault {
     /// The fault of this name.
     pub fn of(name: &str) -> Option<Self> {
-        match name {
-            "partition" => Some(Fault::Partition),
-            "kill" => Some(Fault::Kill),
-            "pause" => Some(Fault::Pause),
-            _ => None,
+        [Fault::Partition, Fault::Kill, Fault::Pause].into_iter().find(|fault| fault.name() == name)
+    }
+
+    /// Its name.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Fault::Partition => "partition",
+            Fault::Kill => "kill",
+            Fault::Pause => "pause",
         }
     }
 }
 
 /// The steps of random faults between so many nodes, a line each. Every fault is healed before the next.
+/// Each kind happens at least once, if need be at shorter intervals.
 pub fn steps(
     faults: &[Fault],
     seed: u64,
@@ -33,15 +38,35 @@ pub fn steps(
     interval_ms: u64,
     duration_ms: u64,
 ) -> Vec<String> {
+    let mut drawn = Vec::new();
+    let lines = schedule(seed, nodes, interval_ms, duration_ms, |number| {
+        let fault = *faults.get(number.checked_rem(faults.len() as u64)? as usize)?;
+        drawn.push(fault);
+        Some(fault)
+    });
+    if faults.iter().all(|fault| drawn.contains(fault)) {
+        return lines;
+    }
+    // A fault and the time before it take less than three intervals.
+    let interval_ms = interval_ms.min(duration_ms / (3 * faults.len() as u64)).max(2);
+    let mut in_turn = faults.iter().copied().cycle();
+    schedule(seed, nodes, interval_ms, duration_ms, |_| in_turn.next())
+}
+
+/// The steps of the faults that `choose` gives for random numbers.
+fn schedule(
+    seed: u64,
+    nodes: u16,
+    interval_ms: u64,
+    duration_ms: u64,
+    mut choose: impl FnMut(u64) -> Option<Fault>,
+) -> Vec<String> {
     let mut draws = 0;
     let mut below = |bound: u64| {
         draws += 1;
         draw(seed, Purpose::Schedule, [draws, 0, 0]) % bound.max(1)
     };
     let (mut lines, mut now) = (Vec::new(), 0);
-    if faults.is_empty() {
-        return lines;
-    }
     loop {
         now += interval_ms / 2 + below(interval_ms);
         let until = now + interval_ms / 2 + below(interval_ms);
@@ -60,7 +85,8 @@ pub fn steps(
             nodes.iter().map(|node| format!("n{node}")).collect::<Vec<_>>().join(" ")
         };
         let (some, others) = (names(&chosen), names(&all));
-        let (fault, end) = match faults[below(faults.len() as u64) as usize] {
+        let Some(fault) = choose(below(u64::MAX)) else { return lines };
+        let (fault, end) = match fault {
             Fault::Partition if others.is_empty() => continue,
             Fault::Partition => match below(4) {
                 0 => (format!("cut {some} -> {others}"), "heal".to_owned()),
@@ -91,5 +117,15 @@ mod tests {
         }
         assert_ne!(steps(&all, 1, 5, 1_000, 20_000), steps(&all, 2, 5, 1_000, 20_000));
         assert!(steps(&[Fault::Partition], 1, 1, 1_000, 20_000).is_empty());
+    }
+
+    #[test]
+    fn each_kind_happens_however_long_the_interval_is() {
+        for seed in 1..200 {
+            let text =
+                steps(&[Fault::Partition, Fault::Kill, Fault::Pause], seed, 3, 10_000, 10_000);
+            let has = |word: &str| text.iter().any(|line| line.contains(word));
+            assert!(has("heal") && has("restart") && has("resume"), "{seed}: {text:?}");
+        }
     }
 }

@@ -4,9 +4,13 @@
 pub mod command;
 mod faults;
 #[cfg(unix)]
+mod figures;
+#[cfg(unix)]
 pub mod host;
+mod options;
 #[cfg(unix)]
 mod runs;
+mod sentence;
 pub mod services;
 pub mod settings;
 pub mod steps;

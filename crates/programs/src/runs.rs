@@ -1,16 +1,19 @@
-//! Runs of `nodes`: one, or one after the other until a seed breaks something; and what it tells of
-//! them.
+//! Runs of `nodes` and `test`: one, or one after the other until a seed breaks something; and what is told
+//! of them.
 
+use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use serde_json::json;
+use serde_json::{Value, json};
+use traces::picture;
 
-use crate::command::{Audience, Console, Ending, NodesArguments, Recorder};
-use crate::host::{self, Report, Stop};
+use crate::command::{Audience, Console, Ending, NodesArguments, Recorder, TestArguments};
+use crate::figures;
+use crate::host::{self, Run, Stop};
+use crate::options::Options;
 use crate::settings::Settings;
-use crate::steps::Line;
+use crate::steps::{Line, node_names};
 use crate::trace::{Event, Kind, line};
-use crate::workload::Outcome;
 
 /// The time for which a failing run is made shorter.
 const SHORTENING: Duration = Duration::from_secs(60);
@@ -24,9 +27,80 @@ pub(crate) fn nodes(
     console: &mut Console<'_>,
 ) -> Result<Ending, String> {
     let settings = arguments.settings()?;
+    let options = arguments.options(&settings);
     match &arguments.seeds {
-        Some(seeds) => search(arguments, settings, range(seeds)?, console),
-        None => once(arguments, settings, console),
+        Some(seeds) => search(arguments, settings, &options, range(seeds)?, console),
+        None => once(arguments, settings, &options, Traffic::default(), console),
+    }
+}
+
+/// The same for Maelstrom's command line: so many runs, up to the first that does not pass.
+///
+/// # Errors
+/// Bad input: what is wrong, what was expected and what was found.
+pub(crate) fn test(test: &TestArguments, console: &mut Console<'_>) -> Result<Ending, String> {
+    let (arguments, mut settings, options) = test.plan()?;
+    let mut ending = Ending::Held;
+    for number in 0..test.test_count {
+        settings.seed = arguments.seed.wrapping_add(number);
+        arguments.add_faults(&mut settings)?;
+        rename(&mut settings, &options);
+        if test.test_count > 1 && !arguments.json {
+            let (number, count, seed) = (number + 1, test.test_count, settings.seed);
+            (console.say)(&format!("run {number} of {count}, with --seed {seed}:"));
+        }
+        let traffic =
+            Traffic { sent: test.log_net_send, arrived: test.log_net_recv, ..Traffic::default() };
+        ending = once(&arguments, settings.clone(), &options, traffic, console)?;
+        if ending != Ending::Held {
+            break;
+        }
+    }
+    // Scripts that grade exercises look for Maelstrom's last words.
+    match ending {
+        _ if arguments.json => {}
+        Ending::Held => (console.say)("Everything looks good!"),
+        Ending::Failed => (console.say)("Analysis invalid!"),
+        Ending::Undecided => {}
+    }
+    Ok(ending)
+}
+
+/// Puts the names of the nodes into the texts of steps, which number them from n0.
+fn rename(settings: &mut Settings, options: &Options) {
+    let numbered = node_names(settings.nodes);
+    for line in &mut settings.steps {
+        let words = line.text.split(' ').map(|word| {
+            numbered
+                .iter()
+                .position(|name| **name == *word)
+                .map_or(word, |node| &options.names[node])
+        });
+        line.text = words.collect::<Vec<_>>().join(" ");
+    }
+}
+
+/// The printing of messages, when they are sent and when they arrive.
+#[derive(Default)]
+struct Traffic {
+    sent: bool,
+    arrived: bool,
+    flights: BTreeMap<u64, String>,
+}
+
+impl Traffic {
+    /// The line to print for an event.
+    fn line(&mut self, event: &Event) -> Option<String> {
+        let number = event.msg.filter(|_| self.sent || self.arrived)?;
+        if event.kind != Kind::Say {
+            let message = self.flights.remove(&number)?;
+            return (self.arrived && event.kind == Kind::Arrive).then(|| format!("recv {message}"));
+        }
+        let (from, to, body) = (event.node.as_ref()?, event.to.as_ref()?, event.body.as_ref()?);
+        let message = format!("{from} -> {to} {}", body.text());
+        let line = self.sent.then(|| format!("send {message}"));
+        self.flights.insert(number, message);
+        line
     }
 }
 
@@ -40,33 +114,26 @@ fn range(text: &str) -> Result<std::ops::RangeInclusive<u64>, String> {
 
 /// The result of a run, in words.
 struct Told {
-    ending: Ending,
+    holds: Option<bool>,
     sentences: Vec<String>,
+    notes: Vec<String>,
     log: Vec<String>,
 }
 
 /// Tells how a run ended; bad input is an error.
-fn result(report: &Report) -> Result<Told, String> {
-    let told = |ending, sentences| Told { ending, sentences, log: Vec::new() };
-    Ok(match (&report.stop, &report.verdict) {
+fn result(run: &Run, options: &Options) -> Result<Told, String> {
+    let notes = [&run.notes[..], &options.notes].concat();
+    let told = |holds, sentences| Told { holds, sentences, notes, log: Vec::new() };
+    Ok(match (&run.report.stop, &run.report.verdict) {
         (Some(Stop::Input(what)), _) => return Err(what.clone()),
-        (Some(Stop::Fault(fault)), _) => Told {
-            ending: Ending::Failed,
-            sentences: vec![fault.sentence.clone()],
-            log: fault.log.clone(),
-        },
-        (Some(Stop::Limit(why)), _) => told(Ending::Undecided, vec![why.clone()]),
+        (Some(Stop::Fault(fault)), _) => {
+            Told { log: fault.log.clone(), ..told(Some(false), vec![fault.sentence.clone()]) }
+        }
+        (Some(Stop::Limit(why)), _) => told(None, vec![why.clone()]),
         (Some(Stop::Interrupted), _) | (None, None) => {
-            told(Ending::Undecided, vec!["stopped before the end".to_owned()])
+            told(None, vec!["stopped before the end".to_owned()])
         }
-        (None, Some(verdict)) => {
-            let ending = match verdict.holds {
-                Some(true) => Ending::Held,
-                Some(false) => Ending::Failed,
-                None => Ending::Undecided,
-            };
-            told(ending, verdict.sentences.clone())
-        }
+        (None, Some(verdict)) => told(verdict.holds, verdict.sentences.clone()),
     })
 }
 
@@ -77,10 +144,13 @@ const WATCHED_RATE: u64 = 1_000;
 fn once(
     arguments: &NodesArguments,
     mut settings: Settings,
+    options: &Options,
+    mut traffic: Traffic,
     console: &mut Console<'_>,
 ) -> Result<Ending, String> {
+    let header = options.header(&settings);
     let record = arguments.record.as_deref();
-    let mut recorder = record.map(|file| Recorder::new(file, &settings)).transpose()?;
+    let mut recorder = record.map(|file| Recorder::new(file, &header)).transpose()?;
     let Console { say, progress, is_stopped, audience } = console;
     let (orders, mut show) = match audience {
         Some(Audience { orders, show }) => (Some(*orders), Some(show)),
@@ -91,19 +161,26 @@ fn once(
     }
     let settings = &settings;
     if let Some(show) = &mut show {
-        show(line(&settings.header()));
+        show(line(&header));
     }
+    let mut remarks = Vec::new();
     let mut observe = |event: &Event| {
         // A replay is a run of its own, with a recording of its own.
         if event.kind == Kind::Replay {
-            recorder.iter_mut().for_each(|recorder| recorder.restart(settings));
-            show.iter_mut().for_each(|show| show(line(&settings.header())));
+            recorder.iter_mut().for_each(|recorder| recorder.restart(&header));
+            show.iter_mut().for_each(|show| show(line(&header)));
         }
         if let Some(recorder) = &mut recorder {
             recorder.write(event);
         }
         if let Some(show) = &mut show {
             show(line(event));
+        }
+        if event.kind == Kind::Remark && event.node.is_some() {
+            remarks.extend(event.text.clone());
+        }
+        if let Some(line) = traffic.line(event).filter(|_| !arguments.json) {
+            say(&format!("{:>8.0} ms  {line}", event.at));
         }
         let is_told = match event.kind {
             Kind::Step | Kind::Remark | Kind::Late => true,
@@ -122,129 +199,96 @@ fn once(
             }
         }
     };
-    let report = match orders {
-        Some(orders) => host::live(settings, orders, &mut observe, *is_stopped),
-        None => host::run(settings, &mut observe, *is_stopped),
-    };
+    let run = host::run_with(settings, options, orders, &mut observe, *is_stopped);
     if let Some(recorder) = recorder {
         recorder.end()?;
     }
     if let Some(file) = &arguments.history {
-        let text = settings.workload.history(&report.operations)?;
+        let text = settings.workload.history(&run.report.operations)?;
         std::fs::write(file, text).map_err(|error| format!("{}: {error}", file.display()))?;
     }
-    let result = result(&report)?;
+    let result = result(&run, options)?;
     let say = &mut console.say;
     if arguments.json {
-        say(&object(settings, &report, &result).to_string());
-        return Ok(result.ending);
+        let mut object = object(settings, &run, &result);
+        object["remarks"] = remarks.into();
+        say(&object.to_string());
+    } else {
+        tell(&result, say);
+        if !run.report.operations.is_empty() {
+            figures::lines(&run).iter().for_each(|line| say(line));
+        }
     }
-    tell(&result, say);
-    if !report.operations.is_empty() {
-        facts(&report).lines().for_each(say);
-    }
-    Ok(result.ending)
+    Ok(Ending::of(result.holds))
 }
 
-fn object(settings: &Settings, report: &Report, result: &Told) -> serde_json::Value {
-    let holds = match result.ending {
-        Ending::Held => Some(true),
-        Ending::Failed => Some(false),
-        Ending::Undecided => None,
-    };
-    json!({
-        "workload": settings.workload.name(),
-        "nodes": settings.nodes,
-        "seed": settings.seed,
-        "holds": holds,
-        "why": result.sentences,
-        "log": result.log,
-        "requests": report.operations.len(),
-        "messages": report.messages,
-        "messages_between_nodes": report.between,
-        "milliseconds": report.duration / 1000,
-        "repeatable": report.is_repeatable,
-        "late_milliseconds": report.late / 1000,
-    })
+fn object(settings: &Settings, run: &Run, result: &Told) -> Value {
+    let mut object = figures::fields(settings.workload, run);
+    for (name, value) in [
+        ("workload", json!(settings.workload.name())),
+        ("nodes", json!(settings.nodes)),
+        ("seed", json!(settings.seed)),
+        ("holds", json!(result.holds)),
+        ("why", json!(result.sentences)),
+        ("notes", json!(result.notes)),
+        ("log", json!(result.log)),
+    ] {
+        object[name] = value;
+    }
+    object
 }
 
 fn tell(result: &Told, say: &mut dyn FnMut(&str)) {
-    let word = match result.ending {
-        Ending::Held => "held:",
-        Ending::Failed => "FAILED",
-        Ending::Undecided => "not decided:",
-    };
-    result.sentences.iter().for_each(|sentence| say(&format!("= {word} {sentence}")));
+    result.sentences.iter().for_each(|sentence| say(&picture::verdict(result.holds, sentence)));
     if !result.log.is_empty() {
         say("  the last lines that it logged:");
         result.log.iter().for_each(|line| say(&format!("  | {line}")));
     }
-}
-
-/// Later than this a message came too late for a latency that is judged.
-const LATE: u64 = 10_000;
-
-fn facts(report: &Report) -> String {
-    let count = |what: fn(&Outcome) -> bool| {
-        report.operations.iter().filter(|one| what(&one.outcome)).count()
-    };
-    let done = count(|outcome| matches!(outcome, Outcome::Done(_)));
-    let refused = count(|outcome| matches!(outcome, Outcome::Failed(_)));
-    let open = count(|outcome| matches!(outcome, Outcome::Open));
-    let seconds = report.duration as f64 / 1e6;
-    let clock = match report.is_repeatable {
-        true => "the host's clock: the same seed gives the same run",
-        false => "real time",
-    };
-    let late = match report.late {
-        LATE.. => format!(
-            "; this machine was too slow, messages came up to {} ms late",
-            report.late / 1000
-        ),
-        _ => String::new(),
-    };
-    let asked = report.operations.iter().filter(|one| !one.is_final).count().max(1);
-    let between = match report.between {
-        0 => String::new(),
-        count => format!("; {:.1} messages between nodes for each", count as f64 / asked as f64),
-    };
-    format!(
-        "  {done} requests done, {refused} refused, {open} without an answer{between}\n  \
-         {seconds:.1} s of {clock}{late}"
-    )
+    result.notes.iter().for_each(|note| say(&format!("  note: {note}")));
 }
 
 /// Runs one seed after the other until one breaks something.
 fn search(
     arguments: &NodesArguments,
     mut settings: Settings,
+    options: &Options,
     seeds: std::ops::RangeInclusive<u64>,
     console: &mut Console<'_>,
 ) -> Result<Ending, String> {
     let (first, last) = (*seeds.start(), *seeds.end());
-    let mut undecided = 0;
+    let (mut undecided, mut faults) = (0, 0);
+    let (mut why, mut notes) = (Vec::new(), options.notes.clone());
     for seed in seeds {
         settings.seed = seed;
         arguments.add_faults(&mut settings)?;
         let mut progress =
             |_: &Event| (console.progress)(&format!("seed {seed} of {first}..{last}"));
-        let report = host::run(&settings, &mut progress, console.is_stopped);
-        let found = result(&report)?;
+        let run = host::run_with(&settings, options, None, &mut progress, console.is_stopped);
+        let (found, report) = (result(&run, options)?, &run.report);
         if report.stop == Some(Stop::Interrupted) {
             (console.say)(&format!("stopped before seed {seed} of {first}..{last} had ended"));
             return Ok(Ending::Undecided);
         }
-        undecided += u64::from(found.ending == Ending::Undecided);
-        if found.ending != Ending::Failed {
+        faults += run.faults;
+        undecided += u64::from(found.holds.is_none());
+        if found.holds.is_none() && why.is_empty() {
+            why.extend(found.sentences.iter().map(|sentence| format!("seed {seed}: {sentence}")));
+        }
+        if seed == first {
+            notes.clone_from(&found.notes);
+        }
+        // Only what is true of every run is told.
+        notes.retain(|note| found.notes.contains(note));
+        if found.holds != Some(false) {
             continue;
         }
         let all = settings.steps.len();
         let found = match report.is_repeatable {
-            true => shortened(&mut settings, found, console)?,
+            true => shortened(&mut settings, options, found, console)?,
             false => found,
         };
         if arguments.json {
-            let mut object = object(&settings, &report, &found);
+            let mut object = object(&settings, &run, &found);
             object["steps"] = settings.steps.iter().map(|line| line.text.clone()).collect();
             (console.say)(&object.to_string());
             return Ok(Ending::Failed);
@@ -255,17 +299,22 @@ fn search(
         return Ok(Ending::Failed);
     }
     let count = last - first + 1;
-    let ending = if undecided == 0 { Ending::Held } else { Ending::Undecided };
-    (console.say)(&match (arguments.json, undecided) {
-        (true, _) => {
-            json!({ "workload": settings.workload.name(), "seeds": count, "undecided": undecided,
-            "holds": (undecided == 0).then_some(true) })
-            .to_string()
-        }
-        (false, 0) => format!("= held: {count} seeds found no violation"),
-        _ => format!("= not decided: {undecided} of {count} seeds; the others found no violation"),
-    });
-    Ok(ending)
+    let holds = (undecided == 0).then_some(true);
+    if arguments.json {
+        let object = json!({ "workload": settings.workload.name(), "seeds": count, "holds": holds,
+            "undecided": undecided, "why": why, "notes": notes, "faults": faults });
+        (console.say)(&object.to_string());
+        return Ok(Ending::of(holds));
+    }
+    why.insert(
+        0,
+        match undecided {
+            0 => format!("{count} seeds found no violation; faults injected: {faults}"),
+            _ => format!("{undecided} of {count} seeds; the others found no violation"),
+        },
+    );
+    tell(&Told { holds, sentences: why, notes, log: Vec::new() }, console.say);
+    Ok(Ending::of(holds))
 }
 
 /// Prints the steps that break something, and how to play them again.
@@ -303,6 +352,7 @@ fn tell_steps(
 /// Leaves out faults as long as something breaks without them.
 fn shortened(
     settings: &mut Settings,
+    options: &Options,
     mut found: Told,
     console: &mut Console<'_>,
 ) -> Result<Told, String> {
@@ -321,9 +371,9 @@ fn shortened(
         let mut progress = |_: &Event| {
             (console.progress)(&format!("leaving out what seed {} does not take", settings.seed))
         };
-        let report = host::run(&shorter, &mut progress, console.is_stopped);
-        match result(&report)? {
-            again if again.ending == Ending::Failed => {
+        let run = host::run_with(&shorter, options, None, &mut progress, console.is_stopped);
+        match result(&run, options)? {
+            again if again.holds == Some(false) => {
                 settings.steps = shorter.steps;
                 found = again;
             }

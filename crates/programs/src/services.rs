@@ -1,7 +1,8 @@
 //! The services that programs may use as nodes of their own: `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso`.
 //!
 //! They are as weak as they may be. A read of `seq-kv` may find an old state, though never one older than its
-//! client has seen; `lww-kv` is five copies that tell each other now and then.
+//! client has seen, and the first two after another's write do. `lww-kv` is five copies that tell each other
+//! now and then.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -14,7 +15,10 @@ use crate::message::{Body, Name};
 pub const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 
 /// The most states that a sequential store remembers.
-const STATES_MAX: usize = 32;
+const STATES_MAX: u64 = 32;
+
+/// After another's write, so many requests of a client do not see the newest state.
+const STALE_REQUESTS: u64 = 2;
 
 /// The number of copies of an eventual store.
 const COPIES: usize = 5;
@@ -26,13 +30,15 @@ type Store = BTreeMap<String, (u64, Value)>;
 pub struct Services {
     seed: u64,
     draws: u64,
-    linear: Store,
-    /// The last states, the newest at the end.
-    states: VecDeque<Store>,
+    linear: BTreeMap<String, Value>,
+    /// The last values of each key, with the numbers of the states that they began; the newest at the end.
+    versions: BTreeMap<String, VecDeque<(u64, Value)>>,
     /// The number of the newest state.
     newest: u64,
     /// The newest state that each client has seen.
     seen: BTreeMap<Name, u64>,
+    /// The number of each client's requests since the newest state began.
+    requests: BTreeMap<Name, u64>,
     copies: [Store; COPIES],
     timestamp: u64,
 }
@@ -41,47 +47,28 @@ fn error(code: u64, text: &str) -> Value {
     json!({ "type": "error", "code": code, "text": text })
 }
 
-/// Does what a request asks of a store, and answers.
-fn perform(store: &mut Store, body: &Body) -> Value {
-    let key = body.field("key").to_string();
-    let missing = || error(20, "key does not exist");
-    // Later than all that this copy knows of.
-    let time = store.values().map(|(time, _)| time + 1).max().unwrap_or_default();
-    match body.kind() {
-        "read" => match store.get(&key) {
-            Some((_, value)) => json!({ "type": "read_ok", "value": value }),
-            None => missing(),
-        },
-        "write" => {
-            store.insert(key, (time, body.field("value").clone()));
-            json!({ "type": "write_ok" })
+/// The answer to a request for a key that holds this value, and the value that it writes.
+fn perform(held: Option<&Value>, body: &Body) -> (Value, Option<Value>) {
+    let (from, creates) = (body.field("from"), body.field("create_if_not_exists") == true);
+    let written = |kind, field| (json!({ "type": kind }), Some(body.field(field).clone()));
+    match (body.kind(), held) {
+        ("read", Some(value)) => (json!({ "type": "read_ok", "value": value }), None),
+        ("write", _) => written("write_ok", "value"),
+        ("cas", Some(value)) if value != from => {
+            (error(22, &format!("current value {value} is not {from}")), None)
         }
-        "cas" => {
-            match store.get(&key) {
-                None if body.field("create_if_not_exists") != &Value::Bool(true) => {
-                    return missing();
-                }
-                Some((_, value)) if value != body.field("from") => {
-                    return error(
-                        22,
-                        &format!("current value {value} is not {}", body.field("from")),
-                    );
-                }
-                _ => {}
-            }
-            store.insert(key, (time, body.field("to").clone()));
-            json!({ "type": "cas_ok" })
-        }
-        kind => error(10, &format!("expected read, write or cas, found {kind}")),
+        ("cas", _) if held.is_some() || creates => written("cas_ok", "to"),
+        ("read" | "cas", _) => (error(20, "key does not exist"), None),
+        (kind, _) => (error(10, &format!("expected read, write or cas, found {kind}")), None),
     }
 }
 
 /// Takes over what another copy knows of later writes.
 fn merge(into: &mut Store, other: &Store) {
     for (key, (time, value)) in other {
-        let is_later = into
-            .get(key)
-            .is_none_or(|(own, mine)| (*own, mine.to_string()) < (*time, value.to_string()));
+        let is_later = into.get(key).is_none_or(|(own, mine)| {
+            own < time || own == time && mine != value && mine.to_string() < value.to_string()
+        });
         if is_later {
             into.insert(key.clone(), (*time, value.clone()));
         }
@@ -94,10 +81,11 @@ impl Services {
         Services {
             seed,
             draws: 0,
-            linear: Store::new(),
-            states: VecDeque::from([Store::new()]),
+            linear: BTreeMap::new(),
+            versions: BTreeMap::new(),
             newest: 0,
             seen: BTreeMap::new(),
+            requests: BTreeMap::new(),
             copies: Default::default(),
             timestamp: 0,
         }
@@ -110,15 +98,20 @@ impl Services {
 
     /// The answer of the service `name` to a request of `client`.
     pub fn answer(&mut self, name: &str, client: &Name, body: &Body) -> Body {
+        let key = body.field("key").to_string();
         let mut answer = match name {
             "lin-tso" if body.kind() == "ts" => {
                 self.timestamp += 1;
                 json!({ "type": "ts_ok", "ts": self.timestamp - 1 })
             }
             "lin-tso" => error(10, &format!("expected ts, found {}", body.kind())),
-            "seq-kv" => self.sequential(client, body),
-            "lww-kv" => self.eventual(body),
-            _ => perform(&mut self.linear, body),
+            "seq-kv" => self.sequential(client, key, body),
+            "lww-kv" => self.eventual(key, body),
+            _ => {
+                let (answer, written) = perform(self.linear.get(&key), body);
+                self.linear.extend(written.map(|value| (key, value)));
+                answer
+            }
         };
         if body.field("msg_id").is_u64() {
             answer["in_reply_to"] = body.field("msg_id").clone();
@@ -126,33 +119,48 @@ impl Services {
         Body::new(answer)
     }
 
-    fn sequential(&mut self, client: &Name, body: &Body) -> Value {
-        let oldest = self.newest + 1 - self.states.len() as u64;
-        let seen = self.seen.get(client).copied().unwrap_or_default().max(oldest);
-        let chosen = seen + self.draw(self.newest - seen + 1);
-        let mut state = self.states[(chosen - oldest) as usize].clone();
-        let answer = perform(&mut state, body);
-        if state == self.states[(chosen - oldest) as usize] {
+    fn sequential(&mut self, client: &Name, key: String, body: &Body) -> Value {
+        let newest = self.newest;
+        let seen = self.seen.get(client).copied().unwrap_or_default();
+        let seen = seen.max((newest + 1).saturating_sub(STATES_MAX));
+        let requests = *self.requests.entry(client.clone()).and_modify(|it| *it += 1).or_insert(1);
+        // A program that trusts one read must not pass by luck; one that keeps asking soon catches up.
+        let chosen = match requests <= STALE_REQUESTS {
+            true => seen + self.draw((newest - seen).max(1)),
+            false => seen + self.draw(newest - seen + 1).max(self.draw(newest - seen + 1)),
+        };
+        let versions = self.versions.entry(key).or_default();
+        let held = |state| versions.iter().rfind(|(since, _)| *since <= state).map(|(_, it)| it);
+        let (answer, written) = perform(held(chosen), body);
+        if written.is_none() {
             self.seen.insert(client.clone(), chosen);
             return answer;
         }
         // Changes happen to the newest state.
-        let mut state = self.states[self.states.len() - 1].clone();
-        let answer = perform(&mut state, body);
-        self.states.push_back(state);
-        if self.states.len() > STATES_MAX {
-            self.states.pop_front();
-        }
+        let (answer, written) = perform(held(newest), body);
         self.newest += 1;
+        versions.extend(written.map(|value| (self.newest, value)));
+        if versions.len() as u64 > STATES_MAX {
+            versions.pop_front();
+        }
         self.seen.insert(client.clone(), self.newest);
+        self.requests.clear();
         answer
     }
 
-    fn eventual(&mut self, body: &Body) -> Value {
+    fn eventual(&mut self, key: String, body: &Body) -> Value {
         let [from, into, asked] = [0; 3].map(|_: u64| self.draw(COPIES as u64) as usize);
-        let known = self.copies[from].clone();
-        merge(&mut self.copies[into], &known);
-        perform(&mut self.copies[asked], body)
+        if let Ok([from, into]) = self.copies.get_disjoint_mut([from, into]) {
+            merge(into, from);
+        }
+        let copy = &mut self.copies[asked];
+        let (answer, written) = perform(copy.get(&key).map(|(_, value)| value), body);
+        if let Some(value) = written {
+            // Later than all that this copy knows of.
+            let time = copy.values().map(|(time, _)| time + 1).max().unwrap_or_default();
+            copy.insert(key, (time, value));
+        }
+        answer
     }
 }
 
@@ -208,7 +216,7 @@ mod tests {
                 ask(&mut services, "seq-kv", "n1", read.clone())["value"].as_i64().unwrap_or(-1)
             })
             .collect();
-        assert!(found.is_sorted() && found[0] < 29, "{found:?}");
+        assert!(found.is_sorted() && found[1] < 29 && found[19] == 29, "{found:?}");
     }
 
     #[test]

@@ -124,6 +124,7 @@ fn steps_are_played_at_once_and_recorded_as_a_file_would_have_them() {
     run.until(|event| event.kind == Kind::Start && event.node.as_deref() == Some("n1"));
     assert!(run.step("run 500").unwrap_err().contains("a step that waits"));
     assert!(run.step("crash n7").unwrap_err().contains("n0 to n2"), "a node that there is not");
+    run.step("invoke c1 broadcast 7 to n0").unwrap();
     assert_eq!(run.end().verdict.unwrap().holds, Some(true));
 }
 
@@ -184,7 +185,7 @@ fn a_replay_with_the_hosts_clock_repeats_every_event() {
 fn a_replay_says_where_a_program_answers_differently() {
     let script = "require('readline').createInterface(process.stdin).on('line', (line) => {
         const { src, dest, body } = JSON.parse(line);
-        const id = dest === 'n1' && body.type === 'generate' ? `${process.pid} ${body.msg_id}` : body.msg_id;
+        const id = dest === 'n1' && body.type === 'generate' ? `${process.pid} ${src}` : src + body.msg_id;
         console.log(JSON.stringify({ src: dest, dest: src, body:
             { type: body.type + '_ok', in_reply_to: body.msg_id, id } }));
     });";

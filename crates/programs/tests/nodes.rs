@@ -3,11 +3,11 @@
 //! They take the host's clock, so that nothing here depends on how fast this machine is.
 #![cfg(unix)]
 
+mod python;
+
 use std::ffi::OsString;
 use std::io::Write;
-use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::LazyLock;
 
 use programs::host::{Fault, Report, Stop, run};
 use programs::settings::Settings;
@@ -15,34 +15,14 @@ use programs::steps;
 use programs::trace::{Event, Kind};
 use programs::workload::Workload;
 
-fn folder(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
-}
-
-/// The interpreter itself. Where `python3` is a script that looks for one, it takes longer than the program.
-static PYTHON: LazyLock<OsString> = LazyLock::new(|| {
-    let asked = ["-c", "import sys; print(sys.executable, end='')"];
-    let output = Command::new("python3").args(asked).output().unwrap();
-    String::from_utf8(output.stdout).unwrap().into()
-});
-
-/// A program in Python, which finds the library beside the examples.
-fn python(file: &str) -> Vec<OsString> {
-    let library = folder("../../examples/nodes/python");
-    let is_example = library.join(file).exists();
-    let path = if is_example { library.join(file) } else { folder("tests/nodes").join(file) };
-    let mut paths = OsString::from("PYTHONPATH=");
-    paths.push(library);
-    let compiled = concat!("PYTHONPYCACHEPREFIX=", env!("CARGO_TARGET_TMPDIR"));
-    vec!["env".into(), compiled.into(), paths, PYTHON.clone(), "-S".into(), path.into()]
-}
+use self::python::{folder, program as python};
 
 fn javascript(file: &str) -> Vec<OsString> {
     vec!["node".into(), folder("../../examples/nodes/javascript").join(file).into()]
 }
 
 fn settings(workload: Workload, command: Vec<OsString>) -> Settings {
-    Settings { duration_ms: 3_000, ..Settings::new(workload, command) }
+    Settings { duration_ms: 3_000, recovery_ms: 3_000, ..Settings::new(workload, command) }
 }
 
 fn played(mut settings: Settings, text: &str) -> Report {
@@ -102,8 +82,9 @@ fn correct_programs_hold() {
 #[test]
 fn every_workload_tells_shared_state_from_what_each_keeps_alone() {
     for workload in Workload::ALL.iter().copied() {
-        let central =
-            Settings { nodes: 2, duration_ms: 1_000, ..settings(workload, python("central.py")) };
+        let mut central =
+            Settings { nodes: 2, duration_ms: 2_000, ..settings(workload, python("central.py")) };
+        central.command.extend(workload.name().ends_with("counter").then(|| "counter".into()));
         holds(&played(central.clone(), ""), "");
         let mut each = central;
         each.command.push("each".into());
@@ -269,8 +250,10 @@ fn a_program_that_keeps_back_its_answer_is_told_the_likely_cause() {
 #[test]
 fn programs_without_the_hosts_clock_run_in_real_time() {
     let broadcast = settings(Workload::Broadcast, python("broadcast.py"));
-    let report =
-        played(Settings { offers_clock: false, duration_ms: 300, ..broadcast }, TOLD_ALONE);
+    let report = played(
+        Settings { offers_clock: false, duration_ms: 300, recovery_ms: 1_500, ..broadcast },
+        TOLD_ALONE,
+    );
     assert_eq!(report.verdict.unwrap().holds, Some(true));
     assert!(!report.is_repeatable);
 }
@@ -287,7 +270,10 @@ fn examples_hold(program: impl Fn(&str) -> Vec<OsString>) {
     holds(&played(settings(Workload::Echo, program("echo")), ""), "answers repeat");
     let broadcast = settings(Workload::Broadcast, program("broadcast"));
     holds(&played(broadcast.clone(), TOLD_ALONE), "all 5 nodes hold all");
-    let real = played(Settings { offers_clock: false, duration_ms: 0, ..broadcast }, TOLD_ALONE);
+    let real = played(
+        Settings { offers_clock: false, duration_ms: 0, recovery_ms: 1_500, ..broadcast },
+        TOLD_ALONE,
+    );
     assert_eq!(real.verdict.unwrap().holds, Some(true));
     let raft = Settings { rate: 0, duration_ms: 0, ..settings(Workload::LinKv, program("raft")) };
     holds(&played(raft.clone(), TWO_OF_FIVE), "operations are linearizable");

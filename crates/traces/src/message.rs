@@ -48,6 +48,11 @@ impl Body {
         self.value.get(name).is_some()
     }
 
+    /// The names of its fields.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.value.as_object().into_iter().flatten().map(|(name, _)| name.as_str())
+    }
+
     /// The text of a field, as it was written.
     pub fn field_text(&self, name: &str) -> Option<String> {
         let fields: std::collections::BTreeMap<String, &RawValue> =
@@ -122,6 +127,8 @@ struct Line {
 /// A message on its way into a program. Only programs that take the host's clock are told the time.
 #[derive(Serialize)]
 struct Told<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    id: Option<u64>,
     src: &'a str,
     dest: &'a str,
     body: &'a Body,
@@ -159,7 +166,12 @@ impl Message {
 
     /// The line for a program, with the time in milliseconds where it takes the host's clock.
     pub fn line(&self, time: Option<f64>) -> String {
-        let told = Told { src: &self.src, dest: &self.dest, body: &self.body, time };
+        self.numbered_line(None, time)
+    }
+
+    /// The same, with the message's number in the network as its `id`.
+    pub fn numbered_line(&self, id: Option<u64>, time: Option<f64>) -> String {
+        let told = Told { id, src: &self.src, dest: &self.dest, body: &self.body, time };
         // Texts and raw JSON can always be written.
         serde_json::to_string(&told).unwrap_or_default() + "\n"
     }

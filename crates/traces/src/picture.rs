@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use crate::mermaid::Diagram;
 use crate::message::Name;
-use crate::trace::{Event, Kind, Trace};
+use crate::trace::{Event, Kind, NOTE, Trace};
 
 /// The messages of a run by their numbers, with what was said.
 fn messages(trace: &Trace) -> BTreeMap<u64, &Event> {
@@ -30,6 +30,12 @@ fn text(name: &Option<Name>) -> &str {
 
 fn list(names: &[Name]) -> String {
     names.iter().map(|name| &**name).collect::<Vec<_>>().join(" ")
+}
+
+/// A sentence of a verdict, behind its result.
+pub fn verdict(holds: Option<bool>, sentence: &str) -> String {
+    let result = holds.map_or("not decided:", |holds| if holds { "held:" } else { "FAILED" });
+    format!("= {result} {sentence}")
 }
 
 /// The words for an event, and for the message that it is about.
@@ -73,6 +79,9 @@ fn words(event: &Event, said: Option<&Event>) -> Option<String> {
         Kind::Exit => format!("{node} {why}"),
         Kind::Log => format!("{node} | {}", event.text.as_deref().unwrap_or_default()),
         Kind::View => format!("{node} is {}", body(event)),
+        Kind::Verdict if why != NOTE => {
+            verdict(event.result(), event.text.as_deref().unwrap_or_default())
+        }
         Kind::Remark
         | Kind::Verdict
         | Kind::Late

@@ -16,6 +16,9 @@ pub const VERSION: u32 = 1;
 /// The most events of one run. More fill disks and memories, and nobody looks at them.
 pub const EVENTS_MAX: usize = 5_000_000;
 
+/// The `why` of a verdict's sentence that gives no reason, but says what was not checked.
+pub const NOTE: &str = "note";
+
 /// The first line of a recording.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Header {
@@ -158,7 +161,7 @@ pub struct Event {
     /// The content of a message in the run that is replayed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub was: Option<Body>,
-    /// The result of a verdict on another program's trace.
+    /// The result of a verdict: true for a pass, none where it is undecided.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub holds: Option<bool>,
 }
@@ -200,10 +203,31 @@ impl Event {
     pub fn saying(self, key: &str, template: &str, values: &[(&str, &dyn Display)]) -> Self {
         let values: BTreeMap<String, String> =
             values.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
-        let fill =
-            |text: String, (name, value): (_, &String)| text.replace(&format!("{{{name}}}"), value);
-        let text = Some(values.iter().fold(template.to_owned(), fill));
-        Event { text, phrase: Some(Box::new(Phrase { key: key.to_owned(), values })), ..self }
+        // In one pass: a value may hold braces of its own.
+        let mut pieces = template.split('{');
+        let mut text = pieces.next().unwrap_or_default().to_owned();
+        for piece in pieces {
+            match piece.split_once('}').and_then(|(name, rest)| Some((values.get(name)?, rest))) {
+                Some((value, rest)) => text.extend([value, rest]),
+                None => text.extend(["{", piece]),
+            }
+        }
+        let phrase = Some(Box::new(Phrase { key: key.to_owned(), values }));
+        Event { text: Some(text), phrase, ..self }
+    }
+
+    /// The result of a verdict: true for a pass, `None` where it is undecided. The earliest recordings have
+    /// neither `holds` nor a phrase, and only their words tell.
+    pub fn result(&self) -> Option<bool> {
+        let Some(text) =
+            self.text.as_ref().filter(|_| self.holds.is_none() && self.phrase.is_none())
+        else {
+            return self.holds;
+        };
+        let begins = |text: &str, words: &[&str]| words.iter().any(|word| text.starts_with(word));
+        let counted = text.trim_start_matches(|c: char| c.is_ascii_digit());
+        let is_pass = begins(counted, &["all ", " operations are ", " polls found "]);
+        (!begins(text, &["undecided ", "a run has at most ", "more than "])).then_some(is_pass)
     }
 }
 
@@ -226,6 +250,12 @@ pub struct Trace {
 }
 
 impl Trace {
+    /// The first sentence of its verdict with the worst result, if it has a verdict.
+    pub fn verdict(&self) -> Option<&Event> {
+        let sentences = self.events.iter().filter(|event| event.kind == Kind::Verdict);
+        sentences.min_by_key(|event| event.result().map_or(1, |holds| if holds { 2 } else { 0 }))
+    }
+
     /// The lines of its file.
     pub fn lines(&self) -> impl Iterator<Item = String> {
         std::iter::once(line(&self.header)).chain(self.events.iter().map(line))
@@ -298,6 +328,27 @@ mod tests {
         let later =
             "{\"trace\":1,\"nodes\":[],\"more\":2}\n{\"at\":1,\"do\":\"sing\",\"loud\":true}\n";
         assert_eq!(read(later.as_bytes()).unwrap().events[0].kind, Kind::Other);
+    }
+
+    #[test]
+    fn verdicts_without_a_result_are_told_by_their_words() {
+        for (text, result) in [
+            ("all 3 ids differ", Some(true)),
+            ("40 operations are linearizable", Some(true)),
+            ("not linearizable: …", Some(false)),
+            ("3 of 9 requests did not succeed", Some(false)),
+            ("undecided whether 9 operations are causal", None),
+        ] {
+            let event = Event { text: Some(text.to_owned()), ..Event::new(0.0, Kind::Verdict) };
+            assert_eq!(event.result(), result, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_value_is_no_template() {
+        let said =
+            Event::new(0.0, Kind::Remark).saying("", "{a} {b} {c", &[("a", &"{b}"), ("b", &2)]);
+        assert_eq!(said.text.unwrap(), "{b} 2 {c");
     }
 
     #[test]

@@ -31,11 +31,11 @@ class Node:
         """Handles messages of this kind: `@node.on("echo")` above a function that takes the message."""
         return lambda handler: self._handlers.setdefault(kind, handler)
 
-    def send(self, to, kind, **fields):
+    def send(self, to, kind, /, **fields):
         """Sends a message."""
         self._write(to, {"type": kind, **fields})
 
-    def call(self, to, kind, then, **fields):
+    def call(self, to, kind, then, /, **fields):
         """Sends a request. `then` gets the body of the answer, if one comes."""
         self._answers[self._number()] = then
         self._write(to, {"type": kind, "msg_id": self._numbers, **fields})

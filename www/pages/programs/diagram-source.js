@@ -1,7 +1,7 @@
 // A recording as the space-time diagram reads it. Logs and remarks take no step there.
 
 import { Code, FLAG_CUT } from "../../core/action-rows.js";
-import { isClient } from "./recording.js";
+import { isClient, isOfHost } from "./recording.js";
 import { inShort, outcome } from "./run.js";
 
 /** @typedef {import("./recording.js").Event} Event */
@@ -39,8 +39,8 @@ class Steps {
     for (; this.#read < recording.events.length; this.#read++) {
       const event = recording.events[this.#read];
       const { node = "", body, at } = event;
-      const isOfHost = event.msg === undefined ? node === "c0" : !run.bodyOf(event.msg);
-      if (!(event.do in CODES) || isOfHost) continue;
+      const isHidden = event.msg === undefined ? isOfHost(node) : !run.bodyOf(event.msg);
+      if (!(event.do in CODES) || isHidden) continue;
       const step = this.events.push(this.#read) - 1;
       if (event.do in STATUSES) this.#faults.push(step);
       const isNetwork = event.do === "cut" || event.do === "heal";

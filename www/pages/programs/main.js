@@ -42,6 +42,10 @@ async function boot() {
   showTexts();
   run.on(["language", "theme"], showTexts);
   const stage = new Stage(part("stage"), run, run, { watched: true, label: "programs.stage" });
+  // The stage names its canvas only when it has something to draw.
+  const nameCanvas = () => run.frame || stage.canvas.setAttribute("aria-label", run.t("programs.noRun"));
+  nameCanvas();
+  run.on("language", nameCanvas);
   run.on("tick", () => run.fly() && run.invalidate());
   const { choose } = createDetails(part("details"), run);
   const diagram = new Diagram(part("time"), run, diagramSource(run));
@@ -58,13 +62,13 @@ async function boot() {
     const { told, verdict, holds } = run.state;
     // Another program's trace is opened for its verdict, so that is shown at every moment.
     const verdicts = run.recording.header?.source ? run.recording.now.verdict : verdict;
-    const lines = (verdicts.length > 0 ? verdicts : told ? [told] : []).map((event) => run.sentence(event));
+    const lines = verdicts.length > 0 ? run.sentences.ofVerdict(verdicts) : told ? [run.sentences.of(told)] : [];
     if (run.isPresent && run.state.pace === 0) lines.push(run.t("programs.stands"));
     if (holds) lines.push(run.t("programs.holds"));
     if (holds && run.state.pace === null) lines.push(run.t("programs.timers"));
     if (run.skipped > SKIPPED_MAX && run.isLive) lines.push(run.t("programs.skipped", { count: run.skipped }));
     const text =
-      lines.join(" ").replaceAll("。 ", "。") ||
+      lines.join(" ").replace(/([。：]) /g, "$1") ||
       (run.recording.header ? run.t(run.isPresent ? "programs.watch" : "programs.look") : "");
     render(text, part("told"));
   };

@@ -7,7 +7,7 @@ import { textOf } from "../../lib/handover.js";
 import { button, onSubmit } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, render } from "../../ui/html.js";
-import { Recording, WrongLine } from "./recording.js";
+import { Recording, withWholeLines, WrongLine } from "./recording.js";
 
 /**
  * @typedef {import("./run.js").OwnRun} OwnRun
@@ -47,7 +47,7 @@ export async function openFile(run, file, expression) {
   try {
     const text = await textOf(file);
     if (!/\S/.test(text)) return run.toast(run.t("programs.empty", { name }), "bad");
-    recording.read(/^\s*\{\s*"trace":\s*\d/.test(text) ? text : (await traces()).convert(text, expression));
+    recording.read(/^\s*\{\s*"trace":\s*\d/.test(text) ? withWholeLines(text) : (await traces()).convert(text, expression));
   } catch (error) {
     if (typeof error === "string") return askForExpression(run, file, error, expression);
     if (!(error instanceof WrongLine)) return run.toast(`${run.t("programs.unread", { name })}: ${error}`, "bad");

@@ -23,8 +23,6 @@ const VERSION = 1;
 const KEPT_EVERY = 1000;
 /** The last lines of a node's log. */
 const LINES_MAX = 40;
-/** The host itself speaks by these names. */
-const OF_THE_HOST = new Set(["c0", "clock"]);
 
 /** A line that is no event: its number, and its beginning. */
 export class WrongLine extends Error {
@@ -49,8 +47,30 @@ export function parseExactly(text) {
   return JSON.parse(text, exact);
 }
 
+/**
+ * A recording whose writer was ended within a line gets an undecided verdict in place of that line, as `trace` gives it.
+ * @param {string} text
+ */
+export function withWholeLines(text) {
+  const end = text.lastIndexOf("\n") + 1;
+  if (end === 0 || text[end] !== "{") return text;
+  try {
+    JSON.parse(text.slice(end));
+    return text;
+  } catch {
+    const whole = text.slice(0, end);
+    const line = String(whole.split("\n").length);
+    const at = Number(/^\{"at":([\d.]+)/.exec(whole.slice(whole.lastIndexOf("\n", end - 2) + 1))?.[1] ?? 0);
+    const words = `the file is cut off in line ${line}; the lines before it are shown.`;
+    return `${whole}${JSON.stringify({ at, do: "verdict", text: words, phrase: { key: "cut-off", values: { line } } })}\n`;
+  }
+}
+
 /** @param {string} name */
 export const isClient = (name) => /^c\d+$/.test(name);
+
+/** The host itself speaks as the clock, and as a client for each node: c0, then from c1001 on. */
+export const isOfHost = (name = "") => /^(clock|c0|c10(?!00)\d\d)$/.test(name);
 
 /** @returns {State} */
 const beginning = () => ({
@@ -96,7 +116,7 @@ const tell = (state, event) => void (state.told = event);
 const DOES = {
   start: (state, { node }) => Object.assign(nodeOf(state, node), { status: "up", why: null, view: null }),
   say(state, { node = "?", to = "?", msg = 0, body = {}, at, due }) {
-    if (OF_THE_HOST.has(node) || OF_THE_HOST.has(to)) return;
+    if (isOfHost(node) || isOfHost(to)) return;
     state.flights.set(msg, { id: msg, from: node, to, body, sentMs: at, dueMs: due ?? null });
     if (!isClient(node)) nodeOf(state, node).said = `${body.type ?? "?"} → ${to}`;
   },
@@ -115,10 +135,10 @@ const DOES = {
     if (flight) flight.body = body;
   },
   call(state, { node, to = "?", of = 0, body = {} }) {
-    if (!OF_THE_HOST.has(node ?? "")) clientOf(state, node).open = { of, body, to };
+    if (!isOfHost(node)) clientOf(state, node).open = { of, body, to };
   },
   return(state, { node, of, body }) {
-    if (OF_THE_HOST.has(node ?? "")) return;
+    if (isOfHost(node)) return;
     const client = clientOf(state, node);
     const { open } = client;
     if (!open || open.of !== of) return;
@@ -237,7 +257,7 @@ export class Recording {
   #add(event) {
     const index = this.events.push(event);
     for (const name of event.do === "say" ? [event.node, event.to] : []) {
-      if (name && !isClient(name) && !OF_THE_HOST.has(name) && !this.nodes.includes(name)) {
+      if (name && !isClient(name) && !isOfHost(name) && !this.nodes.includes(name)) {
         this.nodes.push(name);
         // A service is there from the beginning, and never fails.
         for (const state of [this.#now, ...this.#kept]) nodeOf(state, name).status = "up";

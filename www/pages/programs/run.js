@@ -1,13 +1,13 @@
 // The run that is shown: what the stage draws of it, at its end or at a moment before, and what one can ask of it.
 
-import { lookUp } from "../../i18n/i18n.js";
 import { Page } from "../../run/page.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { CLIENT_BASE } from "../../core/types.js";
 import { Flights, row } from "./flights.js";
 import { RATE } from "../../run/playback.js";
 import { RecordingPlayback } from "./playback.js";
-import { isClient, Recording, take } from "./recording.js";
+import { isClient, isOfHost, Recording, take } from "./recording.js";
+import { Sentences } from "./sentences.js";
 
 /**
  * @typedef {import("./recording.js").Body} Body
@@ -67,6 +67,8 @@ export class OwnRun extends Page {
   isLive = false;
   /** The run before the last replay. @type {Recording | null} */
   earlier = null;
+  /** @type {Sentences} */
+  sentences = new Sentences(this, () => this.emit("heard"));
 
   // The stage's source.
   /** @type {any} */
@@ -93,24 +95,19 @@ export class OwnRun extends Page {
     return this.isLive && this.moment === null && !this.recording.isReplaying;
   }
 
-  /** The sentence of an event, translated if it has a phrase. @param {Event} event */
-  sentence({ text = "", phrase }) {
-    return lookUp(this.language, `reason.trace.${phrase?.key}`, phrase?.values) ?? text;
-  }
-
   /** Messages that were too many to be seen. */
   get skipped() {
     return this.#flights.skipped;
   }
 
-  /** Shows a recording where it breaks a property, or else when its nodes have started. @param {Recording} recording */
+  /** Shows a recording at its verdict if that is no pass, or else when its nodes have started. @param {Recording} recording */
   open(recording) {
     this.playback.pause();
     Object.assign(this, { recording, selection: null, connection: null, isLive: false, earlier: null });
     const { events } = recording;
-    this.seek(
-      events.findIndex(({ holds }) => holds === false) + 1 || events.findIndex((event) => event.do !== "start"),
-    );
+    const failure = events.findLastIndex(({ holds }) => holds === false);
+    const doubt = events.findLastIndex((event) => event.do === "verdict" && event.phrase && !event.holds);
+    this.seek(failure + 1 || doubt + 1 || events.findIndex((event) => event.do !== "start"));
     this.emit("replaced");
     this.emit("open", {});
     this.emit("play");
@@ -259,7 +256,7 @@ export class OwnRun extends Page {
     if (!event) return null;
     if (event.do === "copy") return this.#said(event.of ?? 0);
     const { node = "?", to = "?", body = {} } = event;
-    return [node, to].includes("c0") || [node, to].includes("clock") ? null : { from: node, to, body };
+    return isOfHost(node) || isOfHost(to) ? null : { from: node, to, body };
   }
 
   /** A message, wherever it is. @param {number} id */
@@ -301,7 +298,7 @@ export class OwnRun extends Page {
       messages: this.#rows().rows,
       cuts: nodes.map((from) => nodes.flatMap((to, place) => (state.cuts.has(`${from} ${to}`) ? [place] : []))),
       last: {
-        text: state.told ? this.sentence(state.told) : "",
+        text: state.told ? this.sentences.of(state.told) : "",
         touched: null,
         violated: [],
         applied: [],

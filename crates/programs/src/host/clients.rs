@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::message::{Body, Message, Name};
-use crate::workload::{Operation, Outcome, Requests, Workload};
+use crate::message::{Body, Message, Name, shortened};
+use crate::sentence::{Sentence, sentence};
+use crate::workload::{Keys, Operation, Outcome, Requests, Workload};
 
 /// Requests of all clients, open and answered.
 pub(super) struct Clients {
@@ -17,7 +18,10 @@ pub(super) struct Clients {
     /// The requests whose clients gave up.
     abandoned: BTreeSet<(Name, u64)>,
     sessions: BTreeMap<Name, u32>,
-    last_id: u64,
+    /// The number of each client's last request.
+    last_ids: BTreeMap<Name, u64>,
+    /// The operations that were open while the host disturbed a node or a message.
+    disturbed: BTreeSet<usize>,
     last_moment: u64,
 }
 
@@ -28,7 +32,7 @@ pub(super) enum Wrong {
     /// The client has given up.
     Late(String),
     /// It breaks the protocol.
-    Broken(String),
+    Broken(Sentence),
 }
 
 /// True if an error says that the request did not happen.
@@ -37,15 +41,16 @@ fn is_definite(code: u64) -> bool {
 }
 
 impl Clients {
-    pub(super) fn new(workload: Workload, seed: u64) -> Self {
+    pub(super) fn new(workload: Workload, seed: u64, keys: Keys) -> Self {
         Clients {
             workload,
             operations: Vec::new(),
-            requests: Requests::new(workload, seed),
+            requests: Requests::with(workload, seed, keys),
             open: BTreeMap::new(),
             abandoned: BTreeSet::new(),
             sessions: BTreeMap::new(),
-            last_id: 0,
+            last_ids: BTreeMap::new(),
+            disturbed: BTreeSet::new(),
             last_moment: 0,
         }
     }
@@ -56,8 +61,8 @@ impl Clients {
         self.last_moment
     }
 
-    /// A request, as a message, and the place of its operation. Ids begin at 1: some libraries take 0 for
-    /// none.
+    /// A request, as a message, and the place of its operation. Each client's ids begin at 1: some
+    /// libraries take 0 for none.
     pub(super) fn ask(
         &mut self,
         client: &Name,
@@ -66,15 +71,11 @@ impl Clients {
         now: u64,
         is_final: bool,
     ) -> (usize, Message) {
-        self.last_id += 1;
+        let id = *self.last_ids.entry(client.clone()).and_modify(|id| *id += 1).or_insert(1);
         let called = self.moment(now);
-        if is_final {
-            // These are asked at once, and those of a session follow each other.
-            *self.sessions.entry(client.clone()).or_default() += 1;
-        }
         let mut body = request.clone();
-        body["msg_id"] = self.last_id.into();
-        self.open.insert((client.clone(), self.last_id), self.operations.len());
+        body["msg_id"] = id.into();
+        self.open.insert((client.clone(), id), self.operations.len());
         self.operations.push(Operation {
             client: client.clone(),
             session: self.sessions.get(client).copied().unwrap_or_default(),
@@ -116,7 +117,7 @@ impl Clients {
         let Some(id) = body.in_reply_to() else {
             return Err(Wrong::Useless(format!(
                 "sent {client} a message without `in_reply_to`, so that nobody knows what it answers: {}",
-                crate::message::shortened(body.text())
+                shortened(body.text())
             )));
         };
         if self.abandoned.remove(&(client.clone(), id)) {
@@ -128,29 +129,42 @@ impl Clients {
         let now = self.moment(now);
         let operation = &mut self.operations[place];
         let asked = operation.request["type"].as_str().unwrap_or_default();
+        let broken = |sentence: Sentence| {
+            Err(Wrong::Broken(sentence.with("client", client).with("asked_kind", &asked)))
+        };
         let outcome = if kind == "error" {
             match body.field("code").as_u64() {
+                _ if asked == "init" => {
+                    let body = shortened(body.text());
+                    return broken(sentence!(
+                        "init-refused",
+                        "{node} refused `init`: {body}",
+                        body
+                    ));
+                }
                 Some(code) if is_definite(code) => Outcome::Failed(code),
                 Some(_) => Outcome::Open,
                 None => {
-                    return Err(Wrong::Broken(format!(
-                        "answered `{asked}` with an error without a code; expected a number such as 11"
-                    )));
+                    return broken(sentence!(
+                        "no-code",
+                        "{node} answered `{asked_kind}` with an error without a code; expected a number \
+                         such as 11"
+                    ));
                 }
             }
         } else if kind.strip_suffix("_ok") == Some(asked) {
-            let field = self.workload.request(asked).and_then(|request| request.answer);
-            if let Some(field) = field.filter(|field| !body.has(field)) {
-                return Err(Wrong::Broken(format!(
-                    "answered `{asked}` without `{field}`: {}",
-                    crate::message::shortened(body.text())
-                )));
+            if let Some(sentence) = self.workload.malformed(&operation.request, body) {
+                return broken(sentence);
             }
+            self.requests.succeeded(&operation.request);
+            self.requests.answered(client, body);
             Outcome::Done(body.clone())
         } else {
-            return Err(Wrong::Broken(format!(
-                "answered `{asked}` with `{kind}`; expected `{asked}_ok` or `error`"
-            )));
+            return broken(sentence!(
+                "other-type",
+                "{node} answered `{asked_kind}` with `{kind}`; expected `{asked_kind}_ok` or `error`",
+                kind
+            ));
         };
         self.open.remove(&(client.clone(), id));
         operation.returned = Some(now);
@@ -158,15 +172,32 @@ impl Clients {
             *self.sessions.entry(client.clone()).or_default() += 1;
         }
         operation.outcome = outcome;
-        self.requests.answered(client, body);
         Ok(Some(place))
     }
 
     /// Frees a client for another request.
     pub(super) fn give_up_all(&mut self, client: &Name) {
         for operation in self.open_of(client).collect::<Vec<_>>() {
+            self.disturbed.insert(operation);
             self.give_up(operation);
         }
+    }
+
+    /// Notes that a fault may keep the open requests from being answered.
+    pub(super) fn disturb(&mut self) {
+        self.disturbed.extend(self.open.values());
+    }
+
+    /// The operations of the workload. An echo must be answered, unless a fault was in its way.
+    pub(super) fn judged(&self) -> Vec<Operation> {
+        let is_excused = |place: &usize, one: &Operation| {
+            self.workload == Workload::Echo
+                && one.returned.is_none()
+                && self.disturbed.contains(place)
+        };
+        let all = self.operations.iter().enumerate();
+        let judged = all.filter(|(place, one)| one.is_of_workload() && !is_excused(place, one));
+        judged.map(|(_, one)| one.clone()).collect()
     }
 
     /// Lets a client stop waiting for an answer; false if it no longer does.

@@ -3,8 +3,9 @@
 use super::clients::Wrong;
 use super::network::{FLIGHTS_MAX, HELD};
 use super::replay::{Move, Sent};
-use super::{Clock, Host, OPERATOR, State, Stop, is_client, milliseconds};
-use crate::message::{Message, Name};
+use super::{Clock, Host, State, Stop, is_client, milliseconds, operator};
+use crate::message::{Message, Name, shortened};
+use crate::sentence::{Sentence, sentence};
 use crate::settings::Settings;
 use crate::trace::{Event, Kind};
 
@@ -15,6 +16,7 @@ pub(super) enum Oddity {
     UselessAnswer,
     NoAnswer,
     LateAnswer,
+    BeyondMaelstrom,
 }
 
 impl Host<'_> {
@@ -25,7 +27,7 @@ impl Host<'_> {
         let number = self.network.number();
         // Latency here would hide anomalies.
         let is_near = is_client(&by) || is_client(dest);
-        self.between += u64::from(!is_near && !self.is_over);
+        self.between += u64::from(!is_near);
         let Settings { seed, latency, loss_permille, .. } = *self.settings;
         let fate = self.network.fate(seed, latency, loss_permille, &by, &message);
         let is_lost = fate.is_lost && !is_near && !self.is_over;
@@ -43,18 +45,25 @@ impl Host<'_> {
         self.note(|| Move::Send(Sent { number, by: by.clone(), message: message.clone() }));
         self.record(said);
         if is_lost {
+            self.lost_by_chance += 1;
             self.lose(number, "chance");
             return Ok(());
         }
         let at = if is_held { HELD } else { self.now() + delay };
         self.network.send(number, message, by, at);
         match self.network.count() > FLIGHTS_MAX {
-            true => Err(Stop::Limit(format!("more than {FLIGHTS_MAX} messages are on their way"))),
+            true => Err(self.limit(sentence!(
+                "flights-limit",
+                "more than {most} messages are on their way",
+                most = FLIGHTS_MAX
+            ))),
             false => Ok(()),
         }
     }
 
     pub(super) fn lose(&mut self, number: u64, why: &str) {
+        self.lost += 1;
+        self.clients.disturb();
         let event = self.event(Kind::Lost);
         self.record(Event { msg: Some(number), why: Some(why.to_owned()), ..event });
     }
@@ -75,14 +84,7 @@ impl Host<'_> {
         }
         self.record(Event { msg: Some(number), ..self.event(Kind::Arrive) });
         match node {
-            Some(node) => {
-                let is_init = message.body.kind() == "init" && &*by == OPERATOR;
-                if self.nodes[node].state == State::Up || is_init {
-                    return self.tell(node, &message);
-                }
-                self.nodes[node].waiting.push(message);
-                Ok(())
-            }
+            Some(node) => self.hand_over(node, number, message),
             None if is_client(&message.dest) => self.answer(&by, &message),
             None => {
                 let body = self.services.answer(&message.dest, &message.src, &message.body);
@@ -92,12 +94,35 @@ impl Host<'_> {
         }
     }
 
+    /// Tells a node a message, or keeps it until the node can take it. While it starts it hears of other
+    /// nodes and of services, but clients wait.
+    fn hand_over(&mut self, node: usize, number: u64, message: Message) -> Result<(), Stop> {
+        let is_operator = || message.src == operator(node);
+        let it = &mut self.nodes[node];
+        match it.state {
+            State::Starting if is_operator() => {
+                it.state = State::Initialising;
+                self.tell(node, Some(number), &message)?;
+                self.tell_waiting(node)
+            }
+            State::Initialising if is_operator() || !is_client(&message.src) => {
+                self.tell(node, Some(number), &message)
+            }
+            State::Up => self.tell(node, Some(number), &message),
+            _ => {
+                it.waiting.push((number, message));
+                self.clients.disturb();
+                Ok(())
+            }
+        }
+    }
+
     /// Hands a client its answer.
     fn answer(&mut self, by: &Name, message: &Message) -> Result<(), Stop> {
         let now = self.time();
         let node = self.nodes.iter().position(|node| node.name == *by);
         match (self.clients.answer(message, now), node) {
-            (Ok(Some(operation)), _) => {
+            (Ok(Some(operation)), node) => {
                 let told = Event {
                     node: Some(message.dest.clone()),
                     of: Some(operation as u64),
@@ -105,13 +130,39 @@ impl Host<'_> {
                     ..self.event(Kind::Return)
                 };
                 self.record(told);
+                if let Some(node) = node {
+                    self.look_as_maelstrom(node, operation)?;
+                }
             }
-            (Err(Wrong::Broken(what)), Some(node)) => return Err(self.fault(node, &what)),
+            (Err(Wrong::Broken(what)), Some(node)) => return Err(self.fault(node, what)),
             (Err(Wrong::Useless(what)), Some(node)) => {
                 self.remark(node, Oddity::UselessAnswer, &what)
             }
             (Err(Wrong::Late(what)), Some(node)) => self.remark(node, Oddity::LateAnswer, &what),
             _ => {}
+        }
+        Ok(())
+    }
+
+    /// Tells of an answer that only Maelstrom refuses: as a mistake where its rules count, else as an oddity.
+    fn look_as_maelstrom(&mut self, node: usize, operation: usize) -> Result<(), Stop> {
+        let asked = &self.clients.operations[operation];
+        if asked.kind() == "init" {
+            self.nodes[node].has_clock_offer = false;
+        }
+        let refused: Option<Sentence> = match asked.answer() {
+            Some(answer) => self.settings.workload.surplus(asked.kind(), answer),
+            None => (asked.kind() == "topology").then(|| {
+                sentence!("topology-refused", "{node} refused `topology`; expected `topology_ok`")
+            }),
+        };
+        match refused {
+            Some(what) if self.options.is_maelstrom => return Err(self.fault(node, what)),
+            Some(what) => {
+                let what = what.with("node", &"").text();
+                self.remark(node, Oddity::BeyondMaelstrom, what.trim_start());
+            }
+            None => {}
         }
         Ok(())
     }
@@ -128,9 +179,13 @@ impl Host<'_> {
         let node = self.nodes.iter().position(|it| it.name == asked.node && it.state == State::Up);
         let Some(node) = node else { return };
         // A program that takes the host's clock has flushed, or its turn would not have ended.
-        let hint = match self.clock {
-            Clock::Host(_) => "",
-            _ => "; if it should have, check that it flushes its output after each line",
+        let open = self.nodes[node].process.as_ref().and_then(|process| process.open_line());
+        let hint = match (open, &self.clock) {
+            (Some(line), _) => {
+                format!("; its last line has no newline at its end: {}", shortened(&line))
+            }
+            (_, Clock::Host(_)) => String::new(),
+            _ => "; if it should have, check that it flushes its output after each line".to_owned(),
         };
         let what = format!("did not answer `{}` of {} in time{hint}", asked.kind(), asked.client);
         self.remark(node, Oddity::NoAnswer, &what);
@@ -150,7 +205,12 @@ impl Host<'_> {
     }
 
     /// Hands a program a message. Where time is the host's, it has its turn at once.
-    pub(super) fn tell(&mut self, node: usize, message: &Message) -> Result<(), Stop> {
+    pub(super) fn tell(
+        &mut self,
+        node: usize,
+        id: Option<u64>,
+        message: &Message,
+    ) -> Result<(), Stop> {
         let time = match self.clock {
             Clock::Host(now) => Some(milliseconds(now)),
             _ => None,
@@ -158,8 +218,10 @@ impl Host<'_> {
         let it = &mut self.nodes[node];
         it.has_turn = true;
         let Some(process) = &mut it.process else { return Ok(()) };
-        if !process.tell(&message.line(time)) {
-            return Err(self.fault(node, "does not read its standard input: 16 MB wait for it"));
+        if !process.tell(&message.numbered_line(id, time)) {
+            let what =
+                sentence!("deaf", "{node} does not read its standard input: 16 MB wait for it");
+            return Err(self.fault(node, what));
         }
         if time.is_some() { self.take_turn(node) } else { Ok(()) }
     }
@@ -167,6 +229,6 @@ impl Host<'_> {
     /// Tells a node what waited for it.
     pub(super) fn tell_waiting(&mut self, node: usize) -> Result<(), Stop> {
         let waiting = std::mem::take(&mut self.nodes[node].waiting);
-        waiting.iter().try_for_each(|message| self.tell(node, message))
+        waiting.into_iter().try_for_each(|(number, message)| self.hand_over(node, number, message))
     }
 }

@@ -10,23 +10,33 @@ use super::network::Due;
 use super::process::{Output, Process};
 use super::{CLOCK, Clock, Host, LAST_LINES, LOOK_EVERY, PATIENCE, Stop, is_client};
 use crate::message::{Body, Message, shortened};
+use crate::sentence::sentence;
 use crate::services::SERVICES;
 use crate::trace::{Event, Kind};
 
 /// The most lines of a program that are kept until its turn ends.
 const TURN_LINES_MAX: usize = 1_000_000;
 
+/// A line of a log is cut after so many letters.
+const LOG_CHARS_MAX: usize = 4_000;
+
 impl Host<'_> {
     /// Waits until a program that takes the host's clock has ended its turn.
     pub(super) fn take_turn(&mut self, node: usize) -> Result<(), Stop> {
         let begun = Instant::now();
+        // It may have ended its first turn while the clock was not known.
+        if self.nodes[node].heard.iter().any(Output::ends_turn) {
+            self.hear_all(node)?;
+        }
         while self.nodes[node].has_turn {
             if (self.is_stopped)() {
                 return Err(Stop::Interrupted);
             }
             if begun.elapsed() >= PATIENCE {
-                let what =
-                    "took the host's clock, and did not end its turn by a `wake` within 10 s";
+                let what = sentence!(
+                    "long-turn",
+                    "{node} took the host's clock, and did not end its turn by a `wake` within 10 s"
+                );
                 return Err(self.fault(node, what));
             }
             self.listen_to(node..node + 1, LOOK_EVERY)?;
@@ -73,34 +83,34 @@ impl Host<'_> {
             let Some(process) = &mut self.nodes[node].process else { continue };
             process.push();
             let outputs = if is_quiet { process.last_words() } else { process.read() };
-            if matches!(self.clock, Clock::Unknown) && outputs.iter().any(Output::takes_clock) {
-                self.clock = Clock::Host(0);
-            }
+            let is_due = match self.clock {
+                Clock::Unknown(_) => false,
+                // Output in pieces is one turn: recordings must not differ.
+                Clock::Host(_) => outputs.iter().any(Output::ends_turn),
+                Clock::Programs(_) => true,
+            };
             let heard = &mut self.nodes[node].heard;
-            let ends_turn =
-                matches!(self.clock, Clock::Host(_)) && outputs.iter().any(Output::ends_turn);
             heard.extend(outputs);
             if heard.len() > TURN_LINES_MAX {
-                let what = format!("wrote more than {TURN_LINES_MAX} lines for one message");
-                return Err(self.fault(node, &what));
+                let what = sentence!(
+                    "flood",
+                    "{node} wrote more than {most} lines for one message",
+                    most = TURN_LINES_MAX
+                );
+                return Err(self.fault(node, what));
             }
-            // Output in pieces is one turn, in which logs come first: recordings must not differ.
-            let now = match self.clock {
-                Clock::Host(_) if !ends_turn => continue,
-                Clock::Host(_) => {
-                    heard.sort_by_key(|output| !matches!(output, Output::Log(_)));
-                    std::mem::take(heard)
-                }
-                Clock::Unknown => {
-                    heard.extract_if(.., |output| !matches!(output, Output::Log(_))).collect()
-                }
-                Clock::Programs(_) => std::mem::take(heard),
-            };
-            for output in now {
-                self.hear(node, output)?;
+            if is_due {
+                self.hear_all(node)?;
             }
         }
         Ok(())
+    }
+
+    /// Takes all that a node has written, its logs first.
+    pub(super) fn hear_all(&mut self, node: usize) -> Result<(), Stop> {
+        let mut heard = std::mem::take(&mut self.nodes[node].heard);
+        heard.sort_by_key(|output| !matches!(output, Output::Log(_)));
+        heard.into_iter().try_for_each(|output| self.hear(node, output))
     }
 
     /// Takes what a node has logged before its mistake is told.
@@ -122,16 +132,18 @@ impl Host<'_> {
             }
             Output::TooLong => {
                 let most = crate::message::LINE_BYTES_MAX >> 20;
-                return Err(self.fault(node, &format!("wrote a line of more than {most} MB")));
+                let what =
+                    sentence!("long-line", "{node} wrote a line of more than {most} MB", most);
+                return Err(self.fault(node, what));
             }
             Output::Closed => {
-                let ending =
-                    self.nodes[node].process.as_mut().map(Process::ending).unwrap_or_default();
+                let Some(process) = &mut self.nodes[node].process else { return Ok(()) };
+                let ending = process.ending();
                 self.watch();
-                let name = self.nodes[node].name.clone();
-                let event = self.event(Kind::Exit);
-                self.record(Event { node: Some(name), why: Some(ending.clone()), ..event });
-                return Err(self.fault(node, &ending));
+                let name = Some(self.nodes[node].name.clone());
+                let why = Some(ending.clone().with("node", &"").text().trim_start().to_owned());
+                self.record(Event { node: name, why, ..self.event(Kind::Exit) });
+                return Err(self.fault(node, ending));
             }
             Output::Line(line) => line,
         };
@@ -139,7 +151,12 @@ impl Host<'_> {
             return Ok(());
         }
         self.nodes[node].has_spoken = true;
-        let message = Message::read(&line).map_err(|what| self.fault(node, &what))?;
+        let message = Message::read(&line).map_err(|what| {
+            self.fault(
+                node,
+                sentence!("no-message", "{node} {what}", what, line = shortened(&line)),
+            )
+        })?;
         let (kind, name) = (message.body.kind(), self.nodes[node].name.clone());
         if &*message.dest == CLOCK && matches!(self.clock, Clock::Host(_)) {
             return self.plan_wake(node, &message);
@@ -156,27 +173,34 @@ impl Host<'_> {
             || SERVICES.contains(&&*message.dest)
             || self.nodes.iter().any(|node| node.name == message.dest);
         if !is_known {
-            let nodes = match self.nodes.len() {
-                1 => "n0".to_owned(),
-                count => format!("n0 to n{}", count - 1),
+            let nodes = match self.options.names.as_slice() {
+                [first, .., last] => format!("{first} to {last}"),
+                _ => name.to_string(),
             };
-            let what = format!(
-                "sent `{kind}` to “{}”, which there is not; expected {nodes}, a client such as c1, or {}",
-                message.dest,
-                SERVICES.join(", ")
+            let what = sentence!(
+                "no-address",
+                "{node} sent `{kind}` to “{to}”, which there is not; expected {nodes}, a client such as c1, \
+                 or {services}",
+                kind,
+                nodes,
+                to = message.dest,
+                services = SERVICES.join(", ")
             );
-            return Err(self.fault(node, &what));
+            return Err(self.fault(node, what));
         }
         self.say(name, message)
     }
 
-    pub(super) fn hear_log(&mut self, node: usize, line: String) {
+    pub(super) fn hear_log(&mut self, node: usize, mut line: String) {
         let name = Some(self.nodes[node].name.clone());
         let view = line.starts_with("{\"view\"").then(|| serde_json::from_str::<Value>(&line).ok());
         if let Some(Some(mut said)) = view {
             let body = Some(Body::new(said["view"].take()));
             self.record(Event { node: name, body, ..self.event(Kind::View) });
             return;
+        }
+        if let Some((end, _)) = line.char_indices().nth(LOG_CHARS_MAX) {
+            line = format!("{}…", &line[..end]);
         }
         self.record(Event { node: name, text: Some(line.clone()), ..self.event(Kind::Log) });
         let log = &mut self.nodes[node].log;
@@ -198,7 +222,8 @@ impl Host<'_> {
         }
         let Some(at) = at.as_f64().filter(|at| at.is_finite()) else {
             let found = shortened(message.body.text());
-            return Err(self.fault(node, &format!("asked to be woken at no time: {found}")));
+            let what = sentence!("no-time", "{node} asked to be woken at no time: {found}", found);
+            return Err(self.fault(node, what));
         };
         // A node that wants to be woken now, again and again, would keep time from passing.
         let at = ((at * 1000.0).ceil() as u64).max(now + 1000);

@@ -5,6 +5,7 @@
 
 mod clients;
 mod delivery;
+mod finish;
 mod hear;
 mod live;
 mod network;
@@ -12,13 +13,13 @@ mod play;
 mod process;
 mod replay;
 mod report;
+mod start;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use stdx::stable_hash::{Purpose, draw};
 
 use self::clients::Clients;
 use self::delivery::Oddity;
@@ -26,13 +27,16 @@ pub use self::live::{Asked, Deed, Order};
 use self::network::{Due, Network};
 use self::process::{Keeper, Output, Process};
 use self::replay::{Entry, Move};
+pub(crate) use self::report::Run;
 pub use self::report::{Fault, Report, Stop};
+use crate::faults;
 use crate::message::{Body, Message, Name};
+use crate::options::Options;
+use crate::sentence::{Sentence, sentence};
 use crate::services::Services;
 use crate::settings::Settings;
-use crate::steps::node_names;
 use crate::trace::{EVENTS_MAX, Event, Kind};
-use crate::workload::Operation;
+use crate::workload::{Judgement, Operation};
 
 /// The time that a program with the host's clock may take to end its turn.
 const PATIENCE: Duration = Duration::from_secs(10);
@@ -46,15 +50,15 @@ const BEHIND: u64 = 100_000;
 /// The lines of its log with which a node's mistake is told.
 const LAST_LINES: usize = 10;
 
-/// The sender of `init`, `topology` and the last reads.
-const OPERATOR: &str = "c0";
-
 /// The address at which nodes ask to be woken.
 const CLOCK: &str = "clock";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum State {
+    /// Its program runs, and has not got `init` yet.
     Starting,
+    /// It has got `init`, and is not ready for clients yet.
+    Initialising,
     Up,
     Paused,
     Down,
@@ -66,8 +70,8 @@ struct Node {
     state: State,
     process: Option<Process>,
     folder: PathBuf,
-    /// Messages that arrived while it could not be told.
-    waiting: Vec<Message>,
+    /// Messages that arrived while it could not be told, with their numbers.
+    waiting: Vec<(u64, Message)>,
     /// Its output in the turn that it has.
     heard: Vec<Output>,
     /// The last lines of its log.
@@ -78,14 +82,16 @@ struct Node {
     has_turn: bool,
     /// True if it has written anything to standard output.
     has_spoken: bool,
+    /// True if its `init` offers the host's clock, and has no answer yet.
+    has_clock_offer: bool,
     /// The oddities that have been told.
     oddities: Vec<Oddity>,
 }
 
 /// The time of a run.
 enum Clock {
-    /// No program has said yet whose clock it takes. Everything happens at once.
-    Unknown,
+    /// No program has said yet whose clock it takes. Their output waits, since this moment if there is any.
+    Unknown(Option<Instant>),
     /// It runs with that of the programs.
     Programs(Instant),
     /// It is the host's, in microseconds.
@@ -95,6 +101,7 @@ enum Clock {
 /// A run.
 struct Host<'a> {
     settings: &'a Settings,
+    options: &'a Options,
     nodes: Vec<Node>,
     /// Dropped after the nodes, which end their programs themselves.
     keeper: Keeper,
@@ -114,8 +121,15 @@ struct Host<'a> {
     next_ask: u64,
     events: usize,
     messages: u64,
-    /// Those between nodes, until all healed.
+    /// Those between nodes and services.
     between: u64,
+    /// Those that were lost, and of these the ones by chance.
+    lost: u64,
+    lost_by_chance: u64,
+    /// The faults that were injected.
+    injected: Vec<faults::Fault>,
+    /// The reasons to stop that came up, of which a `Stop` has only the English.
+    stops: Vec<Judgement>,
     late: u64,
     /// The host has kept to its agenda since then. Things due earlier were moved by hand, and are not late.
     punctual_since: u64,
@@ -134,7 +148,7 @@ pub fn run(
     observe: &mut dyn FnMut(&Event),
     is_stopped: &dyn Fn() -> bool,
 ) -> Report {
-    led(settings, observe, is_stopped, |host| host.begin().and_then(|()| host.play()))
+    run_with(settings, &Options::of(settings), None, observe, is_stopped).report
 }
 
 /// The same, where somebody watches and says what happens until it shall end. An event `Replay` begins
@@ -145,11 +159,25 @@ pub fn live(
     observe: &mut dyn FnMut(&Event),
     is_stopped: &dyn Fn() -> bool,
 ) -> Report {
+    run_with(settings, &Options::of(settings), Some(orders), observe, is_stopped).report
+}
+
+/// A run with options, which is watched if there are orders.
+pub(crate) fn run_with(
+    settings: &Settings,
+    options: &Options,
+    orders: Option<&std::sync::mpsc::Receiver<Asked>>,
+    observe: &mut dyn FnMut(&Event),
+    is_stopped: &dyn Fn() -> bool,
+) -> Run {
     let mut script = None;
     loop {
-        let report = led(settings, observe, is_stopped, |host| host.attend(orders, &mut script));
+        let run = led(settings, options, observe, is_stopped, |host| match orders {
+            Some(orders) => host.attend(orders, &mut script),
+            None => host.begin().and_then(|()| host.play()),
+        });
         if script.is_none() {
-            return report;
+            return run;
         }
     }
 }
@@ -157,48 +185,41 @@ pub fn live(
 /// A run from its beginning to the verdict. `lead` says what happens between them.
 fn led(
     settings: &Settings,
+    options: &Options,
     observe: &mut dyn FnMut(&Event),
     is_stopped: &dyn Fn() -> bool,
     lead: impl FnOnce(&mut Host<'_>) -> Result<(), Stop>,
-) -> Report {
+) -> Run {
     let cannot = |error: std::io::Error| Stop::Input(format!("the run has no folder: {error}"));
     let folder = tempfile::Builder::new().prefix("consensus-playground-").tempdir().map_err(cannot);
     let begun = folder.and_then(|folder| {
-        let host = Host::new(settings, folder.path(), observe, is_stopped)?;
+        let host = Host::new(settings, options, folder.path(), observe, is_stopped)?;
         Ok((folder, host))
     });
     let (_folder, mut host) = match begun {
         Ok(begun) => begun,
-        Err(stop) => {
-            return Report {
-                stop: Some(stop),
-                verdict: None,
-                operations: Vec::new(),
-                messages: 0,
-                between: 0,
-                is_repeatable: false,
-                late: 0,
-                duration: 0,
-            };
-        }
+        Err(stop) => return Run::unbegun(stop),
     };
     let played = lead(&mut host).and_then(|()| host.finish());
-    let (stop, verdict) = match played {
-        Ok(verdict) => (None, Some(verdict)),
-        Err(stop) => (Some(stop), None),
-    };
-    host.tell_end(stop.as_ref(), verdict.as_ref());
+    let notes = host.tell_end(&played);
     host.clients.operations.retain(Operation::is_of_workload);
-    Report {
-        stop,
-        verdict,
+    let report = Report {
+        verdict: played.as_ref().ok().map(Judgement::verdict),
+        stop: played.err(),
         messages: host.messages,
         between: host.between,
         is_repeatable: matches!(host.clock, Clock::Host(_)),
         late: host.late,
         duration: host.time(),
         operations: std::mem::take(&mut host.clients.operations),
-    }
+    };
+    Run { report, notes, faults: host.injected.len(), lost: host.lost }
+}
+
+/// The host's own client at a node, which sends `init`, `topology` and the last requests. Each node has one,
+/// since a client has one open request. Their numbers are not those of the workload's clients.
+fn operator(node: usize) -> Name {
+    format!("c{}", if node == 0 { 0 } else { 1000 + node }).into()
 }
 
 /// A time in milliseconds, for people and recordings.
@@ -209,6 +230,7 @@ fn milliseconds(microseconds: u64) -> f64 {
 impl<'a> Host<'a> {
     fn new(
         settings: &'a Settings,
+        options: &'a Options,
         folder: &std::path::Path,
         observe: &'a mut dyn FnMut(&Event),
         is_stopped: &'a dyn Fn() -> bool,
@@ -226,16 +248,18 @@ impl<'a> Host<'a> {
             wake: None,
             has_turn: false,
             has_spoken: false,
+            has_clock_offer: false,
             oddities: Vec::new(),
         };
         Ok(Host {
             settings,
-            nodes: node_names(settings.nodes).into_iter().map(node).collect(),
+            options,
+            nodes: options.names.iter().cloned().map(node).collect(),
             keeper,
             network: Network::default(),
             services: Services::new(settings.seed),
-            clients: Clients::new(settings.workload, settings.seed),
-            clock: Clock::Unknown,
+            clients: Clients::new(settings.workload, settings.seed, options.keys),
+            clock: Clock::Unknown(None),
             started: 0,
             named: BTreeMap::new(),
             is_over: false,
@@ -244,6 +268,10 @@ impl<'a> Host<'a> {
             events: 0,
             messages: 0,
             between: 0,
+            lost: 0,
+            lost_by_chance: 0,
+            injected: Vec::new(),
+            stops: Vec::new(),
             late: 0,
             punctual_since: u64::MAX,
             journal: None,
@@ -256,7 +284,7 @@ impl<'a> Host<'a> {
     /// The time since the start, in microseconds.
     fn now(&self) -> u64 {
         match self.clock {
-            Clock::Unknown => 0,
+            Clock::Unknown(_) => 0,
             Clock::Programs(start) => start.elapsed().as_micros() as u64,
             Clock::Host(now) => now,
         }
@@ -276,121 +304,36 @@ impl<'a> Host<'a> {
         (self.observe)(&event);
     }
 
-    /// The mistake of a node, with its last lines.
-    fn fault(&mut self, node: usize, what: &str) -> Stop {
+    /// The mistake of a node, with its last lines. The sentence gets the name as `node`.
+    fn fault(&mut self, node: usize, what: Sentence) -> Stop {
         self.listen_to_logs(node);
         let node = &self.nodes[node];
+        let what = what.with("node", &node.name);
         let log = node.log.iter().cloned().collect();
-        Stop::Fault(Fault {
-            node: node.name.clone(),
-            sentence: format!("{} {what}", node.name),
-            log,
-        })
+        let fault = Fault { node: node.name.clone(), sentence: what.text(), log };
+        let mut failure = Judgement::new(Some(false), what);
+        if node.has_clock_offer && !matches!(self.clock, Clock::Host(_)) {
+            failure.notes.push(sentence!(
+                "clock-offer",
+                "`init` had a field `clock`, which Maelstrom does not send. If the program takes no unknown \
+                 fields, pass --real-time."
+            ));
+        }
+        self.stops.push(failure);
+        Stop::Fault(fault)
     }
 
-    /// Starts all programs, and tells each who it is.
-    fn begin(&mut self) -> Result<(), Stop> {
-        (0..self.nodes.len()).try_for_each(|node| self.start(node))?;
-        for node in 0..self.nodes.len() {
-            self.init(node)?;
-            if matches!(self.clock, Clock::Unknown) {
-                self.clock = Clock::Programs(Instant::now());
-                // Recorded time stays 0 until all are ready, so that it never goes back.
-                self.started = u64::MAX;
-            }
-        }
-        (0..self.nodes.len()).try_for_each(|node| self.tell_topology(node))?;
-        if matches!(self.clock, Clock::Programs(_)) {
-            self.started = self.now();
-            self.punctual_since = self.started;
-        }
-        Ok(())
-    }
-
-    /// Starts the program of a node.
-    fn start(&mut self, node: usize) -> Result<(), Stop> {
-        let command = &self.settings.command;
-        let it = &mut self.nodes[node];
-        let cannot = |error: &dyn std::fmt::Display| {
-            let program = command.first().map(|word| word.to_string_lossy()).unwrap_or_default();
-            Stop::Input(format!("{program} cannot be started: {error}"))
-        };
-        std::fs::create_dir_all(&it.folder).map_err(|error| cannot(&error))?;
-        it.process = Some(Process::start(command, &it.folder).map_err(|error| cannot(&error))?);
-        (it.state, it.has_spoken, it.has_turn, it.wake) = (State::Starting, false, false, None);
-        it.log.clear();
-        it.heard.clear();
-        let name = it.name.clone();
-        self.watch();
-        self.record(Event { node: Some(name), ..self.event(Kind::Start) });
-        Ok(())
+    /// A bound that was reached.
+    fn limit(&mut self, which: Sentence) -> Stop {
+        let stop = Stop::Limit(which.text());
+        self.stops.push(Judgement::new(None, which));
+        stop
     }
 
     /// Tells the keeper which programs run.
     fn watch(&mut self) {
         let processes = self.nodes.iter().filter_map(|node| node.process.as_ref());
         self.keeper.watch(processes.map(Process::group));
-    }
-
-    /// Tells a node its name, and waits until it is ready.
-    fn init(&mut self, node: usize) -> Result<(), Stop> {
-        let names: Vec<&str> = self.nodes.iter().map(|node| &*node.name).collect();
-        let mut request = json!({ "type": "init", "node_id": names[node], "node_ids": names });
-        if self.settings.offers_clock && !matches!(self.clock, Clock::Programs(_)) {
-            let seed = draw(self.settings.seed, Purpose::Timer, [node as u64, self.now(), 0]) >> 32;
-            request["clock"] = json!({ "now": milliseconds(self.now()), "seed": seed });
-        }
-        if !self.request(node, request)? {
-            let hint = match self.nodes[node].has_spoken {
-                true => "It has written other lines, but no init_ok",
-                false => "It has written nothing: does it flush its output after each line?",
-            };
-            return Err(
-                self.fault(node, &format!("did not answer `init` {}. {hint}", self.in_time()))
-            );
-        }
-        self.nodes[node].state = State::Up;
-        self.tell_waiting(node)
-    }
-
-    fn tell_topology(&mut self, node: usize) -> Result<(), Stop> {
-        if self.settings.workload != crate::workload::Workload::Broadcast {
-            return Ok(());
-        }
-        let count = self.nodes.len();
-        let neighbours = |one: usize| -> Value {
-            let others =
-                (0..count).filter(|other| self.settings.topology.joins(one, *other, count));
-            others.map(|other| &*self.nodes[other].name).collect()
-        };
-        let topology: serde_json::Map<String, Value> =
-            (0..count).map(|one| (self.nodes[one].name.to_string(), neighbours(one))).collect();
-        if self.request(node, json!({ "type": "topology", "topology": topology }))? {
-            return Ok(());
-        }
-        Err(self.fault(node, &format!("did not answer `topology` {}", self.in_time())))
-    }
-
-    fn in_time(&self) -> String {
-        format!("within {} s", self.settings.start_ms as f64 / 1000.0)
-    }
-
-    /// Asks a node for something it needs before clients may ask; false if it did not answer in time.
-    fn request(&mut self, node: usize, request: Value) -> Result<bool, Stop> {
-        let operation = self.ask(&OPERATOR.into(), node, request, false)?;
-        let patience = Duration::from_millis(self.settings.start_ms);
-        let (begun, until) = (Instant::now(), self.now() + patience.as_micros() as u64);
-        while self.clients.is_open(operation) {
-            let is_over = match self.clock {
-                Clock::Host(now) => now >= until,
-                _ => begun.elapsed() >= patience,
-            };
-            if is_over {
-                return Ok(false);
-            }
-            self.advance(until)?;
-        }
-        Ok(true)
     }
 
     /// Lets a client ask a node; the place of the operation.
@@ -426,9 +369,14 @@ impl<'a> Host<'a> {
             return Err(Stop::Interrupted);
         }
         if self.events > EVENTS_MAX {
-            return Err(Stop::Limit(format!("a run has at most {EVENTS_MAX} events")));
+            let most = EVENTS_MAX;
+            return Err(self.limit(sentence!(
+                "events-limit",
+                "a run has at most {most} events",
+                most
+            )));
         }
-        // The first program to take the host's clock has not ended its turn when it does so.
+        // All programs get `init` before their clock is known. Their first turns are taken in order.
         if let (Clock::Host(_), Some(node)) =
             (&self.clock, self.nodes.iter().position(|node| node.has_turn))
         {
@@ -437,7 +385,7 @@ impl<'a> Host<'a> {
         let now = self.now();
         let next = self.network.next();
         let is_due = match self.clock {
-            Clock::Unknown => next.is_some(),
+            Clock::Unknown(_) => next.is_some(),
             Clock::Programs(_) => next.is_some_and(|at| at <= now),
             Clock::Host(_) => next.is_some_and(|at| at <= until),
         };
@@ -455,10 +403,7 @@ impl<'a> Host<'a> {
                 *now = until.max(*now);
                 Ok(())
             }
-            Clock::Unknown => {
-                let asked = self.nodes.iter().position(|node| node.has_turn).unwrap_or_default();
-                self.listen_to(asked..asked + 1, LOOK_EVERY)
-            }
+            Clock::Unknown(_) => self.find_clock(),
             Clock::Programs(_) => {
                 let next = next.unwrap_or(u64::MAX).min(until);
                 self.listen(Duration::from_micros(next.saturating_sub(now)).min(LOOK_EVERY))
@@ -489,11 +434,13 @@ impl<'a> Host<'a> {
             Due::Wake(node) => {
                 let now = self.now();
                 let it = &mut self.nodes[node];
-                if it.state == State::Up && it.wake.is_some_and(|at| at <= now) {
+                if matches!(it.state, State::Up | State::Initialising)
+                    && it.wake.is_some_and(|at| at <= now)
+                {
                     it.wake = None;
                     let body = Body::new(json!({ "type": "wake" }));
                     let message = Message { src: CLOCK.into(), dest: it.name.clone(), body };
-                    return self.tell(node, &message);
+                    return self.tell(node, None, &message);
                 }
                 Ok(())
             }

@@ -1,18 +1,15 @@
-//! The course of a run: steps, requests of clients, and the end, at which all is healed and judged.
+//! The course of a run: its steps, and the requests of clients.
 
 use super::network::{Due, Flight};
 use super::replay::{Move, Sent};
-use super::{Host, OPERATOR, State, Stop};
+use super::{Host, State, Stop};
+use crate::faults::Fault;
 use crate::message::Name;
-use crate::steps::{Line, Place, Selector, Step};
+use crate::steps::{Line, Place, Selector, Step, node_names};
 use crate::trace::{Event, Kind};
-use crate::workload::{Operation, Outcome, Verdict, available};
 
 /// The time that a step waits for a message or an answer, in microseconds.
-const STEP_PATIENCE: u64 = 30_000_000;
-
-/// Between two looks whether the nodes agree, in microseconds.
-const LAST_READS_EVERY: u64 = 500_000;
+pub(super) const STEP_PATIENCE: u64 = 30_000_000;
 
 impl Host<'_> {
     /// Plays the steps while clients ask.
@@ -37,7 +34,7 @@ impl Host<'_> {
         Ok(())
     }
 
-    fn pass_until(&mut self, moment: u64) -> Result<(), Stop> {
+    pub(super) fn pass_until(&mut self, moment: u64) -> Result<(), Stop> {
         while self.now() < moment {
             self.advance(moment)?;
         }
@@ -126,6 +123,7 @@ impl Host<'_> {
             }),
             Step::Delay(selector, by) => self.each(selector, line, |host, number, _| {
                 host.network.delay(number, by * 1000);
+                host.clients.disturb();
                 let (msg, by) = (Some(number), Some(*by));
                 host.record(Event { msg, by, ..host.event(Kind::Delay) });
                 Ok(())
@@ -143,7 +141,7 @@ impl Host<'_> {
                 Ok(())
             }
             Step::Crash(nodes) => self.each_node(nodes, line, Host::crash),
-            Step::Restart(nodes) => self.each_node(nodes, line, Host::restart),
+            Step::Restart(nodes) => self.start_together(self.places(nodes, line)?),
             Step::Pause(nodes) => self.each_node(nodes, line, Host::pause),
             Step::Resume(nodes) => self.each_node(nodes, line, Host::resume),
             Step::LoseDisk(nodes) => {
@@ -177,7 +175,8 @@ impl Host<'_> {
     fn place(&self, place: &Place, line: &Line) -> Result<usize, Stop> {
         let found = match place.starts_with('$') {
             true => self.named.get(place).copied(),
-            false => self.nodes.iter().position(|node| *node.name == **place),
+            // Steps number the nodes from n0, whatever their names are.
+            false => node_names(self.settings.nodes).iter().position(|name| **name == **place),
         };
         found.ok_or_else(|| {
             Stop::Input(format!(
@@ -291,6 +290,9 @@ impl Host<'_> {
             nodes.iter().map(|node| self.nodes[*node].name.clone()).collect()
         };
         let (from, to) = (names(from), names(to));
+        if cut && from.iter().any(|one| to.iter().any(|other| other != one)) {
+            self.injected.push(Fault::Partition);
+        }
         let mut ways = vec![[from.clone(), to.clone()]];
         if both {
             ways.push([to, from]);
@@ -319,7 +321,7 @@ impl Host<'_> {
         self.network.send(copy, flight.message, flight.by, flight.moment.0 + 1);
     }
 
-    fn heal_all(&mut self) {
+    pub(super) fn heal_all(&mut self) {
         self.network.heal_all();
         self.record(self.event(Kind::Heal));
     }
@@ -336,19 +338,12 @@ impl Host<'_> {
             it.process = None;
             it.has_turn = false;
             it.waiting.clear();
+            self.injected.push(Fault::Kill);
+            self.clients.disturb();
             self.watch();
             self.tell_of(node, Kind::Crash);
         }
         Ok(())
-    }
-
-    fn restart(&mut self, node: usize) -> Result<(), Stop> {
-        if self.nodes[node].state != State::Down {
-            return Ok(());
-        }
-        self.start(node)?;
-        self.init(node)?;
-        self.tell_topology(node)
     }
 
     fn pause(&mut self, node: usize) -> Result<(), Stop> {
@@ -356,12 +351,14 @@ impl Host<'_> {
         if it.state == State::Up {
             it.state = State::Paused;
             it.process.iter().for_each(|process| process.hold(true));
+            self.injected.push(Fault::Pause);
+            self.clients.disturb();
             self.tell_of(node, Kind::Pause);
         }
         Ok(())
     }
 
-    fn resume(&mut self, node: usize) -> Result<(), Stop> {
+    pub(super) fn resume(&mut self, node: usize) -> Result<(), Stop> {
         let now = self.now();
         let it = &mut self.nodes[node];
         if it.state != State::Paused {
@@ -374,79 +371,5 @@ impl Host<'_> {
         }
         self.tell_of(node, Kind::Resume);
         self.tell_waiting(node)
-    }
-
-    /// Heals everything, waits until the nodes agree where they must, and judges.
-    pub(super) fn finish(&mut self) -> Result<Verdict, Stop> {
-        self.release();
-        self.heal_all();
-        for node in 0..self.nodes.len() {
-            self.resume(node)?;
-            self.restart(node)?;
-        }
-        while !self.clients.is_idle() {
-            self.advance(self.now() + STEP_PATIENCE)?;
-        }
-        let until = self.now() + self.settings.recovery_ms * 1000;
-        let workload = self.settings.workload;
-        let last = workload.last_requests(&self.clients.operations);
-        loop {
-            let first = self.clients.operations.len();
-            for node in 0..self.nodes.len() {
-                for request in &last {
-                    self.ask(&OPERATOR.into(), node, request.clone(), true)?;
-                }
-            }
-            while !self.clients.is_idle() {
-                self.advance(self.now() + STEP_PATIENCE)?;
-            }
-            let silent = self.clients.operations[first..].iter().find(|one| !one.is_answered());
-            let silent = silent.map(|one| {
-                let why = match one.outcome {
-                    Outcome::Failed(code) => {
-                        format!("still refuses `{}` with error {code}", one.kind())
-                    }
-                    _ => format!("still does not answer `{}`", one.kind()),
-                };
-                let seconds = self.settings.recovery_ms as f64 / 1000.0;
-                format!("{} {why}, {seconds} s after all had healed.", one.node)
-            });
-            let is_over = self.now() >= until;
-            if silent.is_none() && !workload.must_agree() || is_over {
-                let mut verdict = self.judge()?;
-                verdict.add(silent.filter(|_| verdict.holds != Some(false)));
-                return Ok(verdict);
-            }
-            if silent.is_none() {
-                let verdict = self.judge()?;
-                if verdict.holds == Some(true) {
-                    return Ok(verdict);
-                }
-            }
-            self.pass_until(self.now() + LAST_READS_EVERY)?;
-        }
-    }
-
-    fn judge(&mut self) -> Result<Verdict, Stop> {
-        let Host { settings, clients, .. } = self;
-        clients.operations.retain(Operation::is_of_workload);
-        let judged = settings.workload.judge(&clients.operations, settings.model.as_deref());
-        let mut verdict = judged.map_err(Stop::Input)?;
-        verdict.add(settings.availability.and_then(|part| available(&clients.operations, part)));
-        Ok(verdict)
-    }
-
-    /// Records how it ended.
-    pub(super) fn tell_end(&mut self, stop: Option<&Stop>, verdict: Option<&Verdict>) {
-        let sentences: Vec<String> = match (stop, verdict) {
-            (Some(Stop::Fault(fault)), _) => vec![fault.sentence.clone()],
-            (Some(Stop::Limit(why)), _) => vec![why.clone()],
-            (_, Some(verdict)) => verdict.sentences.clone(),
-            _ => Vec::new(),
-        };
-        for text in sentences {
-            let text = Some(text);
-            self.record(Event { text, ..self.event(Kind::Verdict) });
-        }
     }
 }

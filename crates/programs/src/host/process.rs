@@ -11,8 +11,9 @@ use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process_group, wa
 
 use serde_json::Value;
 
-use super::CLOCK;
+use super::{CLOCK, is_client};
 use crate::message::{Body, LINE_BYTES_MAX, Message};
+use crate::sentence::{Sentence, sentence};
 
 /// The most bytes that wait for a program to read them.
 const UNREAD_BYTES_MAX: usize = 16 << 20;
@@ -26,19 +27,29 @@ pub(super) enum Output {
     Line(String),
     /// A line on standard error.
     Log(String),
-    /// It wrote a line that is too long.
+    /// It wrote a message that is too long.
     TooLong,
     /// It closed its standard output, as a program does that ends.
     Closed,
 }
 
 impl Output {
-    /// True if it is an `init_ok` that takes the host's clock.
+    /// True if it is an `init_ok` that takes the host's clock, or a message to that clock.
     pub(super) fn takes_clock(&self) -> bool {
         let Output::Line(line) = self else { return false };
         let takes =
             |body: &Body| body.kind() == "init_ok" && body.field("clock") == &Value::Bool(true);
-        Message::read(line).is_ok_and(|message| takes(&message.body))
+        Message::read(line).is_ok_and(|message| takes(&message.body) || &*message.dest == CLOCK)
+    }
+
+    /// True if a starting program has answered `init` with it, or has made a mistake.
+    pub(super) fn ends_start(&self) -> bool {
+        match self {
+            Output::Log(_) => false,
+            Output::TooLong | Output::Closed => true,
+            Output::Line(line) if line.trim().is_empty() => false,
+            Output::Line(line) => Message::read(line).map_or(true, |it| is_client(&it.dest)),
+        }
     }
 
     /// True if a program that takes the host's clock says nothing more after it, until it is told something.
@@ -59,43 +70,47 @@ struct Lines<P> {
     pipe: P,
     rest: Vec<u8>,
     is_open: bool,
+    /// True until a line that is too long has ended.
+    is_skipping: bool,
 }
 
 impl<P: Read + AsFd> Lines<P> {
     fn new(pipe: P) -> io::Result<Self> {
         rustix::io::ioctl_fionbio(&pipe, true)?;
-        Ok(Lines { pipe, rest: Vec::new(), is_open: true })
+        Ok(Lines { pipe, rest: Vec::new(), is_open: true, is_skipping: false })
     }
 
-    /// Reads what is there and hands over each whole line. At the end the last one need not be whole.
-    fn read(&mut self, mut each: impl FnMut(Result<String, ()>)) {
+    /// Reads what is there and hands over each whole line; of one that is too long, its beginning as an
+    /// error. At the end the last one need not be whole.
+    fn read(&mut self, mut each: impl FnMut(Result<String, String>)) {
         let mut buffer = [0; 1 << 16];
+        let mut text = |rest: &mut Vec<u8>, is_whole: bool| {
+            let line = String::from_utf8_lossy(&std::mem::take(rest)).into_owned();
+            each(if is_whole { Ok(line) } else { Err(line) });
+        };
         // A program that writes without a pause must not keep the host here.
         let mut reads = 0..READS_MAX;
         while self.is_open && reads.next().is_some() {
-            match self.pipe.read(&mut buffer) {
-                Ok(0) => self.is_open = false,
-                Ok(count) => self.rest.extend_from_slice(&buffer[..count]),
+            let count = match self.pipe.read(&mut buffer) {
                 Err(error) if error.kind() == ErrorKind::WouldBlock => break,
                 Err(error) if error.kind() == ErrorKind::Interrupted => continue,
-                Err(_) => self.is_open = false,
-            }
-            let Some(end) = self.rest.iter().rposition(|byte| *byte == b'\n') else {
-                if self.rest.len() > LINE_BYTES_MAX {
-                    self.rest.clear();
-                    each(Err(()));
-                }
-                continue;
+                read => read.unwrap_or_default(),
             };
-            let rest = self.rest.split_off(end + 1);
-            let whole = std::mem::replace(&mut self.rest, rest);
-            for line in whole[..end].split(|byte| *byte == b'\n') {
-                each(Ok(String::from_utf8_lossy(line).into_owned()));
+            self.is_open = count > 0;
+            for piece in buffer[..count].split_inclusive(|byte| *byte == b'\n') {
+                let ended = piece.strip_suffix(b"\n");
+                if !self.is_skipping {
+                    self.rest.extend_from_slice(ended.unwrap_or(piece));
+                    self.is_skipping = self.rest.len() > LINE_BYTES_MAX;
+                    if self.is_skipping || ended.is_some() {
+                        text(&mut self.rest, !self.is_skipping);
+                    }
+                }
+                self.is_skipping &= ended.is_none();
             }
         }
         if !self.is_open && !self.rest.is_empty() {
-            let rest = std::mem::take(&mut self.rest);
-            each(Ok(String::from_utf8_lossy(&rest).into_owned()));
+            text(&mut self.rest, true);
         }
     }
 }
@@ -166,6 +181,12 @@ impl Process {
         !self.unread.is_empty()
     }
 
+    /// The line that it has begun on standard output and not ended.
+    pub(super) fn open_line(&self) -> Option<String> {
+        let line = String::from_utf8_lossy(&self.output.rest);
+        (!line.trim().is_empty()).then(|| line.into_owned())
+    }
+
     /// The pipe from which it reads.
     pub(super) fn input(&self) -> BorrowedFd<'_> {
         self.input.as_fd()
@@ -183,7 +204,7 @@ impl Process {
         let was_open = self.output.is_open;
         let (mut lines, mut all) = (Vec::new(), Vec::new());
         self.output.read(|line| lines.push(line.map_or(Output::TooLong, Output::Line)));
-        self.log.read(|line| all.push(line.map_or(Output::TooLong, Output::Log)));
+        self.log.read(|line| all.push(Output::Log(line.unwrap_or_else(|start| start))));
         all.append(&mut lines);
         if was_open && !self.output.is_open {
             all.push(Output::Closed);
@@ -217,20 +238,19 @@ impl Process {
     }
 
     /// The words for how it ended. A program that has closed its output and runs on is ended.
-    pub(super) fn ending(&mut self) -> String {
+    pub(super) fn ending(&mut self) -> Sentence {
         for _ in 0..100 {
             if self.is_gone() {
                 break;
             }
             std::thread::sleep(std::time::Duration::from_millis(5));
         }
-        match self.end() {
-            Some(status) if status.signal() == Some(9) => "closed its standard output".to_owned(),
+        match self.end().filter(|status| status.signal() != Some(9)) {
             Some(status) => match status.code() {
-                Some(code) => format!("ended with exit code {code}"),
-                None => format!("was ended by the system ({status})"),
+                Some(code) => sentence!("exit", "{node} ended with exit code {code}", code),
+                None => sentence!("signal", "{node} was ended by the system ({status})", status),
             },
-            None => "ended".to_owned(),
+            None => sentence!("closed", "{node} closed its standard output"),
         }
     }
 

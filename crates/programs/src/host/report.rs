@@ -38,7 +38,7 @@ pub struct Report {
     pub operations: Vec<Operation>,
     /// The number of messages that were sent.
     pub messages: u64,
-    /// The number of those between nodes and services, until all was healed.
+    /// The number of those between nodes and services.
     pub between: u64,
     /// True if the programs took the host's clock, so that the seed repeats the run.
     pub is_repeatable: bool,
@@ -46,4 +46,32 @@ pub struct Report {
     pub late: u64,
     /// The length of the run for the programs, in microseconds.
     pub duration: u64,
+}
+
+/// The result of a run, with what the released `Report` has no fields for.
+pub(crate) struct Run {
+    pub report: Report,
+    /// What was not checked, and hints.
+    pub notes: Vec<String>,
+    /// The number of partitions, crashes and pauses.
+    pub faults: usize,
+    /// The number of messages that were lost.
+    pub lost: u64,
+}
+
+impl Run {
+    /// A run that could not begin.
+    pub(super) fn unbegun(stop: Stop) -> Self {
+        let report = Report {
+            stop: Some(stop),
+            verdict: None,
+            operations: Vec::new(),
+            messages: 0,
+            between: 0,
+            is_repeatable: false,
+            late: 0,
+            duration: 0,
+        };
+        Run { report, notes: Vec::new(), faults: 0, lost: 0 }
+    }
 }

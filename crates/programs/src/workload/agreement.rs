@@ -2,141 +2,244 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Value;
+use super::shape::items;
+use super::{Datum, Judgement, Operation, Outcome, Workload};
+use crate::message::{Body, Name};
+use crate::sentence::{Sentence, sentence};
 
-use super::{Operation, Outcome, Verdict};
-use crate::message::Name;
-
-/// The last answer of each node after all had healed.
-fn last_reads(operations: &[Operation]) -> BTreeMap<&Name, &Operation> {
-    let last = operations.iter().filter(|one| one.is_final);
-    last.map(|one| (&one.node, one)).collect()
+/// The answer of each node after all had healed. Its first counts: asking again would hide a stale one.
+fn last_reads(operations: &[Operation]) -> BTreeMap<&Name, &Body> {
+    let last = operations.iter().rev().filter(|one| one.is_final);
+    last.filter_map(|one| Some((&one.node, one.answer()?))).collect()
 }
 
-fn names(nodes: &[&Name]) -> String {
-    match nodes {
-        [] => String::new(),
-        [one] => one.to_string(),
-        [others @ .., last] => {
-            let others: Vec<&str> = others.iter().map(|name| &***name).collect();
-            format!("{} and {last}", others.join(", "))
-        }
+/// The doubt where a node has not said what it knows in the end.
+fn unread(operations: &[Operation], reads: &BTreeMap<&Name, &Body>) -> Option<Sentence> {
+    let node = &operations.iter().find(|one| !reads.contains_key(&one.node))?.node;
+    Some(sentence!("unread", "{node} has not said what it knows in the end.", node))
+}
+
+/// Names in English, and in Chinese.
+fn names(nodes: &[&Name]) -> (String, String) {
+    let nodes: Vec<&str> = nodes.iter().map(|name| &***name).collect();
+    let english = match nodes.as_slice() {
+        [others @ .., last] if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+        _ => nodes.concat(),
+    };
+    (english, nodes.join("、"))
+}
+
+/// An element of a set, and what reads showed of it.
+#[derive(Default)]
+struct Element<'a> {
+    /// Its first request that was acknowledged.
+    acknowledged: Option<&'a Operation>,
+    /// True if not all of its requests were refused.
+    may_count: bool,
+    /// The first read of each node that found it.
+    found: BTreeMap<&'a Name, &'a Operation>,
+    /// The moment of the last read that missed it.
+    missed: u64,
+    /// The place of the last read that found it.
+    last_read: Option<usize>,
+}
+
+impl Element<'_> {
+    /// The moment from which a client knew that it is there.
+    fn known(&self) -> Option<u64> {
+        self.found.values().chain(&self.acknowledged).filter_map(|one| one.returned).min()
     }
 }
 
-/// Every node holds all that was acknowledged, and nothing that nobody sent.
-pub(super) fn set(operations: &[Operation], kind: &str, item: &str, items: &str) -> Verdict {
-    let reads = last_reads(operations);
-    let mut wrong = Vec::new();
-    let held: BTreeMap<&Name, BTreeSet<String>> = (reads.iter())
-        .filter_map(|(node, one)| {
-            let items = one.answer()?.field(items).as_array()?;
-            Some((*node, items.iter().map(Value::to_string).collect()))
-        })
-        .collect();
-    let sent = || operations.iter().filter(|one| one.kind() == kind && one.may_count());
-    let acknowledged = sent().filter(|one| one.answer().is_some());
-    for one in acknowledged.clone() {
-        let value = one.request[item].to_string();
+/// The kind of request that adds to a set, its field, and that of a read's answer.
+fn words(workload: Workload) -> Option<(&'static str, &'static str, &'static str)> {
+    match workload {
+        Workload::Broadcast => Some(("broadcast", "message", "messages")),
+        Workload::GSet => Some(("add", "element", "value")),
+        _ => None,
+    }
+}
+
+/// All elements that were sent or found.
+fn elements(workload: Workload, operations: &[Operation]) -> BTreeMap<Datum, Element<'_>> {
+    let mut elements: BTreeMap<Datum, Element> = BTreeMap::new();
+    let Some((kind, item, list)) = words(workload) else { return elements };
+    for (place, one) in operations.iter().enumerate() {
+        if one.kind() == kind {
+            let element = elements.entry(Datum::of(&one.request[item])).or_default();
+            element.may_count |= one.may_count();
+            element.acknowledged = element.acknowledged.or(one.answer().map(|_| one));
+        } else if let Some(answer) = one.answer().filter(|_| one.kind() == "read") {
+            for value in items(answer.field(list)) {
+                let element = elements.entry(Datum::of(value)).or_default();
+                element.found.entry(&one.node).or_insert(one);
+                element.last_read = Some(place);
+            }
+            let missed = elements.values_mut().filter(|element| element.last_read != Some(place));
+            missed.for_each(|element| element.missed = one.called);
+        }
+    }
+    elements
+}
+
+/// The times for which reads missed the elements of a set after they were known, in milliseconds, sorted.
+pub(crate) struct StableLatencies(Vec<u64>);
+
+impl StableLatencies {
+    /// Those of a run. Only workloads with a set have any.
+    pub(crate) fn of(workload: Workload, operations: &[Operation]) -> Self {
+        StableLatencies::among(&elements(workload, operations))
+    }
+
+    fn among(elements: &BTreeMap<Datum, Element>) -> Self {
+        let found = elements.values().filter(|element| !element.found.is_empty());
+        let latency = |one: &Element| Some(one.missed.saturating_sub(one.known()?) / 1000);
+        let mut latencies: Vec<u64> = found.filter_map(latency).collect();
+        latencies.sort_unstable();
+        StableLatencies(latencies)
+    }
+
+    /// The quantile for a part from 0 to 1.
+    pub(crate) fn quantile(&self, part: f64) -> Option<u64> {
+        let place = (self.0.len() as f64 * part) as usize;
+        self.0.get(place).or(self.0.last()).copied()
+    }
+}
+
+/// The sentence about an element that somebody knew of, and that these nodes lack in the end.
+fn loss(element: &Element, with: &[&Name], without: &[&Name]) -> Option<Sentence> {
+    if let Some(read) = without.iter().find_map(|node| element.found.get(node)) {
+        return Some(read.named_in(sentence!(
+            "forgotten",
+            "{node} no longer holds {value}, which {client} had read there at {at} ms."
+        )));
+    }
+    let sentence = match (element.acknowledged, with) {
+        (None, _) => sentence!(
+            "lost-read",
+            "{who} never heard of {value}, which a client had read at {node} at {at} ms."
+        ),
+        (_, []) => sentence!(
+            "lost-by-all",
+            "{who} never heard of {value}, which {node} had acknowledged at {at} ms; nobody has it."
+        ),
+        (_, [_]) => sentence!(
+            "lost-but-one",
+            "{who} never heard of {value}, which {node} had acknowledged at {at} ms; only {others} has it."
+        ),
+        _ => sentence!(
+            "lost-by-some",
+            "{who} never heard of {value}, which {node} had acknowledged at {at} ms; {others} have it."
+        ),
+    };
+    let witness = element.acknowledged.or(element.found.values().next().copied())?;
+    let ((who, lacking), (others, having)) = (names(without), names(with));
+    let sentence = sentence.with("node", &witness.node).with("at", &(witness.returned? / 1000));
+    let sentence = sentence.with("who", &who).with("lacking", &lacking);
+    Some(sentence.with("others", &others).with("having", &having))
+}
+
+/// In the end every node holds all that was acknowledged or read, and none ever holds what nobody sent.
+pub(super) fn set(workload: Workload, operations: &[Operation]) -> Judgement {
+    let (reads, elements) = (last_reads(operations), elements(workload, operations));
+    let list = words(workload).map_or("", |(_, _, list)| list);
+    let contents = |answer: &Body| items(answer.field(list)).iter().map(Datum::of).collect();
+    let held: BTreeMap<&Name, BTreeSet<Datum>> =
+        reads.iter().map(|(node, answer)| (*node, contents(answer))).collect();
+    let wrong = |(value, element): (&Datum, &Element)| {
         let (with, without): (Vec<&Name>, Vec<&Name>) =
-            held.keys().copied().partition(|node| held[node].contains(&value));
-        if !without.is_empty() {
-            let (at, who) = (one.returned.unwrap_or_default() / 1000, names(&without));
-            let others = match with.as_slice() {
-                [] => "nobody has it".to_owned(),
-                [one] => format!("only {one} has it"),
-                with => format!("{} have it", names(with)),
-            };
-            wrong.push(format!(
-                "{who} never heard of {value}, which {} had acknowledged at {at} ms; {others}.",
-                one.node
-            ));
-        }
-    }
-    let all: BTreeSet<String> = sent().map(|one| one.request[item].to_string()).collect();
-    for (node, held) in &held {
-        for value in held.difference(&all).take(1) {
-            wrong.push(format!("{node} holds {value}, which nobody sent."));
-        }
-    }
-    let count = acknowledged.clone().count();
-    let mut held = format!("all {} nodes hold all {count} that were acknowledged", held.len());
-    if wrong.is_empty() {
-        let delays = delays(operations, acknowledged, item, items);
-        if let (Some(median), Some(most)) = (delays.get(delays.len() / 2), delays.last()) {
-            held += &format!("; reads found each within {median} ms (median), {most} ms (most)");
-        }
-    }
-    Verdict::of(wrong, held)
-}
-
-/// The time for which each item was missed by reads after its acknowledgement, in milliseconds, sorted:
-/// what Maelstrom calls stable latencies.
-fn delays<'a>(
-    operations: &[Operation],
-    acknowledged: impl Iterator<Item = &'a Operation>,
-    item: &str,
-    items: &str,
-) -> Vec<u64> {
-    let found = |one: &Operation| -> Option<(u64, BTreeSet<String>)> {
-        let items = one.answer()?.field(items).as_array()?;
-        Some((one.called, items.iter().map(Value::to_string).collect()))
+            held.keys().partition(|node| held[**node].contains(value));
+        let sentence = match element.found.values().next() {
+            Some(read) if !element.may_count => read.named_in(sentence!(
+                "stray",
+                "{node} holds {value} at {at} ms, which nobody sent or which was refused."
+            )),
+            _ if without.is_empty() => return None,
+            _ => loss(element, &with, &without)?,
+        };
+        Some(sentence.with("value", value))
     };
-    let reads: Vec<(u64, BTreeSet<String>)> = operations.iter().filter_map(found).collect();
-    let delay = |one: &Operation| {
-        let (value, known) = (one.request[item].to_string(), one.returned.unwrap_or_default());
-        let missed =
-            reads.iter().filter(|(called, found)| *called > known && !found.contains(&value));
-        missed.map(|(called, _)| (called - known) / 1000).max().unwrap_or_default()
-    };
-    let mut delays: Vec<u64> = acknowledged.map(delay).collect();
-    delays.sort_unstable();
-    delays
+    let latencies = StableLatencies::among(&elements);
+    let passed = sentence!(
+        "spread",
+        "all {nodes} nodes hold all {count} that were acknowledged; reads found each within {median} ms \
+         (median), {most} ms (most)",
+        nodes = held.len(),
+        count = elements.values().filter(|element| element.acknowledged.is_some()).count(),
+        median = latencies.quantile(0.5).unwrap_or_default(),
+        most = latencies.quantile(1.0).unwrap_or_default()
+    );
+    let mut in_order: Vec<(&Datum, &Element)> = elements.iter().collect();
+    in_order.sort_by_key(|(_, element)| element.known());
+    let mut judgement = Judgement::of(in_order.into_iter().filter_map(wrong).collect(), passed);
+    judgement.doubt(unread(operations, &reads));
+    judgement
 }
 
 /// The sums that are followed one by one; of more, only the smallest and the largest count.
 const SUMS_MAX: usize = 10_000;
 
-/// Every node knows the sum of all that was added.
-pub(super) fn counter(operations: &[Operation]) -> Verdict {
+/// In the end every node knows the sum of all that was added.
+pub(super) fn counter(operations: &[Operation]) -> Judgement {
     let reads = last_reads(operations);
-    let mut wrong = Vec::new();
-    let delta = |one: &Operation| one.request["delta"].as_i64().unwrap_or_default();
+    let delta = |one: &Operation| i128::from(one.request["delta"].as_i64().unwrap_or_default());
     let adds = || operations.iter().filter(|one| one.kind() == "add");
-    let sum: i64 = adds().filter(|one| one.answer().is_some()).map(delta).sum();
-    let open: Vec<i64> = adds().filter(|one| one.outcome == Outcome::Open).map(delta).collect();
+    let sum: i128 = adds().filter(|one| one.answer().is_some()).map(delta).sum();
+    let open: Vec<i128> = adds().filter(|one| one.outcome == Outcome::Open).map(delta).collect();
     let mut sums = BTreeSet::from([sum]);
     for delta in &open {
-        let with: Vec<i64> = sums.iter().map(|sum| sum + delta).collect();
+        let with: Vec<i128> = sums.iter().map(|sum| sum + delta).collect();
         sums.extend(with);
         if sums.len() > SUMS_MAX {
             break;
         }
     }
-    let low = sum + open.iter().copied().filter(|delta| *delta < 0).sum::<i64>();
-    let high = sum + open.iter().copied().filter(|delta| *delta > 0).sum::<i64>();
-    let is_possible = |value: i64| match sums.len() > SUMS_MAX {
+    let low = sum + open.iter().filter(|delta| **delta < 0).sum::<i128>();
+    let high = sum + open.iter().filter(|delta| **delta > 0).sum::<i128>();
+    let is_possible = |value: i128| match sums.len() > SUMS_MAX {
         true => (low..=high).contains(&value),
         false => sums.contains(&value),
     };
-    for (node, one) in &reads {
-        let Some(value) = one.answer().map(|answer| answer.field("value")) else { continue };
-        if value.as_i64().is_some_and(is_possible) {
-            continue;
-        }
-        let expected = match (low, high) {
-            _ if open.is_empty() => format!("the acknowledged additions make {sum}"),
-            _ => format!(
-                "the acknowledged additions make {sum}, and {} that were never answered could make it {low} \
-                 to {high}",
-                open.len()
+    let wrong = |(node, answer): (&&Name, &&Body)| {
+        let value = answer.field("value");
+        let sentence = match open.len() {
+            _ if value.as_i64().is_some_and(|value| is_possible(value.into())) => return None,
+            0 => sentence!(
+                "other-sum",
+                "{node} counts {value}, but the acknowledged additions make {sum}."
+            ),
+            count => sentence!(
+                "other-sums",
+                "{node} counts {value}, but the acknowledged additions make {sum}, and {count} that were \
+                 never answered could make it {low} to {high}.",
+                count,
+                low,
+                high
             ),
         };
-        wrong.push(format!("{node} counts {value}, but {expected}."));
+        Some(sentence.with("node", node).with("value", value).with("sum", &sum))
+    };
+    let passed = sentence!(
+        "summed",
+        "all {nodes} nodes know the sum of {count} additions, {sum}",
+        nodes = reads.len(),
+        count = adds().filter(|one| one.answer().is_some()).count(),
+        sum
+    );
+    let mut judgement = Judgement::of(reads.iter().filter_map(wrong).collect(), passed);
+    judgement.doubt(unread(operations, &reads));
+    let mut values = operations.iter().filter_map(|one| one.answer()?.field("value").as_i64());
+    judgement.doubt(values.all(|value| value == 0).then(|| {
+        sentence!("only-zero", "every read found 0, as it would in a counter that never counts.")
+    }));
+    if !open.is_empty() {
+        judgement.notes.push(sentence!(
+            "open-additions",
+            "Additions with an unknown outcome: {count}. With them, sums from {low} to {high} can be right.",
+            count = open.len(),
+            low,
+            high
+        ));
     }
-    let count = adds().filter(|one| one.answer().is_some()).count();
-    Verdict::of(
-        wrong,
-        format!("all {} nodes know the sum of {count} additions, {sum}", reads.len()),
-    )
+    judgement
 }

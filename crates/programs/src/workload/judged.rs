@@ -3,11 +3,14 @@
 use consistency::transactions::{Isolation, Judged, Transactions};
 use consistency::{
     Answer, Command, History, Limits, MODELS, Model, Object, Record, Step, Text, Verdict as Found,
-    judge,
+    Violation, judge,
 };
-use serde_json::Value;
+use serde_json::{Map, Value};
+use stdx::wording;
 
-use super::{Operation, Outcome, Verdict, Workload};
+use super::reads::Reads;
+use super::{Datum, Judgement, NO_SUCH_KEY, Operation, Outcome, Workload};
+use crate::sentence::{Sentence, sentence};
 
 /// A value as checkers know it: nil, or its text.
 fn value_of(value: &Value) -> Option<Text> {
@@ -15,7 +18,12 @@ fn value_of(value: &Value) -> Option<Text> {
 }
 
 fn text_of(value: &Value) -> Text {
-    value.as_str().map_or_else(|| value.to_string().into(), Into::into)
+    match (Datum::of(value), value.as_str()) {
+        (Datum::Whole(number), _) => number.to_string().into(),
+        // The text "1" is not the number 1.
+        (_, Some(text)) if text.parse::<f64>().is_err() => text.into(),
+        _ => value.to_string().into(),
+    }
 }
 
 /// The history of these operations, whose commands and answers `read` tells. An operation of which it tells
@@ -49,9 +57,6 @@ fn history_of(
     history
 }
 
-/// The error of a key that nobody has written.
-const NO_SUCH_KEY: u64 = 20;
-
 /// The history of a key-value store.
 fn history_of_registers(operations: &[Operation]) -> History {
     history_of(operations, |one| {
@@ -59,7 +64,8 @@ fn history_of_registers(operations: &[Operation]) -> History {
         let command = match one.kind() {
             "read" => Command::Read,
             "write" => Command::Write(value_of(&request["value"])),
-            _ => Command::Cas(value_of(&request["from"]), value_of(&request["to"])),
+            "cas" => Command::Cas(value_of(&request["from"]), value_of(&request["to"])),
+            _ => return None,
         };
         let answer = match (&command, &one.outcome) {
             (Command::Read, Outcome::Done(body)) => Answer::Found(value_of(body.field("value"))),
@@ -73,16 +79,35 @@ fn history_of_registers(operations: &[Operation]) -> History {
     })
 }
 
+/// The judgement by each model of a list.
+fn each_model(
+    models: &str,
+    check: impl Fn(&str) -> Result<Judgement, String>,
+) -> Result<Judgement, String> {
+    // The page translates explanations by their templates.
+    wording::record();
+    let (first, others) = models.split_once(',').unzip();
+    let mut judgement = check(first.unwrap_or(models).trim())?;
+    for name in others.into_iter().flat_map(|others| others.split(',')) {
+        judgement.add(check(name.trim())?);
+    }
+    Ok(judgement)
+}
+
 /// A key-value store must be linearizable, or what else is asked for.
-pub(super) fn registers(operations: &[Operation], model: Option<&str>) -> Result<Verdict, String> {
-    let name = model.unwrap_or("linearizable");
-    let Some(model) = Model::of_id(name) else {
-        let names: Vec<&str> = MODELS.iter().map(|info| info.id).collect();
-        return Err(format!("expected a consistency model ({}), found “{name}”", names.join(", ")));
-    };
+pub(super) fn registers(
+    operations: &[Operation],
+    models: Option<&str>,
+) -> Result<Judgement, String> {
     let history = history_of_registers(operations);
-    let count = history.records.len();
-    Ok(verdict(judge(&history, Object::Kv, model, Limits::default()), name, count))
+    each_model(models.unwrap_or("linearizable"), |name| {
+        let Some(model) = Model::of_id(name) else {
+            let names = MODELS.iter().map(|info| info.id).collect::<Vec<_>>().join(", ");
+            return Err(format!("expected a consistency model ({names}), found “{name}”"));
+        };
+        let found = judge(&history, Object::Kv, model, Limits::default());
+        Ok(judgement(found, name, history.records.len()))
+    })
 }
 
 /// A step of a transaction, with what it found.
@@ -141,38 +166,88 @@ pub(super) fn written(workload: Workload, operations: &[Operation]) -> Option<St
 
 /// Transactions must be strictly serializable, or what else is asked for.
 pub(super) fn transactions(
+    workload: Workload,
     operations: &[Operation],
-    model: Option<&str>,
-) -> Result<Verdict, String> {
-    let name = model.unwrap_or("strict-serializable");
-    let Some(isolation) = Isolation::of(name) else {
-        return Err(format!(
-            "expected a level of isolation such as strict-serializable, snapshot-isolation or \
-             read-committed, found “{name}”"
-        ));
-    };
+    models: Option<&str>,
+) -> Result<Judgement, String> {
+    let Reads { wrong, has_dependency } = Reads::of(workload, operations);
+    if let Some(failure) = Judgement::failure(wrong) {
+        return Ok(failure);
+    }
     let history = history_of_transactions(operations);
-    let count = history.records.len();
-    let judged = Transactions::new(&history).map(|transactions| transactions.judge(isolation));
-    let found = match judged {
-        Ok(Judged::Holds(_)) => Found::Holds(Vec::new()),
-        Ok(Judged::Broken(finding)) => Found::Violated(finding.violation(&history)),
-        Ok(Judged::Unclear(why)) | Err(why) => match Model::of_id(name) {
-            Some(model) => judge(&history, Object::Bank, model, Limits::default()),
-            None => Found::NotApplicable(why),
-        },
-    };
-    Ok(verdict(found, name, count))
+    let mut all = each_model(models.unwrap_or("strict-serializable"), |name| {
+        let Some(isolation) = Isolation::of(name) else {
+            return Err(format!(
+                "expected a level of isolation such as strict-serializable, snapshot-isolation or \
+                 read-committed, found “{name}”"
+            ));
+        };
+        let judged = Transactions::new(&history).map(|transactions| transactions.judge(isolation));
+        let found = match judged {
+            Ok(Judged::Holds(_)) => Found::Holds(Vec::new()),
+            Ok(Judged::Broken(finding)) => Found::Violated(finding.violation(&history)),
+            Ok(Judged::Unclear(why)) | Err(why) => match Model::of_id(name) {
+                Some(model) => judge(&history, Object::Bank, model, Limits::default()),
+                None => Found::NotApplicable(why),
+            },
+        };
+        let culprits = match &found {
+            Found::Violated(violation) => culprits(violation, &history, operations),
+            _ => Vec::new(),
+        };
+        let mut judgement = judgement(found, name, history.records.len());
+        judgement
+            .sentences
+            .extend(Judgement::failure(culprits).into_iter().flat_map(|it| it.sentences));
+        Ok(judgement)
+    })?;
+    all.doubt((!has_dependency).then(|| {
+        sentence!(
+            "no-dependency",
+            "no transaction read what another had written, so the run shows nothing about their order."
+        )
+    }));
+    Ok(all)
 }
 
-fn verdict(found: Found, name: &str, count: usize) -> Verdict {
+/// The transactions of an anomaly, each with its keys and values.
+fn culprits(violation: &Violation, history: &History, operations: &[Operation]) -> Vec<Sentence> {
+    let sentence = |culprit: &u32| {
+        let call = history.records.get(*culprit as usize)?.call;
+        let one = operations.iter().find(|one| one.called == call)?;
+        let steps = one.answer().map_or(&one.request["txn"], |answer| answer.field("txn"));
+        Some(one.named_in(sentence!(
+            "culprit",
+            "it involves the transaction of {client} at {node} at {at} ms: {steps}",
+            steps
+        )))
+    };
+    violation.culprits.iter().filter_map(sentence).collect()
+}
+
+fn judgement(found: Found, model: &str, count: usize) -> Judgement {
     let holds = found.holds();
     let sentence = match found {
-        Found::Holds(_) => format!("{count} operations are {name}"),
-        Found::Violated(violation) => format!("not {name}: {}", violation.explanation),
-        Found::GaveUp(why) | Found::NotApplicable(why) => {
-            format!("undecided whether {count} operations are {name}: {why}.")
+        Found::Holds(_) => sentence!("consistent", "{count} operations are {model}"),
+        Found::Violated(violation) => {
+            explained(sentence!("inconsistent", "not {model}: {why}"), &violation.explanation)
         }
+        Found::GaveUp(why) | Found::NotApplicable(why) => explained(
+            sentence!("unclear", "undecided whether {count} operations are {model}: {why}."),
+            why,
+        ),
     };
-    Verdict { holds, sentences: vec![sentence] }
+    Judgement::new(holds, sentence.with("count", &count).with("model", &model))
+}
+
+/// A sentence with a checker's words as `why`, and with the templates of their parts as `wordings`.
+fn explained(sentence: Sentence, why: &str) -> Sentence {
+    let (mut wordings, mut texts) = (Map::new(), vec![why.to_owned()]);
+    while let Some(text) = texts.pop() {
+        let parts = wording::of(&text);
+        if !parts.is_empty() && wordings.insert(text, parts.clone().into()).is_none() {
+            texts.extend(parts.into_iter().skip(1));
+        }
+    }
+    sentence.with("why", &why).with("wordings", &Value::Object(wordings))
 }

@@ -1,14 +1,27 @@
 //! Workloads: what clients ask of the programs, and what they must be told.
 
 mod agreement;
+mod evidence;
 mod judged;
+mod judgement;
 mod log;
+mod reads;
+mod requests;
+mod shape;
 mod single;
 
-use serde_json::{Value, json};
-use stdx::stable_hash::{Purpose, draw};
+use std::fmt;
 
-use crate::message::{Body, Name};
+use serde_json::{Value, json};
+
+pub(crate) use self::agreement::StableLatencies;
+pub(crate) use self::evidence::{available, of_clients};
+pub(crate) use self::judgement::Judgement;
+pub(crate) use self::log::Ends;
+pub(crate) use self::requests::Keys;
+pub use self::requests::Requests;
+use crate::message::{Body, Name, shortened};
+use crate::sentence::{Sentence, sentence};
 
 /// A kind of request.
 #[derive(Debug)]
@@ -111,6 +124,9 @@ pub enum Outcome {
     Open,
 }
 
+/// The error of a key that nobody has written.
+const NO_SUCH_KEY: u64 = 20;
+
 impl Operation {
     /// The kind of request.
     pub fn kind(&self) -> &str {
@@ -132,7 +148,14 @@ impl Operation {
 
     /// True if the client was told what it wanted to know, be it that there is no such key.
     pub(crate) fn is_answered(&self) -> bool {
-        matches!(self.outcome, Outcome::Done(_) | Outcome::Failed(20..=22))
+        let has_key = !self.request["key"].is_null();
+        self.answer().is_some() || has_key && self.outcome == Outcome::Failed(NO_SUCH_KEY)
+    }
+
+    /// A sentence with the request's `client`, `node` and `kind`, and its time as `at`.
+    pub(crate) fn named_in(&self, sentence: Sentence) -> Sentence {
+        let sentence = sentence.with("client", &self.client).with("node", &self.node);
+        sentence.with("kind", &self.kind()).with("at", &(self.called / 1000))
     }
 
     /// True if it may have happened.
@@ -150,52 +173,36 @@ pub struct Verdict {
     pub sentences: Vec<String>,
 }
 
-impl Verdict {
-    /// Fails with these sentences; holds with the other one where there are none.
-    fn of(broken: Vec<String>, held: String) -> Self {
-        /// More would bury the first.
-        const SENTENCES_MAX: usize = 5;
-        if broken.is_empty() {
-            return Verdict { holds: Some(true), sentences: vec![held] };
-        }
-        let more = broken.len().saturating_sub(SENTENCES_MAX);
-        let mut sentences: Vec<String> = broken.into_iter().take(SENTENCES_MAX).collect();
-        if more > 0 {
-            sentences.push(format!("{more} more like these."));
-        }
-        Verdict { holds: Some(false), sentences }
-    }
+/// A key or a value as checkers compare it. Some languages write every number with a fraction.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Datum {
+    Whole(i64),
+    /// The JSON of anything else; none for `null`.
+    Other(Option<String>),
+}
 
-    /// Fails for one more reason, if there is one.
-    pub(crate) fn add(&mut self, broken: Option<String>) {
-        let Some(sentence) = broken else { return };
-        if self.holds != Some(false) {
-            self.sentences.clear();
+impl Datum {
+    const NULL: Datum = Datum::Other(None);
+
+    fn of(value: &Value) -> Self {
+        let whole = || value.as_f64().filter(|it| it.fract() == 0.0 && it.abs() < 1e15);
+        match value.as_i64().or_else(|| whole().map(|number| number as i64)) {
+            Some(number) => Datum::Whole(number),
+            None => Datum::Other((!value.is_null()).then(|| value.to_string())),
         }
-        self.holds = Some(false);
-        self.sentences.push(sentence);
     }
 }
 
-/// Checks that at least this part of all requests succeeded.
-pub(crate) fn available(operations: &[Operation], part: f64) -> Option<String> {
-    let failed = operations.iter().filter(|one| one.answer().is_none());
-    let (count, all) = (failed.clone().count(), operations.len());
-    if (all - count) as f64 >= part * all as f64 {
-        return None;
+impl fmt::Display for Datum {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        /// Longer texts are cut, and put in quotes.
+        const BYTES_MAX: usize = 100;
+        match self {
+            Datum::Whole(number) => number.fmt(f),
+            Datum::Other(Some(text)) if text.len() > BYTES_MAX => shortened(text).fmt(f),
+            Datum::Other(text) => text.as_deref().unwrap_or("null").fmt(f),
+        }
     }
-    let first = failed.min_by_key(|one| one.called)?;
-    let why = match first.outcome {
-        Outcome::Failed(code) => format!("was refused with error {code}"),
-        _ => "was not answered".to_owned(),
-    };
-    Some(format!(
-        "{count} of {all} requests did not succeed; the first, {} of {} to {} at {} ms, {why}.",
-        first.kind(),
-        first.client,
-        first.node,
-        first.called / 1000
-    ))
 }
 
 impl Workload {
@@ -225,159 +232,89 @@ impl Workload {
         matches!(self, Broadcast | GSet | GCounter | PnCounter)
     }
 
+    /// True if the last requests wait until the nodes have had a quiet period.
+    pub(crate) fn has_quiet_period(self) -> bool {
+        self.must_agree() || self == Workload::Kafka
+    }
+
+    /// True if its clients send transactions.
+    pub(crate) fn has_transactions(self) -> bool {
+        self.request("txn").is_some()
+    }
+
     /// The requests that each node is asked after all has healed: what it knows then, and that it answers at
     /// all. Of a store they read what clients have written.
     pub fn last_requests(self, operations: &[Operation]) -> Vec<Value> {
         /// More would take long, and show no more.
         const KEYS_MAX: usize = 5;
-        let keys = |field: &str| -> Vec<Value> {
-            let mut keys: Vec<Value> = Vec::new();
-            for key in operations.iter().rev().map(|one| &one.request[field]) {
-                if !key.is_null() && !keys.contains(key) && keys.len() < KEYS_MAX {
-                    keys.push(key.clone());
+        fn latest<'a>(all: impl DoubleEndedIterator<Item = &'a Value>) -> Vec<&'a Value> {
+            let mut keys = Vec::new();
+            for key in all.rev() {
+                if !key.is_null() && !keys.contains(&key) && keys.len() < KEYS_MAX {
+                    keys.push(key);
                 }
             }
             keys
-        };
+        }
         match self {
             Workload::Echo => vec![json!({ "type": "echo", "echo": "the end" })],
             Workload::UniqueIds => vec![json!({ "type": "generate" })],
             Workload::LinKv => {
-                keys("key").into_iter().map(|key| json!({ "type": "read", "key": key })).collect()
+                let keys = latest(operations.iter().map(|one| &one.request["key"]));
+                keys.into_iter().map(|key| json!({ "type": "read", "key": key })).collect()
             }
             Workload::TxnListAppend | Workload::TxnRwRegister => {
-                let steps = (0..KEYS).map(|key| json!(["r", key, null]));
-                vec![json!({ "type": "txn", "txn": steps.collect::<Vec<Value>>() })]
+                let steps = operations.iter().flat_map(|one| shape::items(&one.request["txn"]));
+                let keys = latest(steps.filter(|step| step[0] != "r").map(|step| &step[1]));
+                let steps: Vec<Value> = keys.iter().map(|key| json!(["r", key, null])).collect();
+                Vec::from_iter((!steps.is_empty()).then(|| json!({ "type": "txn", "txn": steps })))
             }
-            Workload::Kafka => {
-                let offsets = keys("key")
-                    .into_iter()
-                    .filter_map(|key| Some((key.as_str()?.to_owned(), 0.into())));
-                vec![json!({ "type": "poll", "offsets": Value::Object(offsets.collect()) })]
-            }
+            Workload::Kafka => Ends::of_all(operations).first_polls(),
             _ => vec![json!({ "type": "read" })],
         }
     }
 
-    /// The verdict on what clients were told. `model` is a consistency model, where another than the usual
-    /// one is asked for.
+    /// The verdict on what clients were told. `model` is a consistency model, or several with commas between
+    /// them, where another than the usual one is asked for. Without evidence there is no pass.
     ///
     /// # Errors
     /// The problem with the model.
     pub fn judge(self, operations: &[Operation], model: Option<&str>) -> Result<Verdict, String> {
-        Ok(match self {
-            Workload::Echo => single::echo(operations),
-            Workload::UniqueIds => single::unique_ids(operations),
-            Workload::Broadcast => agreement::set(operations, "broadcast", "message", "messages"),
-            Workload::GSet => agreement::set(operations, "add", "element", "value"),
-            Workload::GCounter | Workload::PnCounter => agreement::counter(operations),
-            Workload::Kafka => log::judge(operations),
-            Workload::LinKv => judged::registers(operations, model)?,
+        Ok(self.judgement(operations.to_vec(), model)?.verdict())
+    }
+
+    /// The same, with notes, in sentences that can be translated.
+    pub(crate) fn judgement(
+        self,
+        operations: Vec<Operation>,
+        models: Option<&str>,
+    ) -> Result<Judgement, String> {
+        let (operations, others): (Vec<Operation>, Vec<Operation>) =
+            operations.into_iter().partition(|one| self.request(one.kind()).is_some());
+        let malformed =
+            |one: &Operation| Some(one.named_in(self.malformed(&one.request, one.answer()?)?));
+        if let Some(failure) = Judgement::failure(operations.iter().filter_map(malformed).collect())
+        {
+            return Ok(failure);
+        }
+        let mut judgement = match self {
+            Workload::Echo => single::echo(&operations),
+            Workload::UniqueIds => single::unique_ids(&operations),
+            Workload::Broadcast | Workload::GSet => agreement::set(self, &operations),
+            Workload::GCounter | Workload::PnCounter => agreement::counter(&operations),
+            Workload::Kafka => log::judge(&operations),
+            Workload::LinKv => judged::registers(&operations, models)?,
             Workload::TxnListAppend | Workload::TxnRwRegister => {
-                judged::transactions(operations, model)?
+                judged::transactions(self, &operations, models)?
             }
-        })
-    }
-}
-
-/// Draws requests, the same ones for the same seed.
-#[derive(Clone, Debug)]
-pub struct Requests {
-    workload: Workload,
-    seed: u64,
-    draws: u64,
-    /// The last value that was written, of those that must differ.
-    last: u64,
-    /// Of a log, the offset from which each client reads on.
-    offsets: std::collections::BTreeMap<(Name, String), u64>,
-}
-
-/// The number of keys that are in use at once.
-const KEYS: u64 = 3;
-
-/// After so many values clients go on to other keys, so that lists stay short.
-const VALUES_PER_KEY: u64 = 50;
-
-impl Requests {
-    /// Requests of a workload.
-    pub fn new(workload: Workload, seed: u64) -> Self {
-        Requests { workload, seed, draws: 0, last: 0, offsets: Default::default() }
-    }
-
-    /// A number below `below`.
-    pub fn draw(&mut self, below: u64) -> u64 {
-        self.draws += 1;
-        draw(self.seed, Purpose::Workload, [self.draws, 0, 0]) % below.max(1)
-    }
-
-    fn fresh(&mut self) -> u64 {
-        self.last += 1;
-        self.last
-    }
-
-    fn key(&mut self) -> u64 {
-        self.last / VALUES_PER_KEY * KEYS + self.draw(KEYS)
-    }
-
-    /// The next request of a client.
-    pub fn next(&mut self, client: &Name) -> Value {
-        let reads = self.draw(2) == 0;
-        match self.workload {
-            Workload::Echo => json!({ "type": "echo", "echo": format!("hello {}", self.fresh()) }),
-            Workload::UniqueIds => json!({ "type": "generate" }),
-            Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter
-                if reads =>
-            {
-                json!({ "type": "read" })
-            }
-            Workload::Broadcast => json!({ "type": "broadcast", "message": self.fresh() }),
-            Workload::GSet => json!({ "type": "add", "element": self.fresh() }),
-            Workload::GCounter => json!({ "type": "add", "delta": 1 + self.draw(5) }),
-            Workload::PnCounter => json!({ "type": "add", "delta": self.draw(11) as i64 - 5 }),
-            Workload::LinKv => {
-                let key = self.draw(KEYS);
-                match self.draw(3) {
-                    0 => json!({ "type": "write", "key": key, "value": self.fresh() }),
-                    1 => {
-                        // Recent values are likely to be there still.
-                        let from = self.last.saturating_sub(self.draw(KEYS));
-                        json!({ "type": "cas", "key": key, "from": from, "to": self.fresh() })
-                    }
-                    _ => json!({ "type": "read", "key": key }),
-                }
-            }
-            Workload::TxnListAppend | Workload::TxnRwRegister => {
-                let writes = if self.workload == Workload::TxnListAppend { "append" } else { "w" };
-                let steps: Vec<Value> = (0..1 + self.draw(4))
-                    .map(|_| match (self.draw(2), self.key()) {
-                        (0, key) => json!(["r", key, null]),
-                        (_, key) => json!([writes, key, self.fresh()]),
-                    })
-                    .collect();
-                json!({ "type": "txn", "txn": steps })
-            }
-            Workload::Kafka => self.next_of_log(client),
-        }
-    }
-
-    fn next_of_log(&mut self, client: &Name) -> Value {
-        let key = self.draw(KEYS).to_string();
-        let at = self.offsets.get(&(client.clone(), key.clone())).copied().unwrap_or_default();
-        match self.draw(8) {
-            0 if at > 0 => json!({ "type": "commit_offsets", "offsets": { key: at - 1 } }),
-            1 => json!({ "type": "list_committed_offsets", "keys": [key] }),
-            2..=4 => json!({ "type": "poll", "offsets": { key: at } }),
-            _ => json!({ "type": "send", "key": key, "msg": self.fresh() }),
-        }
-    }
-
-    /// Takes notice of an answer: a client of a log reads on where it was.
-    pub fn answered(&mut self, client: &Name, answer: &Body) {
-        for (key, entries) in answer.field("msgs").as_object().into_iter().flatten() {
-            let last = entries.as_array().and_then(|entries| entries.last()?.get(0)?.as_u64());
-            if let Some(last) = last {
-                self.offsets.insert((client.clone(), key.clone()), last + 1);
-            }
-        }
+        };
+        evidence::weigh(self, &operations, &mut judgement);
+        judgement.notes.extend(others.iter().find(|one| one.is_of_workload()).map(|other| {
+            other.named_in(sentence!(
+                "other-request",
+                "`{kind}` is no request of this workload, so its answers were not checked."
+            ))
+        }));
+        Ok(judgement)
     }
 }

@@ -2,47 +2,71 @@
 
 use std::collections::BTreeMap;
 
-use super::{Operation, Verdict};
-use crate::message::shortened;
+use super::{Judgement, Operation};
+use crate::message::{Body, shortened};
+use crate::sentence::sentence;
 
-/// Every answer repeats what was asked.
-pub(super) fn echo(operations: &[Operation]) -> Verdict {
-    let answered = operations.iter().filter_map(|one| Some((one, one.answer()?)));
-    let wrong = answered
-        .clone()
-        .filter(|(one, answer)| answer.field("echo") != &one.request["echo"])
-        .map(|(one, answer)| {
-            let (asked, told) = (one.request["echo"].to_string(), answer.field("echo").to_string());
-            format!(
-                "{} sent {} a request to echo {} and got {}.",
-                one.client,
-                one.node,
-                shortened(&asked),
-                shortened(&told)
-            )
-        });
-    Verdict::of(wrong.collect(), format!("all {} answers repeat their requests", answered.count()))
+/// Every request has an answer that repeats it.
+pub(super) fn echo(operations: &[Operation]) -> Judgement {
+    let wrong = |one: &Operation| {
+        let sentence = match one.answer().map(|answer| answer.field("echo")) {
+            Some(told) if *told == one.request["echo"] => return None,
+            Some(told) => sentence!(
+                "other-echo",
+                "{client} sent {node} a request to echo {asked} and got {told}.",
+                told = shortened(&told.to_string())
+            ),
+            None if one.returned.is_some() => sentence!(
+                "refused-echo",
+                "{client} sent {node} a request to echo {asked} at {at} ms and got an error."
+            ),
+            None => sentence!(
+                "no-echo",
+                "{client} sent {node} a request to echo {asked} at {at} ms and got no answer."
+            ),
+        };
+        Some(one.named_in(sentence).with("asked", &shortened(&one.request["echo"].to_string())))
+    };
+    let count = operations.len();
+    let held = sentence!("echoed", "all {count} answers repeat their requests", count);
+    Judgement::of(operations.iter().filter_map(wrong).collect(), held)
+}
+
+/// An id, without the spacing and the order of fields in which it was written.
+fn id_of(answer: &Body) -> Option<String> {
+    /// A number with more digits may lose some when it is read.
+    const DIGITS_MAX: usize = 15;
+    let written = answer.field_text("id")?;
+    let is_exact = written.split(|c: char| !c.is_ascii_digit()).all(|run| run.len() <= DIGITS_MAX);
+    Some(if is_exact { answer.field("id").to_string() } else { written })
 }
 
 /// No id is given twice.
-pub(super) fn unique_ids(operations: &[Operation]) -> Verdict {
+pub(super) fn unique_ids(operations: &[Operation]) -> Judgement {
     let mut given: BTreeMap<String, &Operation> = BTreeMap::new();
     let mut wrong = Vec::new();
     for one in operations {
-        // As it was written: some ids are larger than any number of a machine.
-        let Some(id) = one.answer().and_then(|answer| answer.field_text("id")) else { continue };
-        if let Some(first) = given.get(&id) {
-            let again = match first.node == one.node {
-                true => format!("{} gave the id {} twice", one.node, shortened(&id)),
-                false => {
-                    format!("{} and {} both gave the id {}", first.node, one.node, shortened(&id))
-                }
-            };
-            let (first, second) = (first.called as f64 / 1000.0, one.called as f64 / 1000.0);
-            wrong.push(format!("{again}, to requests at {first:.0} ms and {second:.0} ms."));
+        let Some(id) = one.answer().and_then(id_of) else { continue };
+        let Some(first) = given.get(&id) else {
+            given.insert(id, one);
             continue;
-        }
-        given.insert(id, one);
+        };
+        let again = match first.node == one.node {
+            true => sentence!(
+                "id-twice",
+                "{node} gave the id {id} twice, to requests at {first} ms and {at} ms."
+            ),
+            false => sentence!(
+                "id-shared",
+                "{other} and {node} both gave the id {id}, to requests at {first} ms and {at} ms.",
+                other = first.node
+            ),
+        };
+        let again = one.named_in(again).with("id", &shortened(&id));
+        wrong.push(again.with("first", &(first.called / 1000)));
     }
-    Verdict::of(wrong, format!("all {} ids differ", given.len()))
+    let count = given.len();
+    let mut judgement = Judgement::of(wrong, sentence!("unique", "all {count} ids differ", count));
+    judgement.doubt((count < 2).then(|| sentence!("one-id", "it takes two ids to compare them.")));
+    judgement
 }

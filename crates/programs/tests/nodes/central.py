@@ -1,14 +1,16 @@
 """Every workload, with all that is to be kept at n0: correct, and no use where n0 is down.
 
-With the argument `each`, every node keeps what it is told itself: wrong wherever nodes share something.
+A counter needs the argument `counter`. With the argument `each`,
+every node keeps what it is told itself: wrong wherever nodes share something.
 """
 
 import sys
 
 from node import Node
 
-node = Node()
-is_alone = sys.argv[1:] == ["each"]
+is_alone = "each" in sys.argv
+# A `read` does not say of which workload it is.
+is_counter = "counter" in sys.argv
 values, logs, committed = {}, {}, {}
 items, numbers = [], []
 
@@ -40,7 +42,7 @@ def perform(body):
     elif kind in ("add", "broadcast"):
         items.append(body.get("element", body.get("message")))
     elif kind == "read" and key is None:
-        return {"messages": items, "value": sum(numbers) if numbers else items}
+        return {"messages": items, "value": sum(numbers) if is_counter else items}
     elif kind == "read":
         return {"value": values[key]} if key in values else {"type": "error", "code": 20}
     elif kind == "write":
@@ -62,16 +64,20 @@ def perform(body):
     return {}
 
 
-def ask(request):
-    if is_alone or node.id == node.ids[0]:
-        node.reply(request, **perform(request["body"]))
-    else:
-        answer = lambda body: node.reply(request, **body["answer"])
-        node.call(node.ids[0], "forward", answer, request=request["body"])
+def serve(node):
+    def ask(request):
+        if is_alone or node.id == node.ids[0]:
+            node.reply(request, **perform(request["body"]))
+        else:
+            answer = lambda body: node.reply(request, **body["answer"])
+            node.call(node.ids[0], "forward", answer, request=request["body"])
+
+    for kind in "echo generate txn add broadcast read write cas send poll commit_offsets list_committed_offsets".split():
+        node.on(kind)(ask)
+    node.on("forward")(lambda request: node.reply(request, answer=perform(request["body"]["request"])))
+    node.on("topology")(node.reply)
+    node.run()
 
 
-for kind in "echo generate txn add broadcast read write cas send poll commit_offsets list_committed_offsets".split():
-    node.on(kind)(ask)
-node.on("forward")(lambda request: node.reply(request, answer=perform(request["body"]["request"])))
-node.on("topology")(node.reply)
-node.run()
+if __name__ == "__main__":
+    serve(Node())

@@ -274,6 +274,9 @@ impl Checker {
     pub(crate) fn verdict(&self) -> Event {
         let committed = self.commits.values().copied().max().unwrap_or_default();
         let (leaders, known) = (self.leaders.len(), self.committed.count());
+        if leaders == 0 && known == 0 {
+            return leaderless();
+        }
         Event { holds: Some(true), ..Event::new(0.0, Kind::Verdict) }.saying(
             "figure-3",
             "This trace violates none of the five properties of Raft's figure 3. Terms with a leader: \
@@ -281,6 +284,12 @@ impl Checker {
             &[("leaders", &leaders), ("committed", &committed), ("known", &known)],
         )
     }
+}
+
+/// The verdict on a trace that could not have shown a violation.
+pub(crate) fn leaderless() -> Event {
+    let text = "No node leads in this trace, so there is nothing to check.";
+    Event::new(0.0, Kind::Verdict).saying("leaderless", text, &[])
 }
 
 /// True for a received message that may change the log. Below its commit index a node only answers with it.

@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 use super::marked;
 use super::observation::{Action, Observation, Packet, STEP_MS, merge, name};
 use crate::message::Body;
-use crate::raft::Violation;
+use crate::raft::{Violation, leaderless};
 use crate::trace::{Event, Kind, Trace};
 
 /// A field of every event.
@@ -102,6 +102,9 @@ pub(super) fn read(text: &str) -> Result<Trace, String> {
             let violation = Violation::two_leaders(leaders[&term], node, term);
             return Ok(merged.with_verdict(violation.verdict(*number), Some(events)));
         }
+    }
+    if leaders.is_empty() {
+        return Ok(merged.with_verdict(leaderless(), None));
     }
     let verdict = Event { holds: Some(true), ..Event::new(0.0, Kind::Verdict) }.saying(
         "elections",

@@ -10,18 +10,40 @@ mod tests;
 use serde::de::DeserializeOwned;
 
 use crate::message::shortened;
-use crate::trace::{self, Trace};
+use crate::trace::{self, Event, Kind, Trace};
 
 /// The most bytes of a file in another format. All of it is held in memory, several times over.
 const BYTES_MAX: usize = 128 << 20;
 
 /// Reads a recording: ours, a trace of etcd/raft or CCF, or a ShiViz log. With an expression it is always
-/// read as a ShiViz log.
+/// read as a ShiViz log. A last line of JSON that is cut off is left out, and leaves the verdict undecided.
 ///
 /// # Errors
 /// The line, what was expected there and what was found.
 pub fn read(text: &str, expression: Option<&str>) -> Result<Trace, String> {
     let text = text.trim_start_matches('\u{feff}');
+    let is_cut = |last: &str| {
+        last.starts_with('{')
+            && last.parse::<serde_json::Value>().is_err_and(|error| error.is_eof())
+    };
+    let Some((whole, _)) = text.rsplit_once('\n').filter(|(_, last)| is_cut(last)) else {
+        return read_whole(text, expression);
+    };
+    // The events of a ShiViz log are any text.
+    if expression.is_some() || shiviz::expression(text).is_some() {
+        return read_whole(text, expression);
+    }
+    let mut trace = read_whole(whole, expression)?;
+    let at = trace.events.last().map_or(0.0, |event| event.at);
+    trace.events.push(Event::new(at, Kind::Verdict).saying(
+        "cut-off",
+        "the file is cut off in line {line}; the lines before it are shown.",
+        &[("line", &text.lines().count())],
+    ));
+    Ok(trace)
+}
+
+fn read_whole(text: &str, expression: Option<&str>) -> Result<Trace, String> {
     let Some(first) = text.lines().find(|line| !line.trim().is_empty()) else {
         return Err("the file is empty; expected a recorded run".to_owned());
     };
@@ -30,14 +52,13 @@ pub fn read(text: &str, expression: Option<&str>) -> Result<Trace, String> {
         trace::read(text.as_bytes())
     } else if text.len() > BYTES_MAX {
         Err(format!("a trace of another program has at most {} MB", BYTES_MAX >> 20))
-    } else if let Some(expression) = expression {
+    } else if let Some(expression) = expression.or_else(|| shiviz::expression(text)) {
+        // Before the others, whose marks may occur in the text of its events.
         shiviz::read(text, expression)
     } else if text.contains(etcd::MARK) {
         etcd::read(text)
     } else if text.contains(ccf::MARK) {
         ccf::read(text)
-    } else if let Some(expression) = shiviz::expression(text) {
-        shiviz::read(text, expression)
     } else {
         Err(format!(
             "line 1: expected the first line of a recorded run, a trace of etcd/raft or CCF, or a ShiViz \

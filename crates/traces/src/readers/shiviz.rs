@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::observation::{Action, Observation, Packet, STEP_MS, check_nodes, merge, name};
 use crate::message::{Body, shortened};
-use crate::trace::Trace;
+use crate::trace::{Event, Kind, Trace};
 
 const EVENT_FIRST: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>{.*})[ \t]*\n(?<event>.*)";
@@ -38,15 +38,20 @@ fn is_expression(line: &str) -> bool {
     line.contains("(?<clock>")
 }
 
+/// True for the usual line between two executions, such as `=== name ===`.
+fn is_heading(line: &str) -> bool {
+    line.trim().strip_prefix("===").is_some_and(|rest| rest.ends_with("==="))
+}
+
 /// The expression of a log that has it as its first line, or that has one of the two usual layouts.
 pub(super) fn expression(text: &str) -> Option<&str> {
     let is_clock = |line: &str| {
         let (host, clock) = line.split_once(' ').unwrap_or_default();
         serde_json::from_str::<Clock>(clock).is_ok_and(|clock| clock.contains_key(host))
     };
-    let mut lines = text.trim_start().lines();
+    let mut lines = text.lines().skip_while(|line| line.trim().is_empty() || is_heading(line));
     match lines.next()? {
-        first if is_expression(first) => Some(first.trim_end()),
+        first if is_expression(first) => Some(first.trim()),
         first if is_clock(first) => Some(CLOCK_FIRST),
         _ => is_clock(lines.next()?).then_some(EVENT_FIRST),
     }
@@ -66,7 +71,12 @@ fn compile(expression: &str) -> Result<Regex, String> {
         pattern.push(c);
     }
     let regex = RegexBuilder::new(&pattern).multi_line(true).build();
-    let regex = regex.map_err(|error| format!("the expression cannot be read: {error}"))?;
+    regex.map_err(|error| format!("the expression cannot be read: {error}"))
+}
+
+/// Compiles the expression for entries.
+fn compile_entry(expression: &str) -> Result<Regex, String> {
+    let regex = compile(expression)?;
     for group in ["host", "clock", "event"] {
         if !regex.capture_names().any(|name| name == Some(group)) {
             return Err(format!(
@@ -81,7 +91,7 @@ fn entries(text: &str, expression: &str) -> Result<Vec<Entry>, String> {
     let lines = text.lines().map(|line| if is_expression(line) { "" } else { line });
     let text: String = lines.flat_map(|line| [line, "\n"]).collect();
     let (mut entries, mut line, mut counted) = (Vec::new(), 1, 0);
-    for found in compile(expression)?.captures_iter(&text) {
+    for found in compile_entry(expression)?.captures_iter(&text) {
         let group = |name| found.name(name).map_or("", |group| group.as_str());
         let start = found.name("clock").map_or(counted, |clock| clock.start());
         line += text[counted..start].matches('\n').count();
@@ -141,8 +151,26 @@ fn senders(entries: &[Entry]) -> Result<Vec<Vec<usize>>, String> {
     entries.iter().enumerate().map(senders_of).collect()
 }
 
+/// Keeps the entries of the first execution, and counts the executions. A log has several only if an event's
+/// number repeats. Its second line may be the expression for the lines between them.
+fn keep_first_execution(text: &str, entries: &mut Vec<Entry>) -> Result<usize, String> {
+    if entries.iter().map(Entry::id).collect::<BTreeSet<_>>().len() == entries.len() {
+        return Ok(1);
+    }
+    let own = text.trim_start().lines().nth(1).filter(|line| line.contains("(?<trace>"));
+    let own = own.map(|line| compile(line.trim())).transpose()?;
+    let is_between = |line| own.as_ref().map_or_else(|| is_heading(line), |own| own.is_match(line));
+    let between = (1..).zip(text.lines()).filter(|(_, line)| is_between(line));
+    let between: Vec<usize> = between.map(|(number, _)| number).collect();
+    let execution = |entry: &Entry| between.partition_point(|line| *line < entry.line);
+    let executions: BTreeSet<usize> = entries.iter().map(execution).collect();
+    entries.retain(|entry| executions.first() == Some(&execution(entry)));
+    Ok(executions.len())
+}
+
 pub(super) fn read(text: &str, expression: &str) -> Result<Trace, String> {
     let mut entries = entries(text, expression)?;
+    let executions = keep_first_execution(text, &mut entries)?;
     check_nodes(entries.iter().map(|entry| &entry.host).collect::<BTreeSet<_>>().len())?;
     // The sum of a clock is larger than that of every event before it.
     entries.sort_by_key(|entry| entry.clock.values().map(|count| u128::from(*count)).sum::<u128>());
@@ -167,5 +195,11 @@ pub(super) fn read(text: &str, expression: &str) -> Result<Trace, String> {
     }
     let mut trace = merge("ShiViz", &all)?.trace;
     trace.header.untimed = true;
+    if executions > 1 {
+        let template = "The log has {count} executions. The first is shown.";
+        let remark =
+            Event::new(0.0, Kind::Remark).saying("executions", template, &[("count", &executions)]);
+        trace.events.insert(0, remark);
+    }
     Ok(trace)
 }

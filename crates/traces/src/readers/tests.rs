@@ -42,7 +42,7 @@ fn etcd_messages_are_matched_though_clocks_differ() {
     assert_eq!(lines[..2], ["arrives: 1 -> 2 MsgVote", lost]);
     assert!(lines[2].contains("violates none of the five properties"), "{lines:?}");
     text += &etcd(5.0, "BecomeLeader", "3", "StateLeader", None);
-    let broken = "= Election Safety is violated on line 6: nodes 1 and 3 both lead term 2.";
+    let broken = "= FAILED Election Safety is violated on line 6: nodes 1 and 3 both lead term 2.";
     assert_eq!(told(&text, None)[2], broken);
     let error = read(&text.replace("\"log\":0,", ""), None).unwrap_err();
     assert!(error.starts_with("line 2: expected an event of etcd/raft: missing field `log`"));
@@ -80,9 +80,13 @@ fn ccf_is_read_with_old_and_new_names() {
     ];
     for step in [&old as &dyn Fn(&str, &str) -> Value, &new] {
         let lines = steps.map(|(function, id)| json!({ "msg": step(function, id) }).to_string());
-        let broken = "= Election Safety is violated on line 4: nodes 0 and 1 both lead term 3.";
+        let broken =
+            "= FAILED Election Safety is violated on line 4: nodes 0 and 1 both lead term 3.";
         assert_eq!(told(&lines.join("\n"), None), ["arrives: 0 -> 1 request_vote", broken]);
-        assert!(told(&lines[..3].join("\n"), None)[1].starts_with("= No term has two leaders"));
+        assert!(
+            told(&lines[..3].join("\n"), None)[1].starts_with("= held: No term has two leaders")
+        );
+        assert!(told(&lines[..2].join("\n"), None)[1].starts_with("= not decided: No node leads"));
     }
 }
 
@@ -122,5 +126,49 @@ fn wrong_logs_are_told_with_their_line() {
     ] {
         let error = read(text, expression).unwrap_err();
         assert!(error.contains(words), "{text}: {error}");
+    }
+}
+
+#[test]
+fn a_trace_without_a_leader_is_no_pass() {
+    let text = etcd(1.0, "BecomeFollower", "1", "StateFollower", None);
+    assert!(told(&text, None)[0].starts_with("= not decided: No node leads"));
+}
+
+#[test]
+fn the_whole_lines_of_a_file_that_is_cut_off_are_read() {
+    let ours = "{\"trace\":1,\"nodes\":[\"n0\"]}\n{\"at\":0,\"do\":\"start\",\"node\":\"n0\"}\n";
+    let last = r#"{"at":1.5,"do":"log","node":"n0","text":"a \"b\"","holds":true}"#;
+    for end in 1..last.len() {
+        let trace = read(&[ours, &last[..end]].concat(), None).unwrap();
+        let verdict = trace.verdict().unwrap();
+        assert_eq!((trace.events.len(), verdict.result()), (2, None), "{end}");
+        assert!(verdict.text.as_ref().unwrap().contains("cut off in line 3"));
+    }
+    assert_eq!(read(&[ours, last].concat(), None).unwrap().verdict(), None);
+    let in_the_middle = [ours, &last[..9], "\n", last].concat();
+    assert!(read(&in_the_middle, None).unwrap_err().starts_with("line 3: expected an event"));
+    let leader = etcd(1.0, "BecomeLeader", "1", "StateLeader", None);
+    let cut = read(&[&leader, &leader[..60]].concat(), None).unwrap();
+    assert_eq!(cut.verdict().unwrap().result(), None);
+}
+
+#[test]
+fn the_first_of_several_executions_is_shown() {
+    let usual = "=== one ===\na {\"a\":1}\nbegins\n=== two ===\na {\"a\":1}\nbegins again\n";
+    let expression = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
+    let own = format!("{expression}\n^-- (?<trace>.*) --$\n{}", usual.replace("===", "--"));
+    for (text, expression) in [(usual, Some(expression)), (usual, None), (&own, None)] {
+        let events = read(text, expression).unwrap().events;
+        let texts: Vec<&str> = events.iter().filter_map(|event| event.text.as_deref()).collect();
+        assert_eq!(texts, ["The log has 2 executions. The first is shown.", "begins"]);
+    }
+}
+
+#[test]
+fn the_text_of_an_event_does_not_decide_the_format() {
+    for text in [r#"saw {"nid": 3}"#, r#"{"current_view": 3}"#, "{"] {
+        let log = format!("a {{\"a\":1}}\nstart\nb {{\"b\":1}}\n{text}");
+        assert_eq!(read(&log, None).unwrap().header.source, "ShiViz");
     }
 }

@@ -1,4 +1,6 @@
-//! The commands `nodes` and `trace`: their arguments, and what they say.
+//! The commands `nodes`, `test` and `trace`: their arguments, and what they say.
+
+mod maelstrom;
 
 use std::ffi::OsString;
 use std::fs::File;
@@ -8,10 +10,12 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use traces::{picture, readers};
 
+pub use self::maelstrom::{TEST_ENDS, TestArguments};
 use crate::faults::{self, Fault};
+use crate::options::Options;
 use crate::settings::{Latency, NODES_MAX, Settings, Spread, Topology};
 use crate::steps;
-use crate::trace;
+use crate::trace::{self, Header, Kind};
 use crate::workload::Workload;
 
 /// The ending of a command.
@@ -23,6 +27,13 @@ pub enum Ending {
     Failed,
     /// It ended before that was known.
     Undecided,
+}
+
+impl Ending {
+    /// The ending for a verdict.
+    pub(crate) fn of(holds: Option<bool>) -> Self {
+        holds.map_or(Ending::Undecided, |holds| if holds { Ending::Held } else { Ending::Failed })
+    }
 }
 
 /// Whoever watches a run while it goes on, and says what happens in it.
@@ -54,7 +65,7 @@ pub const ENDS: &str = "The program speaks Maelstrom's protocol: one JSON messag
     It ends with 0 if all held, 1 if a program failed, 2 for bad input, and 3 if the check was undecided or \
     Ctrl-C was pressed.";
 
-/// The arguments of `nodes`. Maelstrom's own are understood.
+/// The arguments of `nodes`. They have Maelstrom's names; `test` has its defaults, too.
 #[derive(Args, Clone, Debug)]
 pub struct NodesArguments {
     /// The requests and checks: echo, unique-ids, broadcast, g-set, g-counter, pn-counter,
@@ -99,7 +110,7 @@ pub struct NodesArguments {
     /// The topology that is sent to broadcast nodes: grid, line, total, tree2, tree3 or tree4.
     #[arg(long, default_value = "grid", value_parser = topology)]
     pub topology: Topology,
-    /// The consistency model to check instead of the workload's default.
+    /// The consistency models to check instead of the workload's default, separated by commas.
     #[arg(long, value_name = "MODEL", alias = "consistency-model")]
     pub consistency_models: Option<String>,
     /// The fraction of requests that must succeed: total, or a number such as 0.9.
@@ -179,7 +190,7 @@ fn node_count(text: &str) -> Result<u16, String> {
 }
 
 fn fault(name: &str) -> Result<Fault, String> {
-    Fault::of(name).ok_or_else(|| "expected one of: partition, kill, pause".to_owned())
+    Fault::of(name.trim()).ok_or_else(|| "expected one of: partition, kill, pause".to_owned())
 }
 
 fn topology(name: &str) -> Result<Topology, String> {
@@ -191,6 +202,11 @@ fn availability(part: &str) -> Result<f64, String> {
     let part = if part == "total" { "1" } else { part };
     let number = part.parse().ok().filter(|number| (0.0..=1.0).contains(number));
     number.ok_or_else(|| "expected total, or a number from 0 to 1".to_owned())
+}
+
+/// The note about an option that a workload has no use for.
+fn unused(option: &str, workload: Workload) -> String {
+    format!("--{option} has no effect on {}.", workload.name())
 }
 
 /// A number of seconds as milliseconds.
@@ -325,7 +341,7 @@ impl NodesArguments {
             model: self.consistency_models.clone(),
             seed: self.seed,
             latency: latency(&self.latency, self.latency_dist.as_deref())?,
-            loss_permille: (self.loss * 10.0) as u32,
+            loss_permille: ((self.loss * 10.0) as u32).max((self.loss > 0.0).into()),
             clients: clients(&self.concurrency, nodes)?,
             rate,
             duration_ms,
@@ -343,6 +359,23 @@ impl NodesArguments {
             self.add_faults(&mut settings)?;
         }
         Ok(settings)
+    }
+
+    /// The options that the arguments ask for beside these settings.
+    pub(crate) fn options(&self, settings: &Settings) -> Options {
+        let workload = self.workload;
+        let has_models = workload == Workload::LinKv || workload.has_transactions();
+        let mut notes = Vec::new();
+        if self.consistency_models.is_some() && !has_models {
+            notes.push(unused("consistency-models", workload));
+        }
+        if self.topology != Topology::Grid && workload != Workload::Broadcast {
+            notes.push(unused("topology", workload));
+        }
+        if self.play.is_some() && !self.nemesis.is_empty() {
+            notes.push("--nemesis adds no faults to those of --play.".to_owned());
+        }
+        Options { faults: self.nemesis.clone(), notes, ..Options::of(settings) }
     }
 
     /// Gives a run the random faults of its seed.
@@ -363,25 +396,35 @@ impl NodesArguments {
     }
 }
 
+/// Other systems have no process groups, without which programs could be left behind.
+#[cfg(not(unix))]
+const UNIX_ONLY: &str = "programs run as nodes on Linux and macOS only";
+
 /// Runs programs as nodes, and tells whether all held.
 ///
 /// # Errors
 /// Bad input: what is wrong, what was expected and what was found.
-#[cfg(unix)]
+#[cfg_attr(not(unix), allow(unused_variables))]
 pub fn nodes(arguments: &NodesArguments, console: &mut Console<'_>) -> Result<Ending, String> {
-    crate::runs::nodes(arguments, console)
+    #[cfg(unix)]
+    return crate::runs::nodes(arguments, console);
+    #[cfg(not(unix))]
+    Err(UNIX_ONLY.to_owned())
 }
 
-/// Says that this system has no process groups, without which programs could be left behind.
+/// The same for a command line of Maelstrom.
 ///
 /// # Errors
-/// Always.
-#[cfg(not(unix))]
-pub fn nodes(_: &NodesArguments, _: &mut Console<'_>) -> Result<Ending, String> {
-    Err("`nodes` runs on Linux and macOS".to_owned())
+/// Bad input: what is wrong, what was expected and what was found.
+#[cfg_attr(not(unix), allow(unused_variables))]
+pub fn test(arguments: &TestArguments, console: &mut Console<'_>) -> Result<Ending, String> {
+    #[cfg(unix)]
+    return crate::runs::test(arguments, console);
+    #[cfg(not(unix))]
+    Err(UNIX_ONLY.to_owned())
 }
 
-/// Prints a recorded run.
+/// Prints a recorded run, and ends as its verdict says.
 ///
 /// # Errors
 /// The problem of the file, with its place.
@@ -395,23 +438,32 @@ pub fn trace(arguments: &TraceArguments, say: &mut dyn FnMut(&str)) -> Result<En
     if bytes.len() as u64 > BYTES_MAX {
         return Err(format!("{name}: a recording has at most {} GB", BYTES_MAX >> 30));
     }
+    // A file that was cut off may end within a letter.
+    if let Some(error) = str::from_utf8(&bytes).err().filter(|error| error.error_len().is_none()) {
+        bytes.truncate(error.valid_up_to());
+    }
     let text = stdx::text_file::decode(bytes)
         .map_err(|line| format!("{name}: line {line}: expected UTF-8 text"))?;
     let trace = readers::read(&stdx::text_file::plain(&text), arguments.expression.as_deref())
         .map_err(|error| format!("{name}: {error}"))?;
-    let broken = trace.events.iter().find(|event| event.holds == Some(false));
+    let verdict = trace.verdict();
     let times = arguments.from..=arguments.to;
     if arguments.json {
         trace.lines().for_each(|line| say(&line));
     } else if arguments.mermaid {
         picture::mermaid(&trace, times).iter().for_each(|line| say(line));
     } else {
-        picture::lines(&trace, times, say);
-        if let Some(text) = broken.and_then(|event| event.text.as_ref()) {
-            say(&format!("= FAILED {text}"));
+        picture::lines(&trace, times.clone(), say);
+        let ends_in_verdict = trace.events.last().is_some_and(|last| last.kind == Kind::Verdict);
+        match verdict {
+            Some(event) if ends_in_verdict && times.contains(&event.at) => {}
+            Some(event) => {
+                say(&picture::verdict(event.result(), event.text.as_deref().unwrap_or_default()))
+            }
+            None => say("= there is no verdict: nothing was checked"),
         }
     }
-    Ok(if broken.is_some() { Ending::Failed } else { Ending::Held })
+    Ok(verdict.map_or(Ending::Held, |event| Ending::of(event.result())))
 }
 
 /// A file that a recording is written to.
@@ -422,21 +474,21 @@ pub(crate) struct Recorder {
 }
 
 impl Recorder {
-    pub(crate) fn new(name: &Path, settings: &Settings) -> Result<Self, String> {
+    pub(crate) fn new(name: &Path, header: &Header) -> Result<Self, String> {
         let file = File::create(name).map_err(|error| format!("{}: {error}", name.display()))?;
         let mut recorder =
             Recorder { file: BufWriter::new(file), name: name.to_owned(), error: None };
-        recorder.write(&settings.header());
+        recorder.write(header);
         Ok(recorder)
     }
 
     /// Begins the file anew, for another run.
-    pub(crate) fn restart(&mut self, settings: &Settings) {
+    pub(crate) fn restart(&mut self, header: &Header) {
         match self.file.flush().and_then(|()| File::create(&self.name)) {
             Ok(file) => self.file = BufWriter::new(file),
             Err(error) => self.error = Some(error),
         }
-        self.write(&settings.header());
+        self.write(header);
     }
 
     /// Writes a line. What goes wrong is told in the end.

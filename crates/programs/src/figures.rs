@@ -1,0 +1,87 @@
+//! The figures of a run, counted as Maelstrom counts them: exercises are graded by these.
+
+use serde_json::{Map, Value, json};
+
+use crate::host::Run;
+use crate::workload::{Operation, Outcome, StableLatencies, Workload, of_clients};
+
+/// Later than this a message came too late for a latency that is judged.
+const LATE: u64 = 10_000;
+
+/// The quantiles of stable latencies that are told.
+const QUANTILES: [f64; 5] = [0.0, 0.5, 0.95, 0.99, 1.0];
+
+/// The requests that succeeded, that were refused, and whose outcome is unknown.
+fn outcomes<'a>(operations: impl Iterator<Item = &'a Operation>) -> [usize; 3] {
+    let mut counts = [0; 3];
+    for one in operations {
+        match one.outcome {
+            Outcome::Done(_) => counts[0] += 1,
+            Outcome::Failed(_) => counts[1] += 1,
+            Outcome::Open => counts[2] += 1,
+        }
+    }
+    counts
+}
+
+fn ratio(count: u64, of: usize) -> Option<f64> {
+    (of > 0).then(|| count as f64 / of as f64)
+}
+
+/// The figures as fields of JSON, under Maelstrom's names.
+pub(crate) fn fields(workload: Workload, run: &Run) -> Value {
+    let (report, operations) = (&run.report, &run.report.operations);
+    let [done, refused, open] = outcomes(operations.iter());
+    let available = outcomes(of_clients(operations));
+    let latencies = StableLatencies::of(workload, operations);
+    let quantile = |part: &f64| Some((part.to_string(), latencies.quantile(*part)?.into()));
+    let quantiles: Option<Map<String, Value>> = QUANTILES.iter().map(quantile).collect();
+    json!({
+        "requests": operations.len(),
+        "ok_count": done,
+        "fail_count": refused,
+        "info_count": open,
+        "ok_fraction": ratio(available[0] as u64, available.iter().sum()),
+        "messages": report.messages,
+        "messages_between_nodes": report.between,
+        "messages_lost": run.lost,
+        "msgs_per_op": ratio(report.between, operations.len()),
+        "all_msgs_per_op": ratio(report.messages, operations.len()),
+        "stable_latencies": quantiles,
+        "faults": run.faults,
+        "milliseconds": report.duration / 1000,
+        "repeatable": report.is_repeatable,
+        "late_milliseconds": report.late / 1000,
+    })
+}
+
+/// The figures in words, a few lines.
+pub(crate) fn lines(run: &Run) -> Vec<String> {
+    let Run { report, faults, lost, .. } = run;
+    let [done, refused, open] = outcomes(report.operations.iter());
+    let between = match ratio(report.between, report.operations.len()) {
+        Some(each) if each > 0.0 => format!("; {each:.1} messages between nodes for each"),
+        _ => String::new(),
+    };
+    let mut lines = vec![format!(
+        "  {done} requests done, {refused} refused, {open} without an answer{between}"
+    )];
+    if *faults > 0 || *lost > 0 {
+        lines.push(format!("  faults injected: {faults}; messages lost: {lost}"));
+    }
+    let clock = match report.is_repeatable {
+        true => "the host's clock: the same seed gives the same run",
+        false => "real time",
+    };
+    let late = match report.late {
+        LATE.. => {
+            format!(
+                "; this machine was too slow, messages came up to {} ms late",
+                report.late / 1000
+            )
+        }
+        _ => String::new(),
+    };
+    lines.push(format!("  {:.1} s of {clock}{late}", report.duration as f64 / 1e6));
+    lines
+}

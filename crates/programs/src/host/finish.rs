@@ -1,0 +1,261 @@
+//! The end of a run: all is healed, the nodes have a quiet period, and their last answers are judged.
+
+use std::collections::VecDeque;
+
+use serde_json::{Value, json};
+
+use super::play::STEP_PATIENCE;
+use super::{Clock, Host, Stop, operator};
+use crate::faults::Fault;
+use crate::message::Name;
+use crate::sentence::{Sentence, sentence};
+use crate::trace::{Event, Kind, NOTE};
+use crate::workload::{Ends, Judgement, Operation, Outcome, Workload, available};
+
+/// A last request without an answer is sent again after so many microseconds.
+const AGAIN_AFTER: u64 = 500_000;
+
+/// The requests that each node is still to get.
+type Queues = Vec<VecDeque<Value>>;
+
+/// A node that has not answered one of its last requests.
+struct Silence {
+    sentence: Sentence,
+    /// True if the answer of another node will do.
+    is_made_up_for: bool,
+}
+
+impl Host<'_> {
+    /// Heals everything, asks the nodes what they know, and judges.
+    pub(super) fn finish(&mut self) -> Result<Judgement, Stop> {
+        self.release();
+        self.heal_all();
+        (0..self.nodes.len()).try_for_each(|node| self.resume(node))?;
+        self.start_together((0..self.nodes.len()).collect())?;
+        let healed = self.now();
+        while !self.clients.is_idle() {
+            self.advance(self.now() + STEP_PATIENCE)?;
+        }
+        let workload = self.settings.workload;
+        if workload.has_quiet_period() {
+            self.be_quiet()?;
+        } else if self.options.is_maelstrom {
+            // Maelstrom asks nothing more here, so we do only where the run has shown too little.
+            let judgement = self.judge()?;
+            if judgement.holds.is_some() {
+                return Ok(judgement);
+            }
+        }
+        let silence = match workload {
+            Workload::Kafka => self.poll_to_the_ends().map(|()| None)?,
+            _ => self.read_last(healed)?,
+        };
+        self.try_cas()?;
+        let mut judgement = self.judge()?;
+        if let Some(Silence { sentence, is_made_up_for }) = silence {
+            match is_made_up_for || self.options.is_maelstrom && !workload.must_agree() {
+                true => judgement.notes.push(sentence),
+                false => judgement.fail(Some(sentence)),
+            }
+        }
+        Ok(judgement)
+    }
+
+    fn recovery(&self) -> u64 {
+        self.settings.recovery_ms * 1000
+    }
+
+    fn be_quiet(&mut self) -> Result<(), Stop> {
+        // Somebody waits only in real time.
+        if matches!(self.clock, Clock::Programs(_)) {
+            let quiet = sentence!(
+                "quiet",
+                "The clients have stopped. The last reads follow after {seconds} s.",
+                seconds = self.settings.recovery_ms as f64 / 1000.0
+            );
+            self.record(quiet.said_by(self.event(Kind::Remark)));
+        }
+        self.pass_until(self.now() + self.recovery())
+    }
+
+    fn for_all(&self, requests: Vec<Value>) -> Queues {
+        vec![requests.into(); self.nodes.len()]
+    }
+
+    /// Sends each node its requests, one after the other, up to the moment `until` or until it leaves one
+    /// without any answer. `next` may put a request before the others after each answer.
+    fn ask_in_turn(
+        &mut self,
+        mut queues: Queues,
+        until: u64,
+        next: impl Fn(&Operation) -> Option<Value>,
+    ) -> Result<(), Stop> {
+        let mut open: Vec<Option<usize>> = vec![None; queues.len()];
+        loop {
+            for (node, (queue, open)) in queues.iter_mut().zip(&mut open).enumerate() {
+                if open.is_some_and(|operation| self.clients.is_open(operation)) {
+                    continue;
+                }
+                match open.take().map(|operation| &self.clients.operations[operation]) {
+                    Some(last) if last.returned.is_none() || self.now() >= until => queue.clear(),
+                    last => last.and_then(&next).into_iter().for_each(|it| queue.push_front(it)),
+                }
+                if let Some(request) = queue.pop_front() {
+                    *open = Some(self.ask(&operator(node), node, request, true)?);
+                }
+            }
+            if open.iter().all(Option::is_none) {
+                return Ok(());
+            }
+            self.advance(self.now() + STEP_PATIENCE)?;
+        }
+    }
+
+    /// Sends the last requests. One that was answered is never sent again: that would hide a stale answer.
+    fn read_last(&mut self, healed: u64) -> Result<Option<Silence>, Stop> {
+        let workload = self.settings.workload;
+        let requests = workload.last_requests(&self.clients.operations);
+        let mut queues = self.for_all(requests.clone());
+        let (until, mut was_served) = (self.now() + self.recovery(), false);
+        loop {
+            let first = self.clients.operations.len();
+            self.ask_in_turn(queues.clone(), u64::MAX, |_| None)?;
+            let asked = &self.clients.operations[first..];
+            for (queue, name) in queues.iter_mut().zip(&self.options.names) {
+                let answered = || asked.iter().filter(|one| one.node == *name && one.is_answered());
+                queue.retain(|request| !answered().any(|one| one.request == *request));
+            }
+            let Some(silent) = asked.iter().find(|one| !one.is_answered()) else { return Ok(None) };
+            // A store may leave all answers to its leader.
+            let is_served = |request| queues.iter().any(|queue| !queue.contains(request));
+            let is_made_up_for = !workload.must_agree() && requests.iter().all(is_served);
+            if was_served || self.now() >= until {
+                let sentence = match silent.outcome {
+                    Outcome::Failed(code) => sentence!(
+                        "still-refuses",
+                        "{node} still refuses `{kind}` with error {code}, {seconds} s after all had healed.",
+                        code
+                    ),
+                    _ => sentence!(
+                        "still-silent",
+                        "{node} still does not answer `{kind}`, {seconds} s after all had healed."
+                    ),
+                };
+                let seconds = ((self.now() - healed) / 100_000) as f64 / 10.0;
+                let sentence = silent.named_in(sentence).with("seconds", &seconds);
+                return Ok(Some(Silence { sentence, is_made_up_for }));
+            }
+            was_served = is_made_up_for;
+            self.pass_until(self.now() + AGAIN_AFTER)?;
+        }
+    }
+
+    /// Reads the logs from their beginnings at every node, and again those with a message that nobody saw.
+    fn poll_to_the_ends(&mut self) -> Result<(), Stop> {
+        let until = self.now() + self.recovery();
+        let all = Ends::of_all(&self.clients.operations);
+        self.ask_in_turn(self.for_all(all.first_polls()), until, |last| all.next_poll(last))?;
+        loop {
+            let unseen = Ends::of_unseen(&self.clients.operations);
+            let polls = unseen.first_polls();
+            if polls.is_empty() {
+                return Ok(());
+            }
+            // No message counts as lost only because the time for asking ran out.
+            self.ask_in_turn(self.for_all(polls), u64::MAX, |last| unseen.next_poll(last))?;
+            if self.now() >= until {
+                return Ok(());
+            }
+            self.pass_until(self.now() + AGAIN_AFTER)?;
+        }
+    }
+
+    /// Where every `cas` has failed, perhaps by chance, sends one that must succeed, and reads its result.
+    fn try_cas(&mut self) -> Result<(), Stop> {
+        let operations = &self.clients.operations;
+        let mut swaps = operations.iter().filter(|one| one.kind() == "cas").peekable();
+        if swaps.peek().is_none() || swaps.any(|one| one.answer().is_some()) {
+            return Ok(());
+        }
+        let mut last = operations.iter().rev().filter(|one| one.is_final);
+        let Some((read, answer)) = last.find_map(|one| Some((one, one.answer()?))) else {
+            return Ok(());
+        };
+        let (key, from, to) = (&read.request["key"], answer.field("value"), operations.len());
+        let requests =
+            [json!({ "type": "cas", "key": key, "from": from, "to": to }), read.request.clone()];
+        let queue = |name: &Name| requests.iter().filter(|_| *name == read.node).cloned().collect();
+        self.ask_in_turn(self.options.names.iter().map(queue).collect(), u64::MAX, |_| None)
+    }
+
+    fn judge(&self) -> Result<Judgement, Stop> {
+        let Host { settings, clients, .. } = self;
+        let mut operations = clients.operations.clone();
+        operations.retain(Operation::is_of_workload);
+        let judged = clients.judged();
+        let count = operations.len() - judged.len();
+        let judgement = settings.workload.judgement(judged, settings.model.as_deref());
+        let mut judgement = judgement.map_err(Stop::Input)?;
+        judgement.notes.extend((count > 0).then(|| {
+            sentence!("excused", "Requests that a fault left without an answer: {count}.", count)
+        }));
+        judgement.fail(settings.availability.and_then(|part| available(&operations, part)));
+        self.weigh_faults(&mut judgement);
+        Ok(judgement)
+    }
+
+    /// Takes a pass away if a fault that was asked for never happened.
+    fn weigh_faults(&self, judgement: &mut Judgement) {
+        for fault in self.options.faults.iter().filter(|fault| !self.injected.contains(fault)) {
+            if *fault != Fault::Partition || self.nodes.len() > 1 {
+                let fault = fault.name();
+                judgement.doubt(Some(sentence!(
+                    "no-fault",
+                    "--nemesis {fault} was asked for, but the run had no such fault.",
+                    fault
+                )));
+                continue;
+            }
+            let alone = sentence!("alone", "there was no partition: it takes two nodes.");
+            // An echo needs no other node, so no partition could show anything about it.
+            match self.settings.workload {
+                Workload::Echo => judgement.notes.push(alone),
+                _ => judgement.doubt(Some(alone)),
+            }
+        }
+        if self.settings.loss_permille > 0 && self.lost_by_chance == 0 {
+            let count = self.between;
+            let kept = sentence!(
+                "no-loss",
+                "--loss was asked for, but none of the {count} messages between nodes was lost.",
+                count
+            );
+            if count == 0 { judgement.notes.push(kept) } else { judgement.doubt(Some(kept)) }
+        }
+    }
+
+    /// Records how it ended; the notes in English.
+    pub(super) fn tell_end(&mut self, played: &Result<Judgement, Stop>) -> Vec<String> {
+        let stop = |text: &String| {
+            self.stops.iter().find(|stop| stop.sentences[0].text() == *text).cloned()
+        };
+        let judgement = match played {
+            Ok(judgement) => Some(judgement.clone()),
+            Err(Stop::Fault(fault)) => stop(&fault.sentence),
+            Err(Stop::Limit(why)) => stop(why),
+            // A replay interrupts the run before it, which has not ended by that.
+            Err(Stop::Interrupted) if !(self.is_stopped)() => None,
+            Err(Stop::Interrupted | Stop::Input(_)) => {
+                Some(Judgement::new(None, sentence!("stopped", "stopped before the end")))
+            }
+        };
+        let Some(Judgement { holds, sentences, notes }) = judgement else { return Vec::new() };
+        for (sentences, why) in [(&sentences, None), (&notes, Some(NOTE.to_owned()))] {
+            for sentence in sentences {
+                let event = Event { holds, why: why.clone(), ..self.event(Kind::Verdict) };
+                self.record(sentence.said_by(event));
+            }
+        }
+        notes.iter().map(Sentence::text).collect()
+    }
+}

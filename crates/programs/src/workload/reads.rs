@@ -1,0 +1,74 @@
+//! The reads of transactions that are wrong at every level of isolation, and those that show something.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::shape::items;
+use super::{Datum, Operation, Workload};
+use crate::message::shortened;
+use crate::sentence::{Sentence, sentence};
+
+/// The result of a look at each read alone.
+#[derive(Default)]
+pub(super) struct Reads {
+    /// Reads of values that nobody wrote, and reads that miss a write of their own transaction.
+    pub wrong: Vec<Sentence>,
+    /// True if a transaction found what another wrote. Otherwise any order explains the run.
+    pub has_dependency: bool,
+}
+
+/// The key and value of a step that writes.
+fn write(step: &Value) -> Option<(Datum, Datum)> {
+    (step[0] != "r").then(|| (Datum::of(&step[1]), Datum::of(&step[2])))
+}
+
+impl Reads {
+    pub(super) fn of(workload: Workload, operations: &[Operation]) -> Self {
+        let is_list = workload == Workload::TxnListAppend;
+        let steps = operations.iter().flat_map(|one| items(&one.request["txn"]));
+        let written: BTreeSet<(Datum, Datum)> = steps.filter_map(write).collect();
+        let mut reads = Reads::default();
+        for one in operations {
+            let Some(answer) = one.answer() else { continue };
+            let mut own: BTreeMap<Datum, Vec<Datum>> = BTreeMap::new();
+            for step in items(answer.field("txn")) {
+                let (key, value) = (Datum::of(&step[1]), &step[2]);
+                let own = own.entry(key.clone()).or_default();
+                if let Some((_, value)) = write(step) {
+                    // In a register it takes the place of the earlier ones.
+                    own.retain(|_| is_list);
+                    own.push(value);
+                    continue;
+                }
+                let found: Vec<Datum> = match is_list || value.is_null() {
+                    true => items(value).iter().map(Datum::of).collect(),
+                    false => vec![Datum::of(value)],
+                };
+                reads.has_dependency |= found.len() > own.len();
+                let is_stray = |value: &&Datum| !written.contains(&(key.clone(), (*value).clone()));
+                let missed = own.iter().find(|value| !found.contains(value)).or(own.last());
+                let wrong = match (found.iter().find(is_stray), missed) {
+                    (Some(value), _) => sentence!(
+                        "garbage-read",
+                        "{client} read {value} from key {key} at {node} at {at} ms, but nobody wrote \
+                         {value} there; a key without a value reads as null.",
+                        value
+                    ),
+                    (_, Some(written)) if !found.ends_with(own) && *written != Datum::NULL => {
+                        sentence!(
+                            "own-write",
+                            "a transaction of {client} at {node} at {at} ms misses its own write: it wrote \
+                             {written} to key {key}, and then read {found} there.",
+                            written,
+                            found = shortened(&value.to_string())
+                        )
+                    }
+                    _ => continue,
+                };
+                reads.wrong.push(one.named_in(wrong).with("key", &key));
+            }
+        }
+        reads
+    }
+}

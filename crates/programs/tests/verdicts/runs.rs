@@ -1,0 +1,164 @@
+//! Whole runs of `nodes`, and their recordings.
+
+use std::collections::BTreeMap;
+
+use programs::command::Ending::{Failed, Held, Undecided};
+use programs::host::{Stop, run};
+use programs::settings::Settings;
+use programs::workload::Workload;
+
+use crate::{ends, objects, python, recorded};
+
+/// A command line for a program of `cases.py`.
+fn case(options: &str, name: &str) -> String {
+    let nodes = if options.contains("--node-count") { "" } else { "--node-count 1" };
+    let counter = if options.contains("counter") { "counter" } else { "" };
+    format!("nodes {nodes} --time-limit 2 -w {options} -- cases.py {name} {counter}")
+}
+
+#[test]
+fn wrong_programs_fail() {
+    let weakest = "txn-rw-register --consistency-models read-uncommitted";
+    for (options, name, words) in [
+        ("kafka", "loses-all", "acknowledged messages were never seen by a poll"),
+        ("kafka", "null-polls", "`poll` of c1 with the `msgs` “null”; expected the form"),
+        ("broadcast", "null-messages", "n0 never heard of 0"),
+        ("broadcast", "forgets-zero", "n0 never heard of 0"),
+        ("g-counter", "text-sum", "with the `value` “\"7\"”; expected the form 7"),
+        ("g-counter", "no-sum", "n0 still refuses `read` with error 20"),
+        ("g-counter --node-count 3", "stale-counter", "but the acknowledged additions make"),
+        ("txn-list-append", "empty-transaction", "of c1 with “[]”; expected the same steps"),
+        ("unique-ids --node-count 2", "id-is-msg-id", "both gave the id “1”"),
+        ("echo", "drops-half", "and got no answer"),
+        (weakest, "zero-for-missing", "c1 read 0 from key "),
+        ("txn-rw-register", "keeps-nothing", "it involves the transaction of c1 at n0 at "),
+        (weakest, "misses-own", "misses its own write: it wrote "),
+        ("lin-kv --node-count 3 --availability 0.5", "leader-only", "did not succeed"),
+    ] {
+        ends(Failed, &case(options, name), words);
+    }
+}
+
+#[test]
+fn a_run_that_shows_nothing_is_no_pass() {
+    for (workload, kind) in
+        [("broadcast", "broadcast"), ("g-counter", "add"), ("lin-kv", "write"), ("kafka", "send")]
+    {
+        ends(Undecided, &case(workload, "never-acknowledges"), &format!("no `{kind}` succeeded"));
+    }
+    for (options, name, words) in [
+        ("lin-kv", "never-swaps", "no `cas` succeeded"),
+        ("g-set --rate 0", "right", "no `add` was sent"),
+        (
+            "txn-rw-register --consistency-models read-committed",
+            "keeps-nothing",
+            "no transaction read",
+        ),
+        ("g-set --nemesis partition", "right", "there was no partition: it takes two nodes"),
+        ("g-set --node-count 2 --loss 0.01", "right", "none of the "),
+        ("echo --nemesis kill --play /dev/null", "right", "the run had no such fault"),
+        ("lin-kv --seeds 1..1", "never-swaps", "seed 1: no `cas` succeeded"),
+    ] {
+        ends(Undecided, &case(options, name), words);
+    }
+}
+
+#[test]
+fn right_programs_pass() {
+    for (options, name, words) in [
+        ("lin-kv --node-count 3", "leader-only", "note: n1 still refuses `read` with error 11"),
+        ("lin-kv --consistency-models sequential,causal", "right", "operations are causal"),
+        ("kafka --rate 400", "short-lines", "acknowledged messages, in order"),
+        ("echo --nemesis pause,kill --rate 100", "right", "that a fault left without an answer"),
+        ("echo --consistency-models causal", "right", "--consistency-models has no effect on echo"),
+    ] {
+        ends(Held, &case(options, name), words);
+    }
+}
+
+#[test]
+fn a_fault_happens_though_its_interval_is_as_long_as_the_run() {
+    let line = "nodes -w broadcast --node-count 3 --time-limit 10 --nemesis partition \
+        --nemesis-interval 10 -- forgetful_broadcast.py";
+    ends(Failed, line, "faults injected: 1; messages lost: ");
+}
+
+#[test]
+fn messages_are_counted_through_the_quiet_period() {
+    let printed = ends(Held, &case("broadcast --json", "gossips"), "");
+    let result = &objects(&printed)[0];
+    // One at the start, and five a second for two seconds and ten more.
+    assert_eq!(result["messages_between_nodes"], 61);
+    assert_eq!(result["msgs_per_op"], 61.0 / result["requests"].as_f64().unwrap());
+    assert_eq!(result["stable_latencies"]["0.5"], 0);
+}
+
+#[test]
+fn each_client_has_one_open_request_and_numbers_its_own() {
+    ends(Held, &case("lin-kv --node-count 3 --record TMP/clients.jsonl", "right"), "");
+    let mut clients: BTreeMap<String, (bool, u64)> = BTreeMap::new();
+    for event in recorded("clients.jsonl") {
+        let Some(name) = event["node"].as_str().filter(|name| name.starts_with('c')) else {
+            continue;
+        };
+        let (waits, count) = clients.entry(name.to_owned()).or_default();
+        if event["do"] == "say" {
+            *count += 1;
+            assert_eq!(event["body"]["msg_id"], *count, "{event}");
+        } else {
+            assert_eq!(*waits, event["do"] == "return", "{event}");
+            *waits = !*waits;
+        }
+    }
+    assert_eq!(clients.len(), 6);
+}
+
+#[test]
+fn nodes_start_together_and_talk_before_they_are_ready() {
+    std::fs::write(concat!(env!("CARGO_TARGET_TMPDIR"), "/all-crash.txt"), "crash n0 n1").unwrap();
+    ends(
+        Held,
+        "nodes -w echo --node-count 2 --play TMP/all-crash.txt -- plain.py talks",
+        "all 2 answers",
+    );
+}
+
+#[test]
+fn a_start_that_fails_is_told_with_its_likely_cause() {
+    ends(Failed, "nodes -w echo -- plain.py strict", "pass --real-time");
+    ends(Failed, "nodes -w echo -- plain.py refuses", "n0 refused `init`");
+    let command = [python::program("plain.py"), vec!["no-newline".into()]].concat();
+    // On a busy machine the program may take longer to write its line.
+    let is_told = [300, 3_000, 20_000].into_iter().any(|start_ms| {
+        let settings = Settings { start_ms, ..Settings::new(Workload::Echo, command.clone()) };
+        let stop = run(&settings, &mut |_| {}, &|| false).stop;
+        matches!(stop, Some(Stop::Fault(fault)) if fault.sentence.contains("last line has no end"))
+    });
+    assert!(is_told);
+}
+
+#[test]
+fn a_long_line_of_a_log_is_cut() {
+    let printed = ends(Held, &case("echo --rate 0 --log-stderr", "long-log"), "xxx…\n");
+    assert!(printed.len() < 5_000);
+}
+
+#[test]
+fn a_recording_ends_as_its_run_did() {
+    let options = "txn-rw-register --consistency-models read-committed --record TMP/ends.jsonl";
+    for (ending, name, words) in [
+        (Held, "right", "= held: "),
+        (Failed, "zero-for-missing", "= FAILED c1 read 0"),
+        (Failed, "empty-transaction", "= FAILED n0 answered"),
+        (Undecided, "keeps-nothing", "= not decided: no transaction read"),
+    ] {
+        ends(ending, &case(options, name), words);
+        ends(ending, "trace TMP/ends.jsonl", words);
+        ends(ending, "trace TMP/ends.jsonl --from 1 --to 2", words);
+        assert!(recorded("ends.jsonl").last().unwrap()["phrase"]["key"].is_string());
+    }
+    let cut = "{\"trace\":1,\"nodes\":[\"n0\"]}\n{\"at\":0,\"do\":\"start\",\"node\":\"n0\"}\n{\"text\":\"é";
+    let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/cut.jsonl");
+    std::fs::write(file, &cut.as_bytes()[..cut.len() - 1]).unwrap();
+    ends(Undecided, "trace TMP/cut.jsonl", "start n0\n");
+}
