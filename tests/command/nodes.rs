@@ -1,4 +1,4 @@
-//! `nodes`, `test` and `trace` as people call them. What programs do on the stage is tested in `crates/programs`.
+//! `nodes`, `test` and `trace` as people call them. `crates/programs` tests what programs do.
 #![cfg(unix)]
 
 use crate::command::{complains, ends};

@@ -110,20 +110,24 @@ export default {
   "reason.trace.long-line": "{node} 写出了超过 {most} MB 的一行。",
   "reason.trace.long-turn": "{node} 使用宿主的时钟，却没有在 10 秒内用 wake 结束本轮。",
   "reason.trace.no-time": "{node} 请求唤醒，却没有给出有效的时间：{found}。",
-  "reason.trace.no-message": "{node} 写出的一行不是消息：{line}。消息是含 src、dest 和 body 的 JSON，body 中须有 type；其他内容应写到标准错误。",
+  "reason.trace.no-message":
+    "{node} 写出的一行不是消息：{line}。消息是含 src、dest 和 body 的 JSON，body 中须有 type；其他内容应写到标准错误。",
   "reason.trace.no-address": "{node} 把 {kind} 发往不存在的“{to}”；应发往节点、c1 这样的客户端，或 {services}。",
   "reason.trace.no-lines": "{node} 没有在 {seconds} 秒内答复 {kind}。它什么也没有写出：是否在每行之后刷新了输出？",
-  "reason.trace.other-lines": "{node} 没有在 {seconds} 秒内答复 {kind}。它写出了别的行，但没有 in_reply_to 正确的 {kind}_ok。",
+  "reason.trace.other-lines":
+    "{node} 没有在 {seconds} 秒内答复 {kind}。它写出了别的行，但没有 in_reply_to 正确的 {kind}_ok。",
   "reason.trace.no-newline": "{node} 没有在 {seconds} 秒内答复 {kind}。它的最后一行没有结束：{line}之后须有换行符。",
-  "reason.trace.clock-offer": "init 带有 clock 字段，而 Maelstrom 不发送这个字段。如果程序不接受未知字段，请加上 --real-time。",
+  "reason.trace.clock-offer":
+    "init 带有 clock 字段，而 Maelstrom 不发送这个字段。如果程序不接受未知字段，请加上 --real-time。",
   "reason.trace.init-refused": "{node} 拒绝了 init：{body}。",
-  "reason.trace.topology-refused": "{node} 拒绝了 topology；应答复 topology_ok。",
+  "reason.trace.topology-refused": "{node} 拒绝了 topology；应为 topology_ok。",
   "reason.trace.no-code": "{node} 用没有错误码的错误答复 {asked_kind}；应给出 11 这样的数字。",
   "reason.trace.other-type": "{node} 用 {kind} 答复 {asked_kind}；应为 {asked_kind}_ok 或 error。",
   "reason.trace.no-field": "{node} 对 {kind} 的答复缺少 {field}：{body}。",
   "reason.trace.wrong-shape": "{node} 答复 {client} 的 {kind} 时，{field} 为{found}；其形式应为 {example}。",
   "reason.trace.surplus": "{node} 对 {kind} 的答复带有 Maelstrom 不允许的 {field}：{body}。",
-  "reason.trace.other-transaction": "{node} 用{found}答复 {client} 的事务{asked}；应返回同样的步骤，并在每个读取中填入结果或 null。",
+  "reason.trace.other-transaction":
+    "{node} 用{found}答复 {client} 的事务{asked}；应返回同样的步骤，并在每个读取中填入结果或 null。",
   "reason.trace.other-request": "{kind} 不是这种负载的请求，因此没有检查它的答复。",
   "reason.trace.unsent": "没有发出过 {kind}，因此没有检查它。",
   "reason.trace.no-success": "没有一个 {kind} 成功（共发出 {count} 个），因此无法检查它。",
@@ -131,8 +135,10 @@ export default {
   "reason.trace.alone": "没有发生分区：分区至少需要两个节点。",
   "reason.trace.no-loss": "要求了 --loss，但节点之间的 {count} 条消息没有一条丢失。",
   "reason.trace.excused": "因故障而没有得到答复的请求：{count} 个。",
-  "reason.trace.unavailable-refused": "{all} 个请求中有 {count} 个没有成功；第一个是 {client} 在 {at} 毫秒发给 {node} 的 {kind}，被以错误 {code} 拒绝。",
-  "reason.trace.unavailable-silent": "{all} 个请求中有 {count} 个没有成功；第一个是 {client} 在 {at} 毫秒发给 {node} 的 {kind}，没有得到答复。",
+  "reason.trace.unavailable-refused":
+    "{all} 个请求中有 {count} 个没有成功；第一个是 {client} 在 {at} 毫秒发给 {node} 的 {kind}，被以错误 {code} 拒绝。",
+  "reason.trace.unavailable-silent":
+    "{all} 个请求中有 {count} 个没有成功；第一个是 {client} 在 {at} 毫秒发给 {node} 的 {kind}，没有得到答复。",
   "reason.trace.still-refuses": "一切恢复 {seconds} 秒后，{node} 仍以错误 {code} 拒绝 {kind}。",
   "reason.trace.still-silent": "一切恢复 {seconds} 秒后，{node} 仍不答复 {kind}。",
   "reason.trace.echoed": "全部 {count} 个答复都重复了各自的请求。",
@@ -143,35 +149,44 @@ export default {
   "reason.trace.one-id": "至少要有两个 ID 才能比较。",
   "reason.trace.id-twice": "{node} 两次给出 ID{id}，请求分别在 {first} 毫秒和 {at} 毫秒。",
   "reason.trace.id-shared": "{other} 和 {node} 都给出了 ID{id}，请求分别在 {first} 毫秒和 {at} 毫秒。",
-  "reason.trace.spread": "全部 {nodes} 个节点都持有已确认的全部 {count} 项；各项被读到所需的时间，中位数为 {median} 毫秒，最长为 {most} 毫秒。",
+  "reason.trace.spread":
+    "全部 {nodes} 个节点都持有已确认的全部 {count} 项；各项被读到所需的时间，中位数为 {median} 毫秒，最长为 {most} 毫秒。",
   "reason.trace.unread": "{node} 最后没有给出它所知的内容。",
   "reason.trace.stray": "{node} 在 {at} 毫秒持有 {value}，但没有谁发送过它，或者它已被拒绝。",
   "reason.trace.forgotten": "{node} 不再持有 {value}，而 {client} 曾在 {at} 毫秒从那里读到它。",
   "reason.trace.lost-read": "{lacking} 始终没有得知 {value}，而客户端曾在 {at} 毫秒从 {node} 读到它。",
   "reason.trace.lost-by-all": "{lacking} 始终没有得知 {value}，而 {node} 已在 {at} 毫秒确认了它；没有节点持有它。",
-  "reason.trace.lost-but-one": "{lacking} 始终没有得知 {value}，而 {node} 已在 {at} 毫秒确认了它；只有 {having} 持有它。",
+  "reason.trace.lost-but-one":
+    "{lacking} 始终没有得知 {value}，而 {node} 已在 {at} 毫秒确认了它；只有 {having} 持有它。",
   "reason.trace.lost-by-some": "{lacking} 始终没有得知 {value}，而 {node} 已在 {at} 毫秒确认了它；{having} 持有它。",
   "reason.trace.summed": "全部 {nodes} 个节点都知道 {count} 次累加之和 {sum}。",
   "reason.trace.other-sum": "{node} 的计数是 {value}，但已确认的累加之和是 {sum}。",
-  "reason.trace.other-sums": "{node} 的计数是 {value}，但已确认的累加之和是 {sum}，算上 {count} 次没有答复的累加，也只能在 {low} 到 {high} 之间取某些值。",
+  "reason.trace.other-sums":
+    "{node} 的计数是 {value}，但已确认的累加之和是 {sum}，算上 {count} 次没有答复的累加，也只能在 {low} 到 {high} 之间取某些值。",
   "reason.trace.only-zero": "每次读取都得到 0，从不计数的计数器也会如此。",
   "reason.trace.open-additions": "结果未知的累加：{count} 次。算上它们，{low} 到 {high} 之间的和都可能正确。",
   "reason.trace.consistent": "{count} 个操作满足 {model}。",
   "reason.trace.inconsistent": "不满足 {model}：{why}",
   "reason.trace.unclear": "无法判定 {count} 个操作是否满足 {model}：{why}。",
   "reason.trace.no-dependency": "没有事务读到过别的事务写入的值，因此这次运行无法说明它们的顺序。",
-  "reason.trace.garbage-read": "{client} 在 {at} 毫秒从 {node} 的键 {key} 读到 {value}，但没有谁向那里写入过 {value}；没有值的键应读到 null。",
-  "reason.trace.own-write": "{client} 在 {at} 毫秒发给 {node} 的事务没有读到自己的写入：它向键 {key} 写入 {written}，随后却读到{found}。",
+  "reason.trace.garbage-read":
+    "{client} 在 {at} 毫秒从 {node} 的键 {key} 读到 {value}，但没有谁向那里写入过 {value}；没有值的键应读到 null。",
+  "reason.trace.own-write":
+    "{client} 在 {at} 毫秒发给 {node} 的事务没有读到自己的写入：它向键 {key} 写入 {written}，随后却读到{found}。",
   "reason.trace.polled": "{count} 次拉取按顺序读到了全部 {all} 条已确认的消息。",
   "reason.trace.committed-offsets": "与 Maelstrom 一样，对已提交的偏移量只检查其形式。",
   "reason.trace.own-messages": "没有一次拉取读到过别的节点接收的消息，因此这次运行无法说明它们共享日志。",
   "reason.trace.culprit": "其中有 {client} 在 {at} 毫秒发给 {node} 的事务：{steps}。",
-  "reason.trace.unseen": "{all} 条已确认的消息中有 {count} 条从未被拉取到；第一条是 {client} 在 {at} 毫秒发往 {key} 的 {message}，{node} 给它的偏移量是 {offset}。",
-  "reason.trace.two-messages": "在 {key} 的偏移量 {offset} 处，{other} 得到的是 {first}，{client} 得到的却是 {message}。",
+  "reason.trace.unseen":
+    "{all} 条已确认的消息中有 {count} 条从未被拉取到；第一条是 {client} 在 {at} 毫秒发往 {key} 的 {message}，{node} 给它的偏移量是 {offset}。",
+  "reason.trace.two-messages":
+    "在 {key} 的偏移量 {offset} 处，{other} 得到的是 {first}，{client} 得到的却是 {message}。",
   "reason.trace.unsent-entry": "{client} 在 {key} 的偏移量 {offset} 处读到 {message}，但没有谁向那里发送过它。",
   "reason.trace.refused-entry": "{client} 在 {key} 的偏移量 {offset} 处读到 {message}，但它的 send 已被拒绝。",
   "reason.trace.entry-twice": "{message} 在 {key} 中出现的次数多于发送的次数：偏移量为 {other} 和 {offset}。",
-  "reason.trace.poll-back": "{client} 在 {node} 从 {from} 起读取 {key}，读到偏移量 {offset}，而此处应为 {next} 或更大的偏移量。",
-  "reason.trace.poll-skip": "{client} 在 {node} 从 {from} 起读取 {key}，读到了偏移量 {offset}，却漏掉了存有 {skipped} 的 {missing}。",
+  "reason.trace.poll-back":
+    "{client} 在 {node} 从 {from} 起读取 {key}，读到偏移量 {offset}，而此处应为 {next} 或更大的偏移量。",
+  "reason.trace.poll-skip":
+    "{client} 在 {node} 从 {from} 起读取 {key}，读到了偏移量 {offset}，却漏掉了存有 {skipped} 的 {missing}。",
   "reason.trace.send-back": "{client} 向 {key} 发送 {message} 得到偏移量 {offset}，而它的前一条消息得到的是 {before}。",
 };

@@ -67,7 +67,8 @@ fn perform(held: Option<&Value>, body: &Body) -> (Value, Option<Value>) {
 fn merge(into: &mut Store, other: &Store) {
     for (key, (time, value)) in other {
         let is_later = into.get(key).is_none_or(|(own, mine)| {
-            own < time || own == time && mine != value && mine.to_string() < value.to_string()
+            let by_text = || mine.to_string().cmp(&value.to_string());
+            (own, mine) != (time, value) && own.cmp(time).then_with(by_text).is_lt()
         });
         if is_later {
             into.insert(key.clone(), (*time, value.clone()));

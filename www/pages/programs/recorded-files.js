@@ -47,7 +47,9 @@ export async function openFile(run, file, expression) {
   try {
     const text = await textOf(file);
     if (!/\S/.test(text)) return run.toast(run.t("programs.empty", { name }), "bad");
-    recording.read(/^\s*\{\s*"trace":\s*\d/.test(text) ? withWholeLines(text) : (await traces()).convert(text, expression));
+    recording.read(
+      /^\s*\{\s*"trace":\s*\d/.test(text) ? withWholeLines(text) : (await traces()).convert(text, expression),
+    );
   } catch (error) {
     if (typeof error === "string") return askForExpression(run, file, error, expression);
     if (!(error instanceof WrongLine)) return run.toast(`${run.t("programs.unread", { name })}: ${error}`, "bad");

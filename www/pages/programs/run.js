@@ -105,9 +105,11 @@ export class OwnRun extends Page {
     this.playback.pause();
     Object.assign(this, { recording, selection: null, connection: null, isLive: false, earlier: null });
     const { events } = recording;
-    const failure = events.findLastIndex(({ holds }) => holds === false);
-    const doubt = events.findLastIndex((event) => event.do === "verdict" && event.phrase && !event.holds);
-    this.seek(failure + 1 || doubt + 1 || events.findIndex((event) => event.do !== "start"));
+    const results = events.map((event) =>
+      event.do === "verdict" && event.phrase ? (event.holds ?? null) : event.holds,
+    );
+    const verdict = results.lastIndexOf(false) + 1 || results.lastIndexOf(null) + 1;
+    this.seek(verdict || events.findIndex((event) => event.do !== "start"));
     this.emit("replaced");
     this.emit("open", {});
     this.emit("play");

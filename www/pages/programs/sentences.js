@@ -62,11 +62,15 @@ export class Sentences {
     this.#isFetching = true;
     // English stands in for words that cannot be fetched.
     const tables = await Promise.all([
-      import("../../i18n/messages.js").then(({ translatorOf }) => translatorOf(textOf, (english) => wordings.get(english) ?? [])),
+      import("../../i18n/messages.js").then(({ translatorOf }) =>
+        translatorOf(textOf, (english) => wordings.get(english) ?? []),
+      ),
       import("../../locale/zh.history.js"),
     ]).catch(() => null);
     if (!tables) return;
-    const [translator, { default: reasons }] = tables;
+    const [translator, words] = tables;
+    /** @type {Record<string, string>} */
+    const reasons = words.default;
     this.#explain = (english) => reasons[`reason.${english}`] ?? translator.say(english);
     this.#onFetched();
   }

@@ -201,7 +201,10 @@ impl TestArguments {
         // Web pages turn hyphens into dashes.
         let mut words = self.arguments.iter().map(|word| word.to_string_lossy());
         notes.extend(words.find(|word| word.starts_with(['–', '—'])).map(|word| {
-            format!("“{word}” begins with a dash, not with hyphens: it is no option, and went to the program.")
+            format!(
+                "“{word}” begins with a dash, not with hyphens: it is no option, and went to the \
+                 program."
+            )
         }));
         notes
     }
