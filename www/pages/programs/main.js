@@ -1,7 +1,7 @@
 // Boot and wiring of the page of people's own programs: a run that the command tells live, or a recorded one.
 
 import { takeDrops } from "../../lib/drop.js";
-import { addWords, applyLanguage, fetchWords } from "../../i18n/i18n.js";
+import { addWords, applyLanguage, attachTranslator, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.programs.js";
 import { Diagram } from "../../diagram/diagram.js";
 import { Stage } from "../../stage/stage.js";
@@ -17,6 +17,7 @@ import { diagramSource } from "./diagram-source.js";
 import { DROPPED, exchange } from "../../lib/handover.js";
 import { chooseFile, openFile } from "./recorded-files.js";
 import { OwnRun } from "./run.js";
+import { sentenceOf, verdictOf } from "./sentences.js";
 
 const REACH = 14;
 /** Messages that may be left out of the picture without a word. */
@@ -26,6 +27,8 @@ const SKIPPED_MAX = 100;
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 addWords(english, () => import("../../locale/zh.programs.js"));
+// The reasons for which a checker leaves a run undecided.
+addWords({}, () => import("../../locale/zh.history.js"));
 const run = new OwnRun();
 applyTheme(run.theme);
 boot();
@@ -34,7 +37,7 @@ async function boot() {
   createToasts(part("toasts"), run);
   run.on("failure", reportError);
   // English stands in for words that cannot be fetched.
-  await fetchWords(run.language).catch(() => {});
+  await Promise.all([fetchWords(run.language).catch(() => {}), attachTranslator(run, run)]);
   applyLanguage(run.language);
   Object.assign(globalThis, { consensusPrograms: run });
   // The page comes with a title, for the time until this script has loaded.
@@ -62,7 +65,7 @@ async function boot() {
     const { told, verdict, holds } = run.state;
     // Another program's trace is opened for its verdict, so that is shown at every moment.
     const verdicts = run.recording.header?.source ? run.recording.now.verdict : verdict;
-    const lines = verdicts.length > 0 ? run.sentences.ofVerdict(verdicts) : told ? [run.sentences.of(told)] : [];
+    const lines = verdicts.length > 0 ? verdictOf(run, verdicts) : told ? [sentenceOf(run, told)] : [];
     if (run.isPresent && run.state.pace === 0) lines.push(run.t("programs.stands"));
     if (holds) lines.push(run.t("programs.holds"));
     if (holds && run.state.pace === null) lines.push(run.t("programs.timers"));

@@ -7,7 +7,7 @@ import { Flights, row } from "./flights.js";
 import { RATE } from "../../run/playback.js";
 import { RecordingPlayback } from "./playback.js";
 import { isClient, isOfHost, Recording, take } from "./recording.js";
-import { Sentences } from "./sentences.js";
+import { resultOf, sentenceOf } from "./sentences.js";
 
 /**
  * @typedef {import("./recording.js").Body} Body
@@ -67,8 +67,6 @@ export class OwnRun extends Page {
   isLive = false;
   /** The run before the last replay. @type {Recording | null} */
   earlier = null;
-  /** @type {Sentences} */
-  sentences = new Sentences(this, () => this.emit("heard"));
 
   // The stage's source.
   /** @type {any} */
@@ -105,10 +103,8 @@ export class OwnRun extends Page {
     this.playback.pause();
     Object.assign(this, { recording, selection: null, connection: null, isLive: false, earlier: null });
     const { events } = recording;
-    const results = events.map((event) =>
-      event.do === "verdict" && event.phrase ? (event.holds ?? null) : event.holds,
-    );
-    const verdict = results.lastIndexOf(false) + 1 || results.lastIndexOf(null) + 1;
+    const results = events.map(resultOf);
+    const verdict = results.lastIndexOf("failed") + 1 || results.lastIndexOf("undecided") + 1;
     this.seek(verdict || events.findIndex((event) => event.do !== "start"));
     this.emit("replaced");
     this.emit("open", {});
@@ -300,7 +296,7 @@ export class OwnRun extends Page {
       messages: this.#rows().rows,
       cuts: nodes.map((from) => nodes.flatMap((to, place) => (state.cuts.has(`${from} ${to}`) ? [place] : []))),
       last: {
-        text: state.told ? this.sentences.of(state.told) : "",
+        text: state.told ? sentenceOf(this, state.told) : "",
         touched: null,
         violated: [],
         applied: [],
