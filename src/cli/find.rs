@@ -185,7 +185,7 @@ fn language(info: &str) -> &str {
 }
 
 /// True if a block begins as every scenario does, with `protocol` and one more word.
-fn is_scenario(text: &str) -> bool {
+pub(super) fn is_scenario(text: &str) -> bool {
     let mut lines = text.lines().map(|line| line.split(" #").next().unwrap_or_default().trim());
     let first = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
     let mut words = first.unwrap_or_default().split_whitespace();

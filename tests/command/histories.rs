@@ -199,3 +199,41 @@ fn a_test_is_passed_or_failed_by_its_name() {
         assert!(output.contains(words), "{output}");
     }
 }
+
+#[test]
+fn a_verdict_names_what_does_hold_and_needs_evidence() {
+    let skew = Some(include_str!("../history_files/write-skew.edn"));
+    let output = ends(1, &["history", "-", "--guarantee", "repeatable-read"], skew);
+    assert!(output.contains("  snapshot-isolation holds, which is what PostgreSQL"), "{output}");
+    let stale = passed(1, 1).replace(":ok, :f :read, :value 1", ":ok, :f :read, :value nil");
+    let value = json(&ends(1, &["history", "-", "--json"], Some(&stale)));
+    assert_eq!(value["strongest"]["hold"][0], "sequential");
+    let failed = passed(1, 1).replace(":ok", ":fail");
+    assert_eq!(playground(&["history", "-"], Some(failed.as_bytes())).status.code(), Some(2));
+    let error = complains(&["history", "-", "--total-amount", "5"], stale.as_bytes());
+    assert!(error.contains("--total-amount is for a test with transfers"), "{error}");
+}
+
+#[test]
+fn the_size_limit_is_an_option() {
+    let files = Folder::new("padded", &[("history.edn", &(passed(1, 1) + &" ".repeat(1 << 20)))]);
+    let error = complains(&["history", &files.path(""), "--max-size", "1"], b"");
+    assert!(error.contains("at most 1048576 bytes; --max-size raises the limit"), "{error}");
+    ends(0, &["history", &files.path(""), "--max-size", "2"], None);
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn running_out_of_memory_is_a_message() {
+    // Each item takes two bytes in the file, and at least sixteen times as many in memory.
+    let text = passed(1, 1).replace(":value nil", &format!(":value [{}]", "1 ".repeat(4 << 20)));
+    let files = Folder::new("wide", &[("history.edn", &text)]);
+    let output = std::process::Command::new("sh")
+        .args(["-c", "ulimit -v 200000 && exec \"$0\" history \"$1\""])
+        .args([env!("CARGO_BIN_EXE_consensus-playground"), &files.path("")])
+        .output()
+        .unwrap();
+    let error = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(2), "{error}");
+    assert!(error.starts_with("error: the check ran out of memory"), "{error}");
+}

@@ -2,26 +2,113 @@
 
 use consensus_playground::course::assignment;
 
-use crate::command::ends;
+use crate::command::{complains, ends, json, playground};
 use crate::scratch::Scratch;
+
+/// The example of the manual.
+fn example() -> &'static str {
+    let block = include_str!("../../docs/tasks.md").split("```").nth(1).unwrap();
+    block.strip_prefix("python\n").unwrap()
+}
+
+const RIGHT: &str = "if not my.told:\n        tell()";
+
+fn answered(answer: &str) -> String {
+    assignment::read(example()).unwrap().handout.unwrap().replace("pass", answer)
+}
+
+fn link(source: &str) -> String {
+    ends(0, &["link", "-"], Some(&format!("protocol written\nprogram\n{source}")))
+}
 
 #[test]
 fn each_answer_gets_its_verdict_and_the_checksum_of_its_task() {
-    let block = include_str!("../../docs/tasks.md").split("```").nth(1).unwrap();
-    let source = block.strip_prefix("python\n").unwrap();
+    let source = example();
     let task = assignment::read(source).unwrap();
-    let (checksum, handout) = (task.checksum, task.handout.unwrap());
+    let checksum = task.checksum;
     let file = Scratch::new("rumour.py", source.as_bytes());
     assert!(ends(0, &["check", file.path()], None).contains(&format!("task {checksum} passed")));
 
-    let links = ["if not my.told:\n        tell()", "tell()", "pass"].map(|answer| {
-        let text = format!("protocol written\nprogram\n{}", handout.replace("pass", answer));
-        ends(0, &["link", "-"], Some(&text))
-    });
+    let links = [RIGHT, "tell()", "pass"].map(|answer| link(&answered(answer)));
     let file = Scratch::new("answers.md", links.concat().as_bytes());
     let told = ends(1, &["check", file.path()], None);
     for (line, verdict) in [(1, " passed"), (2, ": always invariants: No node"), (3, ": reach n1")]
     {
         assert!(told.contains(&format!(":{line}: task {checksum}{verdict}")), "{told}");
     }
+}
+
+#[test]
+fn the_example_cannot_be_passed_without_passing_the_rumour_on() {
+    for answer in ["my.told = 1", "my.told = 0\n    tell()", "if me > 0 and not my.told: tell()"] {
+        ends(1, &["check", "-"], Some(&answered(answer)));
+    }
+}
+
+#[test]
+fn a_changed_task_is_refused_and_a_limit_is_no_verdict() {
+    let changed = answered("pass").replace("#: task", "#:  task");
+    for text in [link(&changed), format!("protocol written\nprogram\n{changed}"), changed] {
+        let output = playground(&["check", "-"], Some(text.as_bytes()));
+        assert_eq!(output.status.code(), Some(2));
+        assert!(
+            String::from_utf8_lossy(&output.stdout).contains("changed outside its gaps"),
+            "{text}"
+        );
+    }
+    let told = ends(3, &["check", "-"], Some(&format!("#: states 2\n{}", example())));
+    assert!(told.contains("always invariants: undecided") && told.contains("0 failures"), "{told}");
+}
+
+#[test]
+fn a_scenario_is_checked_as_it_is() {
+    let file = Scratch::new("scenario.txt", b"protocol raft\nnodes 3\nexpect n1 term 7\n");
+    assert!(ends(1, &["check", file.path()], None).contains("scenario.txt:3: expect n1 term 7"));
+}
+
+#[test]
+fn a_class_gets_a_record_for_each_answer_and_requirement() {
+    let teacher = Scratch::new("teacher.py", example().as_bytes());
+    let lines = [
+        ("Ada", link(&answered(RIGHT))),
+        ("=1+1", link(&answered("pass"))),
+        ("007", link(&example().replace("duplicates=1", "duplicates=0"))),
+        ("Di", link("memory(told = 0)\n")),
+        ("Ed", "https://example.org/?lesson=rumour\n".to_owned()),
+    ];
+    let class = Scratch::new(
+        "class.md",
+        lines.map(|(name, link)| format!("- {name}: {link}")).concat().as_bytes(),
+    );
+    let arguments = ["check", "--task", teacher.path(), class.path(), "no-such.py"];
+    let records: Vec<_> =
+        ends(1, &[&arguments[..], &["--json"]].concat(), None).lines().map(json).collect();
+    let verdicts: Vec<&str> = records.iter().map(|one| one["verdict"].as_str().unwrap()).collect();
+    let (changed, unreadable) = (["changed"; 3], ["unreadable"; 3]);
+    let empty = ["passed", "failed", "failed"];
+    assert_eq!(verdicts, [["passed"; 3], empty, changed, changed, unreadable, unreadable].concat());
+    let second = &records[4];
+    assert_eq!((&second["name"], &second["line"]), (&"=1+1".into(), &2.into()));
+    assert_eq!(second["requirement"], "always converged");
+    let table = ends(1, &[&arguments[..], &["--csv"]].concat(), None);
+    assert_eq!(table.lines().count(), records.len() + 1);
+    assert!(table.contains(",2,\"'=1+1\",") && table.contains(",3,\"'007\","), "{table}");
+
+    ends(0, &["check", "--task", teacher.path(), "-"], Some(&answered(RIGHT)));
+    let trivial = example().split("def eventually").next().unwrap().replace("#: reach", "#");
+    let error = complains(&["check", "--task", "-", class.path()], trivial.as_bytes());
+    assert!(error.contains("with empty gaps: it passes"), "{error}");
+}
+
+#[test]
+fn an_endless_search_does_not_keep_the_next_answer_from_its_verdict() {
+    let teacher = Scratch::new("handout.py", answered("pass").as_bytes());
+    let endless = Scratch::new(
+        "endless.py",
+        answered(&format!("{RIGHT}\n    broadcast(Rumour())")).as_bytes(),
+    );
+    let arguments = ["check", "--task", teacher.path(), "--time-limit", "1", endless.path(), "-"];
+    let told = ends(1, &arguments, Some(&answered("my.told = 1")));
+    assert!(told.contains("undecided: the limit of 1 s was reached"), "{told}");
+    assert!(told.ends_with("= answers: 0 passed, 1 failed, 1 undecided\n"), "{told}");
 }

@@ -119,7 +119,11 @@ pub fn depends_backwards_only(history: &History, order: &[usize]) -> bool {
                 Step::ReadList(_, Some(found)) => {
                     let mine = own.get(&key).map_or(Vec::new(), |cell| cell.items.clone());
                     let found: Vec<String> = found.iter().map(|item| item.to_string()).collect();
-                    all.iter().any(|(_, items)| [items.clone(), mine.clone()].concat() == found)
+                    // Its own items follow the version that they were appended to.
+                    let from = if mine.is_empty() { 0 } else { all.len() - 1 };
+                    all[from..]
+                        .iter()
+                        .any(|(_, items)| [items.clone(), mine.clone()].concat() == found)
                 }
                 Step::Write(_, value) => {
                     own.entry(key.clone()).or_default().value = text(value);

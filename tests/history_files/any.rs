@@ -113,6 +113,11 @@ pub fn any_history() -> impl Strategy<Value = (Object, History)> {
                 position += 1;
                 if is_left_open {
                     one.answer = Answer::Unknown;
+                    if let Command::Transaction(steps) = &mut one.command {
+                        steps.retain(|step| {
+                            !matches!(step, Step::Read(_, Some(_)) | Step::ReadList(_, Some(_)))
+                        });
+                    }
                     sessions[client as usize] += 1;
                 } else {
                     open.push(history.records.len());

@@ -245,9 +245,12 @@ fn what_is_wrong_is_said_with_its_line() {
         (&etcd(&["0 :invoke :write [1]"]), "line 1: expected a plain value or nil, found a list"),
         (&etcd(&["0 :invoke :jump 1"]), "line 1: expected read, write or cas"),
         ("{:process 0 :type :invoke}", "line 1: expected :f"),
-        ("{:process \"a\" :type :invoke :f :read}", "line 1: expected a number as :process"),
+        (
+            "{:process [1] :type :invoke :f :read}",
+            "line 1: expected a number or a name as :process",
+        ),
         ("{:process -1 :type :invoke :f :read}", "line 1: expected a process that is a number"),
-        (&call("txn", "[[:r 1]]", "nil"), "line 1: expected a list of steps"),
+        (&call("txn", "[[:w 1]]", "nil"), "line 1: expected a list of steps"),
         (&call("txn", "[[:r 1 nil]]", "[]"), "line 2: expected the steps of the transaction"),
         (&call("read", "[1 nil]", "5"), "line 2: expected a pair of key and value"),
         (
@@ -269,7 +272,7 @@ fn what_is_wrong_is_said_with_its_line() {
         ),
         (
             "{\"client\":1,\"call\":-3,\"do\":\"read\"}",
-            "line 1: expected a whole number from 0 on as call",
+            "line 1: expected a number from 0 on as call",
         ),
         ("{\"client\":1,\"call\":3,\"do\":\"write\"}", "line 1: expected the field value"),
         (

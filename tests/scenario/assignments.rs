@@ -1,16 +1,24 @@
 //! Tasks: a right answer passes, and no other does.
 
-use consensus_playground::course::assignment::{self, Grade};
+use consensus_playground::course::assignment::{self, Grade, Refusal};
 use consensus_playground::course::{self, Task};
 
 const CHAPTER: &str = include_str!("../../course/writing.txt");
 const RIGHT: &str = "my.others[sender] = max(count, my.others.get(sender, 0))";
 
-fn original() -> String {
-    match course::parse(CHAPTER).unwrap().items.swap_remove(0).task {
+/// The source code of a task of the course.
+fn built_in(index: usize) -> String {
+    match course::parse(CHAPTER).unwrap().items.swap_remove(index).task {
         Task::Exercise(exercise) => exercise.program,
         other => panic!("{other:?}"),
     }
+}
+
+/// The counter with two nodes and invariants alone, which is searched quickly.
+fn original() -> String {
+    let whole = built_in(0).replace("#: nodes 3", "#: nodes 2");
+    let (start, end) = (whole.find("def eventually_").unwrap(), whole.find("#: nodes").unwrap());
+    [&whole[..start], &whole[end..]].concat()
 }
 
 fn answered(answer: &str) -> String {
@@ -77,6 +85,74 @@ fn a_change_outside_the_gaps_is_refused() {
     for (old, new) in [("== a.highest", ">= 0"), (",duplicates=1", ""), ("#: reach", "# reach")] {
         assert!(verdict(&answered(RIGHT).replace(old, new)).ends_with("changed outside its gaps"));
     }
+}
+
+#[test]
+fn what_is_left_of_a_task_is_still_one_and_refused() {
+    for (old, new) in [("#: task ", "#:  task "), ("#: task ", "# "), ("#: checksum", "#")] {
+        let changed = answered(RIGHT).replace(old, new);
+        assert!(assignment::is_task(&changed));
+        assert!(verdict(&changed).ends_with("changed outside its gaps"), "{new}");
+    }
+    assert!(!assignment::is_task("#: answer to the last request\nmemory(answer = 0)\n"));
+}
+
+#[test]
+fn a_gap_may_read_a_readonly_field_but_not_assign_to_it() {
+    let is_forbidden =
+        |answer| matches!(assignment::outline(&answered(answer)), Err(Refusal::Forbidden(_)));
+    for answer in [
+        "my.total = 3",
+        "my . total += 1",
+        "my.total <<= 1",
+        "[x, my.total] = [1, 2]",
+        "if count >= 1: (my.total) = 1",
+        "x, my.total = '#', 2",
+        "my.\\\n    total = 1",
+    ] {
+        assert!(is_forbidden(answer), "{answer}");
+    }
+    for answer in [
+        "x = my.total",
+        "my.others[my.own] = 1",
+        "if my.total <= 1: x = 2",
+        "my.totals = 'my.own = 1'",
+    ] {
+        assert!(!is_forbidden(answer), "{answer}");
+    }
+    assert!(verdict(&original().replace("readonly own", "readonly onw")).contains("uses “my.onw”"));
+}
+
+#[test]
+fn the_built_in_tasks_refuse_empty_wrong_and_hard_coded_answers() {
+    const FREE: &str = "term == my.term and my.voted_for == None";
+    let vote = |condition: &str| {
+        format!("if {condition}:\n        my.voted_for = sender\n        send(sender, Vote(term))")
+    };
+    let (count, known) = ("my.others[sender]", "my.others.get(sender, 0)");
+    for (task, answer, requirement) in [
+        (0, "pass".to_owned(), "always converged"),
+        (0, format!("if count == {known} + 1: {count} = count"), "always converged"),
+        (0, format!("if count > {known}: {count} = {known} + 1"), "always converged"),
+        (0, format!("if count == sender + 1: {count} = count"), "always converged"),
+        (0, "my.others[9] = max(count, my.others.get(9, 0))".to_owned(), "always converged"),
+        (1, "send(sender, Vote(term))".to_owned(), "always invariants"),
+        (1, "pass".to_owned(), "reach leader n1 and n1 term 1"),
+        (1, vote("sender == (0 if term == 1 else 2)"), "reach leader n2 and n2 term 1"),
+        (1, vote(&format!("{FREE} and me == 1")), "reach leader n2 and n2 term 1"),
+    ] {
+        let handout = assignment::read(&built_in(task)).unwrap().handout.unwrap();
+        let task = assignment::read(&handout.replace("pass", &answer)).unwrap();
+        let requirement = task.requirements.iter().find(|one| one.name() == requirement).unwrap();
+        assert!(matches!(assignment::grade(&task, requirement), Ok(Grade::Failed(_))), "{answer}");
+    }
+}
+
+#[test]
+fn what_the_source_declares_is_required() {
+    let task = assignment::read(&("promises = \"causal\"\n".to_owned() + &built_in(0))).unwrap();
+    let names: Vec<String> = task.requirements.iter().map(|one| one.name()).collect();
+    assert_eq!(names[..3], ["always invariants", "always causal", "always converged"]);
 }
 
 #[test]

@@ -24,7 +24,7 @@ export default {
   "consistency.group-size": "keys in a group",
   "consistency.group-size.usual": "any",
   "consistency.test": "a {name} test",
-  "consistency.idle": "Every operation failed, so nothing was checked.",
+  "consistency.idle": "Nothing was checked: no operation has a result that could be wrong.",
   "consistency.evidence": "These operations show it:",
   "consistency.rule": "The rule of this test",
   "consistency.rule.bank":
@@ -36,6 +36,7 @@ export default {
   "consistency.rule.long-fork": "Of two reads of the same keys, one sees every write that the other sees.",
   "consistency.rule.sequential": "A read that sees a client's later write also sees its earlier ones.",
   "consistency.rule.comments": "A read that sees a write also sees all writes that ended before that one began.",
+  "consistency.rule.total-queue": "Every item that was enqueued comes out, and none that nobody tried to enqueue.",
   "consistency.none": "There is nothing to check: {why}.",
   "consistency.failed": "The check broke off: {why}",
   "consistency.unreadable": "{name} cannot be read: {why}",
@@ -93,7 +94,7 @@ export default {
   "consistency.millions": "{count} million",
   "consistency.recorded": "A history that others recorded",
   "consistency.dropHint":
-    "A history from Jepsen, Elle, porcupine or etcd's robustness tests, or JSON lines. Drop the file, or the folder of a test, anywhere onto the page; the run stays.",
+    "A history from Jepsen, Elle, Plume, porcupine or etcd's robustness tests, or JSON lines. Drop the file, or the folder of a test, anywhere onto the page; the run stays.",
   "consistency.choose": "Open a file…",
   "consistency.picture": "Operations of each client over time",
   "consistency.enlarge": "Enlarge",
@@ -118,5 +119,6 @@ export default {
   "format.jsonl": "JSON lines",
   "format.log": "Jepsen's log lines",
   "format.json": "Jepsen's events in JSON",
+  "format.plume": "Plume's text",
   "format.robustness": "operations of etcd's robustness tests",
 };

@@ -1,6 +1,6 @@
 //! Invariants of the histories of some tests, whatever the model: the sum of all accounts, the bounds of a
 //! counter, the order in which writes come into sight. The rules are those of Jepsen's checkers for the
-//! tests of these names; each takes about n log n.
+//! tests of these names; each takes about n log n. None holds of a history that could not have broken it.
 
 use super::record::{Answer, Command, History, Record, Step};
 use super::verdict::{Verdict, Violation};
@@ -16,7 +16,7 @@ pub enum Invariant {
     Total,
     /// A counter is read between what had certainly been added and what may have been.
     Counter,
-    /// An item that was once there is there in the last reads.
+    /// An item that was once there is there in the last reads; of a queue, it comes out.
     Lasting,
     /// No id is given twice.
     Unique,
@@ -40,11 +40,37 @@ pub struct Bounds {
 }
 
 impl Invariant {
-    /// Judges a history.
+    /// Judges a history. Counters, sets, queues and banks under several keys are judged one by one.
     pub fn judge(self, history: &History, bounds: &Bounds) -> Verdict {
+        let records = &history.records;
+        if self == Invariant::Unique || records.iter().all(|record| record.key == records[0].key) {
+            return self.of_one(history, bounds);
+        }
+        let key = |place: &u32| &records[*place as usize].key;
+        let mut places: Vec<u32> = (0..records.len() as u32).collect();
+        compact_sort::by(&mut places, |one, other| key(one).cmp(key(other)));
+        let (mut verdict, mut part) = (Verdict::Holds(Vec::new()), history.clone_frame());
+        for places in places.chunk_by(|one, other| key(one) == key(other)) {
+            part.records = places.iter().map(|place| records[*place as usize].clone()).collect();
+            match self.of_one(&part, bounds) {
+                Verdict::Holds(_) => {}
+                Verdict::Violated(mut violation) => {
+                    violation.culprits.iter_mut().for_each(|at| *at = places[*at as usize]);
+                    return Verdict::Violated(violation);
+                }
+                undecided => verdict = undecided,
+            }
+        }
+        verdict
+    }
+
+    fn of_one(self, history: &History, bounds: &Bounds) -> Verdict {
+        let is_of_queue =
+            |record: &Record| matches!(record.command, Command::Enqueue(_) | Command::Dequeue);
         let found = match self {
             Invariant::Total => total(history, bounds),
             Invariant::Counter => counter(history),
+            Invariant::Lasting if history.records.iter().any(is_of_queue) => drained(history),
             Invariant::Lasting => lasting(history),
             Invariant::Unique => unique(history),
             Invariant::Unforked => unforked(history, bounds),
@@ -70,6 +96,13 @@ fn broken(history: &History, mut culprits: Vec<u32>, why: Phrase) -> Judged {
     Err(Verdict::Violated(Violation { culprits, at, explanation, ..Violation::default() }))
 }
 
+/// The end of a check that found nothing wrong: it holds only if something could have been.
+fn earned(has_evidence: bool, otherwise: &'static str) -> Judged {
+    if has_evidence { Ok(()) } else { Err(Verdict::NotApplicable(otherwise)) }
+}
+
+const UNSEEN: &str = "no read found any item";
+
 /// The operations that returned.
 fn returned(history: &History) -> impl Iterator<Item = (u32, u64, &Record)> {
     let end = |(place, record): (u32, &'_ Record)| record.returned.map(|end| (place, end));
@@ -90,13 +123,22 @@ const NO_NUMBER: Verdict = Verdict::NotApplicable("an amount is no whole number 
 
 fn total(history: &History, bounds: &Bounds) -> Judged {
     let mut expected = bounds.total.map(|total| (total, None));
+    let mut is_compared = false;
     for (place, _, record) in returned(history) {
-        let Command::Transaction(steps) = &record.command else { continue };
+        let (Command::Transaction(steps), Answer::Done) = (&record.command, &record.answer) else {
+            continue;
+        };
         let mut sum = 0_i64;
-        let mut is_read = false;
+        // A read that found no account has no steps.
+        let mut is_read = steps.is_empty();
         for step in steps {
             let Step::Read(key, Some(value)) = step else { continue };
             is_read = true;
+            if value.is_none() {
+                let why =
+                    phrase!("{0} read {1}=nil, which is no balance.", client(history, place), key);
+                return broken(history, vec![place], why);
+            }
             let Some(balance) = whole(value.as_ref()) else { return Err(NO_NUMBER) };
             sum = sum.saturating_add(balance);
             if balance < 0 && !bounds.negative {
@@ -105,9 +147,17 @@ fn total(history: &History, bounds: &Bounds) -> Judged {
                 return broken(history, vec![place], why);
             }
         }
-        if !is_read {
+        if !is_read || steps.iter().any(|step| matches!(step, Step::Read(_, None))) {
             continue;
         }
+        if steps.is_empty() && expected.is_none_or(|(total, _)| total == 0) {
+            return broken(
+                history,
+                vec![place],
+                phrase!("{0} found no account.", client(history, place)),
+            );
+        }
+        is_compared |= expected.is_some();
         let (total, first) = *expected.get_or_insert((sum, Some(place)));
         if sum != total {
             let who = client(history, place);
@@ -127,7 +177,11 @@ fn total(history: &History, bounds: &Bounds) -> Judged {
             return broken(history, first.into_iter().chain([place]).collect(), why);
         }
     }
-    Ok(())
+    earned(
+        expected.is_some() && (is_compared || bounds.total.is_none()),
+        "nobody read all accounts",
+    )?;
+    earned(is_compared, "the accounts were read only once, and no total amount is given")
 }
 
 /// Sums of amounts by moments: of those up to each of them.
@@ -170,11 +224,13 @@ fn counter(history: &History) -> Judged {
     }
     let (certain, called, ended) =
         (Sums::new(certain), called.map(Sums::new), ended.map(Sums::new));
+    let mut is_read = false;
     for (place, end, record) in returned(history) {
         let (Command::Read, Answer::Found(found)) = (&record.command, &record.answer) else {
             continue;
         };
         let Some(found) = whole(found.as_ref()) else { return Err(NO_NUMBER) };
+        is_read = true;
         let sure = certain.before(record.call);
         let open =
             |side: usize| called[side].before(end).saturating_sub(ended[side].before(record.call));
@@ -191,7 +247,7 @@ fn counter(history: &History) -> Judged {
             return broken(history, vec![place], why);
         }
     }
-    Ok(())
+    earned(is_read, "nobody read the counter")
 }
 
 fn unique(history: &History) -> Judged {
@@ -208,7 +264,7 @@ fn unique(history: &History) -> Judged {
             let why = phrase!("{0} got the id {1}, which {2} had got.", other, pair[0].0, one);
             broken(history, vec![pair[0].1, pair[1].1], why)
         }
-        None => Ok(()),
+        None => earned(ids.len() > 1, "fewer than two ids were given out"),
     }
 }
 
@@ -284,7 +340,37 @@ fn lasting(history: &History) -> Judged {
             return broken(history, vec![*place, *last], why);
         }
     }
-    Ok(())
+    earned(seen.contains(&(all.len() as u32)), UNSEEN)
+}
+
+/// Every item whose enqueue was acknowledged comes out, and none that nobody tried to enqueue. An item may
+/// come out several times.
+fn drained(history: &History) -> Judged {
+    let item = |(place, record): (u32, &'_ Record)| match (&record.command, &record.answer) {
+        (Command::Enqueue(item), _) | (Command::Dequeue, Answer::Found(Some(item))) => {
+            Some((item.clone(), place))
+        }
+        _ => None,
+    };
+    let mut all: Vec<(Text, u32)> = (0..).zip(&history.records).filter_map(item).collect();
+    compact_sort::by(&mut all, |one, other| one.0.cmp(&other.0));
+    let answer = |place: u32| &history.records[place as usize].answer;
+    let mut is_dequeued = false;
+    for same in all.chunk_by(|one, other| one.0 == other.0) {
+        let taken =
+            same.iter().filter(|(_, place)| matches!(answer(*place), Answer::Found(_))).count();
+        if taken == same.len() {
+            return unwritten(history, same[0].1, &same[0].0);
+        }
+        let mut acknowledged = same.iter().filter(|(_, place)| *answer(*place) == Answer::Done);
+        if let Some((item, place)) = acknowledged.nth(taken) {
+            let who = client(history, *place);
+            let why = phrase!("{0} is lost: {1} enqueued it, and it never came out.", item, who);
+            return broken(history, vec![*place], why);
+        }
+        is_dequeued |= taken > 0;
+    }
+    earned(is_dequeued, "no item went through the queue")
 }
 
 fn foregone(history: &History) -> Judged {
@@ -328,7 +414,12 @@ fn foregone(history: &History) -> Judged {
             return broken(history, vec![writer, latest, reader], why);
         }
     }
-    Ok(())
+    earned(has_items(history), UNSEEN)
+}
+
+/// True if some read found an item.
+fn has_items(history: &History) -> bool {
+    reads(history).any(|(.., items)| items.iter().any(|item| !item.is_empty()))
 }
 
 fn gapless(history: &History) -> Judged {
@@ -340,7 +431,7 @@ fn gapless(history: &History) -> Judged {
             return broken(history, vec![reader], why);
         }
     }
-    Ok(())
+    earned(has_items(history), UNSEEN)
 }
 
 /// A read of several keys: the keys, those that had been written, and who read them.
@@ -380,8 +471,10 @@ fn unforked(history: &History, bounds: &Bounds) -> Judged {
     }
     compact_sort::by_number(&mut groups, |(_, seen, _)| seen.len() as u64);
     compact_sort::by(&mut groups, |one, other| one.0.cmp(&other.0));
+    let mut is_compared = false;
     for pair in groups.windows(2).filter(|pair| pair[0].0 == pair[1].0) {
-        let [(_, fewer, one), (_, more, other)] = pair else { continue };
+        let [(keys, fewer, one), (_, more, other)] = pair else { continue };
+        is_compared |= keys.len() > 1 && !more.is_empty();
         let missed = fewer.iter().find(|key| more.binary_search(key).is_err());
         if let Some(missed) = missed {
             let ahead = more.iter().find(|key| fewer.binary_search(key).is_err());
@@ -398,5 +491,5 @@ fn unforked(history: &History, bounds: &Bounds) -> Judged {
             return broken(history, vec![*one, *other], why);
         }
     }
-    Ok(())
+    earned(is_compared, "no group of written keys was read twice")
 }

@@ -59,7 +59,7 @@ struct Check<'a> {
     compiled: &'a Compiled,
     writers: Writers,
     pairs: Vec<(u32, u32)>,
-    /// For each key the lists that were read, without what the reader itself had added, and who.
+    /// For each key the lists that were read, and who read them.
     lists: BTreeMap<u32, Vec<(Vec<u32>, u32)>>,
 }
 
@@ -110,7 +110,10 @@ impl Check<'_> {
                         for (at, item) in others.iter().enumerate() {
                             self.found(reader, key, true, *item, at + 1 == others.len())?;
                         }
-                        self.lists.entry(key).or_default().push((others.to_vec(), reader));
+                        // Its own items tell the order too, unless somebody else appended the same.
+                        let is_own = |item: &u32| self.writers[&(key, true, *item)].len() == 1;
+                        let told = if mine.iter().all(is_own) { &list[..] } else { others };
+                        self.lists.entry(key).or_default().push((told.to_vec(), reader));
                     }
                     Act::Write(_) => {}
                     Act::Push(item) => added.entry(key).or_default().push(item),
@@ -178,7 +181,7 @@ impl Check<'_> {
             compact_sort::by_number(&mut lists, |(list, _)| list.len() as u64);
             for pair in lists.windows(2) {
                 if !pair[1].0.starts_with(&pair[0].0) {
-                    let why = "two transactions read a list in orders that exclude each other";
+                    let why = "a list was read in orders that exclude each other";
                     return Err(self.violated(&[pair[0].1, pair[1].1], why));
                 }
             }

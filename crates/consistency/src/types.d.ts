@@ -326,7 +326,7 @@ export type VerdictView = {
  */
 state: string,
 /**
- * Why it does not hold, or why that is not known.
+ * Why it does not hold, or why that is not known; where it holds, what was not checked.
  */
 why: string,
 /**

@@ -209,7 +209,7 @@ fn transactions_need_no_function_and_may_read_nothing() {
     let written = done(0, "write", "[[:w 8 1]]", "[[:w 8 1]]");
     let text = written + &done(1, "read", "[[:r 8 nil] [:r 9 nil]]", "[[:r 8 1] [:r 9 nil]]");
     holds(&text, "");
-    holds(&text, "long-fork");
+    holds(&(text + &done(1, "read", "[[:r 8] [:r 9]]", "[[:r 8 1] [:r 9 nil]]")), "long-fork");
 }
 
 #[test]
@@ -351,11 +351,12 @@ fn the_page_judges_tests_with_their_options() {
     let failed = event(0, "invoke", "write", "1") + &event(0, "fail", "write", "1");
     for (text, options, expected) in [
         (&bank, "", ("rule", "violated")),
-        (&bank, "\nnegative-balances allowed", ("rule", "holds")),
+        (&bank, "\nnegative-balances allowed", ("rule", "not-applicable")),
+        (&bank, "\nnegative-balances allowed\ntotal-amount 10", ("rule", "holds")),
         (&bank, "bank\nnegative-balances allowed\ntotal-amount 9", ("rule", "violated")),
         (&zero, "", ("linearizable", "violated")),
         (&zero, "\ninitial 0", ("linearizable", "holds")),
-        (&failed, "", ("idle", "holds")),
+        (&failed, "", ("idle", "not-applicable")),
     ] {
         let (model, verdict) = on_the_page(text, options);
         assert_eq!((model, verdict.state), expected, "{text}{options}");

@@ -8,24 +8,26 @@ mod told;
 
 use std::path::{Path, PathBuf};
 
-use clap::{Args, ValueEnum};
+use clap::{Args, ValueEnum, value_parser};
 use consistency::history_files::{
-    self, FORMATS, Format, Reading, Recorded, SUBJECTS, Subject, anomaly,
+    Answered, BYTES_MAX, Checker, FORMATS, Format, HistoryFile, Reading, SUBJECTS, Strongest,
+    Subject, anomaly,
 };
-use consistency::transactions::{
-    BASES, Finding, Isolation, Judged as Isolated, Reach, Transactions,
-};
-use consistency::{Bounds, Limits, MODELS, Model, Object, Order, Verdict, decide, judge};
+use consistency::transactions::{BASES, Isolation};
+use consistency::{Bounds, Invariant, Limits, MODELS, Model};
 use serde_json::json;
 
 use self::source::{Content, Source};
 use self::told::{facts, object_of, print, sentence};
 use super::picture::{self, Judged};
-use super::{BadInput, Ending, say, terminal};
+use super::{BadInput, Ending, child, say, terminal};
 
 /// The end of the help of `history`, below its options.
 const ENDS: &str = "It ends with 0 if all histories pass, 1 if one fails, and 2 for bad input or an \
     undecided check.";
+
+/// The largest value of `--max-size`: lines and events are counted in 32 bits.
+const SIZE_MAX: u64 = 2_000;
 
 /// The arguments of `history`.
 #[derive(Args)]
@@ -70,6 +72,14 @@ pub(super) struct HistoryArguments {
     /// The memory limit for the search of one check, in MiB.
     #[arg(long, value_name = "MIB", default_value_t = Limits::default().memory_bytes >> 20)]
     memory: u64,
+    /// The size limit of a history, in MiB. Each 64 MiB of it allow 1,000,000 operations.
+    #[arg(
+        long,
+        value_name = "MIB",
+        default_value_t = BYTES_MAX as u64 >> 20,
+        value_parser = value_parser!(u64).range(1..=SIZE_MAX)
+    )]
+    max_size: u64,
     /// Print one JSON object per file instead of text.
     #[arg(long)]
     json: bool,
@@ -133,27 +143,16 @@ fn one_of(names: Vec<&str>) -> String {
 struct Judgement {
     name: String,
     content: Content,
-    recorded: Recorded,
-    verdicts: Vec<Answered>,
-}
-
-/// The verdict on one question.
-struct Answered {
-    /// The word of what was asked.
-    guarantee: String,
-    verdict: Verdict,
-    /// The finding in the dependencies of transactions, where they break it.
-    finding: Option<Box<Finding>>,
-}
-
-impl Answered {
-    fn new(guarantee: &str, verdict: Verdict) -> Self {
-        Answered { guarantee: guarantee.to_owned(), verdict, finding: None }
-    }
+    file: HistoryFile,
+    /// The verdicts, each with the word of what was asked.
+    verdicts: Vec<(String, Answered)>,
+    /// What does hold, if a model that was asked for does not.
+    strongest: Option<Strongest>,
 }
 
 /// Judges each file.
 pub(super) fn history(arguments: &HistoryArguments) -> Result<Ending, BadInput> {
+    child::with_memory_guard("check a shorter history, or lower --memory")?;
     let mut asked: Vec<Guarantee> = Vec::new();
     for guarantee in &arguments.guarantee {
         // Twice the same question has one answer.
@@ -203,7 +202,7 @@ pub(super) fn history(arguments: &HistoryArguments) -> Result<Ending, BadInput> 
         errors.iter().for_each(|BadInput(error)| terminal::complain(&format!("error: {error}")));
         return Err(last);
     }
-    let all = || judged.iter().flat_map(|one| &one.verdicts).map(|one| one.verdict.holds());
+    let all = || judged.iter().flat_map(|one| &one.verdicts).map(|(_, one)| one.verdict.holds());
     Ok(if all().any(|holds| holds == Some(false)) {
         Ending::Failed
     } else if all().any(|holds| holds.is_none()) {
@@ -232,15 +231,28 @@ fn judgement(
     arguments: &HistoryArguments,
 ) -> Result<Judgement, BadInput> {
     let name = source.name.clone();
-    let mut content = source.read()?;
+    let bytes_max = (arguments.max_size << 20) as usize;
+    let mut content = source.read(bytes_max)?;
     let reading = Reading {
         format: arguments.format,
         subject: arguments.model,
         initial: arguments.initial.as_deref(),
         nil_is_unknown: arguments.nil.map(|nil| nil == Nil::Unknown),
     };
-    let recorded = history_files::read_as(&std::mem::take(&mut content.text), &reading)
+    let file = HistoryFile::read(&std::mem::take(&mut content.text), &reading, bytes_max)
         .map_err(|error| content.wrong(&name, &error))?;
+    let recorded = file.recorded();
+    for (is_given, option, invariant, test) in [
+        (arguments.total_amount.is_some(), "--total-amount", Invariant::Total, "transfers"),
+        (arguments.group_size.is_some(), "--group-size", Invariant::Unforked, "--model long-fork"),
+    ] {
+        if is_given && recorded.subject.invariant != Some(invariant) {
+            return Err(BadInput(format!(
+                "{name}: {option} is for a test with {test}, and this is none"
+            )));
+        }
+    }
+    let mut strongest = None;
     let verdicts = match recorded.subject.invariant {
         Some(_) if !asked.is_empty() => {
             return Err(BadInput(format!(
@@ -254,7 +266,10 @@ fn judgement(
                 negative: arguments.allow_negative_balances,
                 group: arguments.group_size,
             };
-            vec![Answered::new(recorded.subject.name, invariant.judge(&recorded.history, &bounds))]
+            vec![(
+                recorded.subject.name.to_owned(),
+                invariant.judge(&recorded.history, &bounds).into(),
+            )]
         }
         None => {
             let limits = Limits {
@@ -265,77 +280,19 @@ fn judgement(
                 [] => &[Guarantee::Model(Model::Linearizable)][..],
                 asked => asked,
             };
-            answered(&recorded, asked, limits)
+            let checker = Checker::new(&file, limits);
+            let answer = |guarantee: &Guarantee| match *guarantee {
+                Guarantee::Model(model) => (guarantee.name(), checker.model(model)),
+                Guarantee::Isolation(level) => (guarantee.name(), checker.level(level)),
+            };
+            let verdicts: Vec<(String, Answered)> = asked.iter().map(answer).collect();
+            if verdicts.iter().any(|(_, one)| one.verdict.holds() != Some(true)) {
+                strongest = checker.strongest();
+            }
+            verdicts
         }
     };
-    Ok(Judgement { name, content, recorded, verdicts })
-}
-
-/// The verdicts on a history: of transactions by their dependencies, and by a search where these do not tell.
-fn answered(recorded: &Recorded, asked: &[Guarantee], limits: Limits) -> Vec<Answered> {
-    const NO_TRANSACTIONS: &str = "this level speaks of transactions, and the history has none";
-    let transactions = match recorded.object {
-        Object::Bank => Transactions::new(&recorded.history),
-        _ => Err(NO_TRANSACTIONS),
-    };
-    let one = |guarantee: &Guarantee| {
-        let isolation = match guarantee {
-            Guarantee::Model(model) => Isolation::of_model(*model),
-            Guarantee::Isolation(isolation) => Some(*isolation),
-        };
-        let isolated = match (&transactions, isolation) {
-            (Ok(transactions), Some(isolation)) => transactions.judge(isolation),
-            (Err(why), _) => Isolated::Unclear(why),
-            (Ok(_), None) => Isolated::Unclear(NO_TRANSACTIONS),
-        };
-        let (verdict, finding) = match (isolated, guarantee) {
-            (Isolated::Holds(records), _) => {
-                (Verdict::Holds(vec![Order { viewer: None, records }]), None)
-            }
-            (Isolated::Broken(finding), _) => {
-                (Verdict::Violated(finding.violation(&recorded.history)), Some(finding))
-            }
-            (Isolated::Unclear(_), Guarantee::Model(model)) => {
-                (verdict(recorded, *model, limits), None)
-            }
-            // Dependencies may not show what a search for one order of all transactions does.
-            (Isolated::Unclear(why), Guarantee::Isolation(isolation)) => {
-                let strongest = match isolation.reach {
-                    Reach::Nothing => Model::Serializable,
-                    Reach::Session => Model::Sequential,
-                    Reach::Time => Model::StrictSerializable,
-                };
-                let found = match transactions {
-                    Ok(_) => decide(&recorded.history, recorded.object, strongest, limits),
-                    Err(_) => Verdict::NotApplicable(why),
-                };
-                let holds = found.holds() == Some(true);
-                (if holds { found } else { Verdict::NotApplicable(why) }, None)
-            }
-        };
-        Answered { guarantee: guarantee.name(), verdict, finding }
-    };
-    asked.iter().map(one).collect()
-}
-
-/// The verdict on one history. Where the strongest model holds, it holds for those that it implies,
-/// with the same order; that is found sooner, since it may be sought for each key alone.
-fn verdict(recorded: &Recorded, model: Model, limits: Limits) -> Verdict {
-    let strongest = match recorded.object {
-        Object::Bank => Model::StrictSerializable,
-        _ => Model::Linearizable,
-    };
-    if recorded.is_idle() {
-        return Verdict::Holds(Vec::new());
-    }
-    let judged = |model| judge(&recorded.history, recorded.object, model, limits);
-    if strongest != model && strongest.implies(model) {
-        let verdict = decide(&recorded.history, recorded.object, strongest, limits);
-        if verdict.holds() == Some(true) {
-            return verdict;
-        }
-    }
-    judged(model)
+    Ok(Judgement { name, content, file, verdicts, strongest })
 }
 
 fn write_page(
@@ -344,17 +301,21 @@ fn write_page(
     arguments: &HistoryArguments,
 ) -> Result<(), BadInput> {
     let mut judged = Vec::new();
-    for Judgement { name, content, recorded, verdicts } in files {
-        for Answered { guarantee, verdict, finding } in verdicts {
+    for judgement @ Judgement { name, content, file, verdicts, .. } in files {
+        let recorded = file.recorded();
+        for (guarantee, Answered { verdict, finding, further, .. }) in verdicts {
             judged.push(Judged {
                 name,
                 recorded,
                 line: Box::new(|line| content.line(line)),
                 model: Model::of_id(guarantee),
                 verdict,
-                anomaly: finding.as_deref().map(|finding| anomaly(recorded, finding)),
+                anomaly: further
+                    .as_deref()
+                    .or(finding.as_deref())
+                    .map(|finding| anomaly(recorded, finding)),
                 sentence: capital(&sentence(guarantee, verdict)),
-                facts: facts(recorded, arguments),
+                facts: facts(judgement, arguments).join(" "),
             });
         }
     }

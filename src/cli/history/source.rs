@@ -3,7 +3,7 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use consistency::history_files::{BYTES_MAX, FileError, RUN_FILES, history_in};
+use consistency::history_files::{FileError, RUN_FILES, history_in};
 
 use crate::cli::{BadInput, input};
 
@@ -49,19 +49,22 @@ impl Source {
         self.files.len() > 1
     }
 
-    /// Reads it.
-    pub(super) fn read(&self) -> Result<Content, BadInput> {
+    /// Reads it, if it has at most so many bytes.
+    pub(super) fn read(&self, bytes_max: usize) -> Result<Content, BadInput> {
+        let read = |file| {
+            input::read(file, bytes_max, "a history").map_err(|BadInput(error)| {
+                let is_large = error.ends_with(" bytes");
+                BadInput(if is_large { error + "; --max-size raises the limit" } else { error })
+            })
+        };
         if let [file] = &self.files[..] {
-            return Ok(Content {
-                text: input::read(file, BYTES_MAX, "a history")?,
-                parts: Vec::new(),
-            });
+            return Ok(Content { text: read(file)?, parts: Vec::new() });
         }
         let mut content = Content { text: String::new(), parts: Vec::new() };
         let mut line = 1;
         for file in &self.files {
             content.parts.push((line, file.display().to_string()));
-            let text = input::read(file, BYTES_MAX, "a history")?;
+            let text = read(file)?;
             let text = stdx::text_file::plain(&text);
             line += text.lines().count() as u32;
             content.text.extend(text.lines().flat_map(|line| [line, "\n"]));

@@ -1,13 +1,13 @@
 //! Words of the command about a history and its verdicts, and the same as JSON.
 
 use consistency::history_files::{
-    FORMATS, Format, Recorded, Subject, client_name, label, named, short,
+    Answered, Format, Recorded, Subject, client_name, label, named, short,
 };
-use consistency::transactions::{Dependency, Finding};
+use consistency::transactions::{Dependency, Finding, Isolation};
 use consistency::{Answer, Command, Model, Object, Order, Step, Verdict, Violation};
 use serde_json::{Value, json};
 
-use super::{Answered, HistoryArguments, Judgement};
+use super::{HistoryArguments, Judgement};
 use crate::cli::say;
 
 /// The most operations that cannot be ordered and are still printed.
@@ -30,6 +30,7 @@ pub(super) fn sentence(name: &str, verdict: &Verdict) -> String {
         Verdict::Violated(violation) => {
             format!("not {name}: {}", short(&violation.explanation, SENTENCE_MAX))
         }
+        Verdict::NotApplicable(why) if is_test => format!("the {name} test is undecided: {why}."),
         Verdict::GaveUp(limit) => {
             format!("undecided whether {name}: {limit} (--limit and --memory raise it).")
         }
@@ -42,8 +43,9 @@ fn many(count: usize, one: &str) -> String {
     format!("{count} {one}{}", if count == 1 { "" } else { "s" })
 }
 
-/// The facts of a history, in a sentence.
-pub(super) fn facts(recorded: &Recorded, arguments: &HistoryArguments) -> String {
+/// The sentences behind the verdicts: what does hold, what was read, and what was not checked.
+pub(super) fn facts(judgement: &Judgement, arguments: &HistoryArguments) -> Vec<String> {
+    let recorded = judgement.file.recorded();
     let records = &recorded.history.records;
     let open = records.iter().filter(|record| record.returned.is_none()).count();
     let guessed = match (arguments.format, arguments.model) {
@@ -67,47 +69,49 @@ pub(super) fn facts(recorded: &Recorded, arguments: &HistoryArguments) -> String
         Object::Mutex => "a mutex",
         Object::Bag => "an unordered queue",
     };
-    let failed = recorded.failed as usize;
-    let idle = if recorded.is_idle() {
-        format!(
-            "Nothing was checked: {} failed, and there were no others. ",
-            many(failed, "operation")
-        )
-    } else {
-        String::new()
+    let failed = match recorded.failed {
+        0 => String::new(),
+        failed => format!("; {} failed", many(failed as usize, "call")),
     };
     let open = match open {
         0 => String::new(),
         open => format!(", {open} never returned"),
     };
-    format!(
-        "{idle}{} by {}{open}; read as {} about {about}{guessed}.",
+    let read = format!(
+        "{} by {}{open}{failed}; read as {} about {about}{guessed}.",
         many(records.len(), "operation"),
         many(recorded.history.clients(), "client"),
-        format_name(recorded.format),
-    )
-}
-
-fn format_name(format: Format) -> &'static str {
-    FORMATS.iter().find(|(other, ..)| *other == format).map_or("", |(_, _, name)| *name)
+        judgement.file.format().1,
+    );
+    let strongest = judgement.strongest.iter().map(|strongest| strongest.sentence());
+    strongest.chain([read]).chain(judgement.file.remarks()).collect()
 }
 
 /// Prints the verdicts on a history, with their reasons.
 pub(super) fn print(judgement: &Judgement, arguments: &HistoryArguments) {
-    let Judgement { name, recorded, verdicts, .. } = judgement;
-    for Answered { guarantee, verdict, finding } in verdicts {
+    let Judgement { name, file, verdicts, .. } = judgement;
+    let recorded = file.recorded();
+    for (guarantee, Answered { verdict, finding, further, .. }) in verdicts {
         say!("{name}: {}", sentence(guarantee, verdict));
         if let Verdict::Violated(violation) = verdict {
-            match finding {
-                Some(finding) => explain_finding(judgement, finding),
-                None => explain(judgement, violation),
+            if finding.is_none() {
+                explain(judgement, violation);
             }
+            finding.iter().chain(further).for_each(|finding| explain_finding(judgement, finding));
             if let Some(hint) = hint(recorded, violation, arguments) {
                 say!("  {hint}");
             }
+            let snapshots = judgement.strongest.as_ref().zip(Isolation::of("snapshot-isolation"));
+            if guarantee == "repeatable-read"
+                && snapshots.is_some_and(|(all, level)| all.covers(level))
+            {
+                say!(
+                    "  snapshot-isolation holds, which is what PostgreSQL means by repeatable read."
+                );
+            }
         }
     }
-    say!("  {}", facts(recorded, arguments));
+    facts(judgement, arguments).iter().for_each(|sentence| say!("  {sentence}"));
 }
 
 /// An option that may have been forgotten, where what was wrong may come of it.
@@ -145,7 +149,7 @@ fn hint(
 
 /// One operation, by its line and client.
 fn say_operation(judgement: &Judgement, place: u32) {
-    let Judgement { content, recorded, .. } = judgement;
+    let (content, recorded) = (&judgement.content, judgement.file.recorded());
     let record = &recorded.history.records[place as usize];
     let line = content.line(recorded.lines[place as usize]);
     let (client, what) = (client_name(recorded, record.client), short(&label(record), LABEL_MAX));
@@ -179,7 +183,7 @@ fn explain_finding(judgement: &Judgement, finding: &Finding) {
 /// The operations that cannot be ordered, and how far an order went.
 fn explain(judgement: &Judgement, violation: &Violation) {
     let culprits = &violation.culprits;
-    match judgement.recorded.subject.invariant {
+    match judgement.file.recorded().subject.invariant {
         _ if culprits.is_empty() => {}
         Some(_) => say!("  These cannot be together:"),
         None => say!("  These cannot be ordered:"),
@@ -200,7 +204,8 @@ fn explain(judgement: &Judgement, violation: &Violation) {
 
 /// A file's verdicts as JSON. Operations are named by their place in the order of calls, from 0.
 pub(super) fn object_of(judgement: &Judgement) -> Value {
-    let Judgement { name, content, recorded, verdicts } = judgement;
+    let Judgement { name, content, file, verdicts, strongest } = judgement;
+    let recorded = file.recorded();
     let records = &recorded.history.records;
     let operation = |place: &u32| {
         let record = &records[*place as usize];
@@ -216,7 +221,7 @@ pub(super) fn object_of(judgement: &Judgement) -> Value {
         }
         value
     };
-    let one = |Answered { guarantee, verdict, finding }: &Answered| {
+    let one = |(guarantee, Answered { verdict, finding, further, .. }): &(String, Answered)| {
         let mut value = json!({
             "guarantee": guarantee,
             "holds": verdict.holds(),
@@ -241,18 +246,14 @@ pub(super) fn object_of(judgement: &Judgement) -> Value {
             Verdict::GaveUp(why) | Verdict::NotApplicable(why) => value["why"] = (*why).into(),
         }
         if let Some(finding) = finding {
-            value["anomaly"] = finding.name.clone().into();
-            value["also"] = finding.also.map(|also| also.name()).into();
-            value["excludes"] = finding.excludes.iter().map(|level| level.name()).collect();
-            let dependency = |one: &Dependency| {
-                let kind = one.kind.name();
-                json!({ "from": one.from, "to": one.to, "kind": kind, "why": one.why })
-            };
-            value["circle"] = finding.circle.iter().map(dependency).collect();
+            add_finding(&mut value, finding);
+        }
+        if let Some(further) = further {
+            add_finding(&mut value["further"], further);
         }
         value
     };
-    let (format, object) = named(recorded);
+    let (format, object) = (file.format().0, named(recorded).1);
     json!({
         "file": name,
         "format": format,
@@ -262,5 +263,15 @@ pub(super) fn object_of(judgement: &Judgement) -> Value {
         "open": records.iter().filter(|record| record.returned.is_none()).count(),
         "failed": recorded.failed,
         "verdicts": verdicts.iter().map(one).collect::<Vec<_>>(),
+        "strongest": strongest.as_ref().map(|one| json!({ "hold": one.holding, "undecided": one.undecided })),
+        "remarks": file.remarks(),
     })
+}
+
+fn add_finding(value: &mut Value, finding: &Finding) {
+    value["anomaly"] = finding.name.clone().into();
+    value["also"] = finding.also.map(|also| also.name()).into();
+    value["excludes"] = finding.excludes.iter().map(|level| level.name()).collect();
+    let dependency = |one: &Dependency| json!({ "from": one.from, "to": one.to, "kind": one.kind.name(), "why": one.why });
+    value["circle"] = finding.circle.iter().map(dependency).collect();
 }

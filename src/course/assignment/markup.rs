@@ -1,17 +1,19 @@
 //! The `#:` lines of a task: its directives, and the gaps between `solution` or `answer` and `end`.
 
+use super::Refusal;
+use super::gap::{self, Gap};
 use crate::scenario::TextError;
 use crate::scenario::line_reader::Parsed;
 use stdx::stable_hash::hash_of;
-use stdx::worded;
+use stdx::{text_file, worded};
 
 /// Directives that become lines of the scenario's header.
 pub const OF_SCENARIO: [&str; 8] =
     ["task", "task.zh", "title", "title.zh", "nodes", "clients", "network", "set"];
 /// Directives that become options of each search; `offer` is the released name of `allow`.
 pub const OF_SEARCH: [&str; 4] = ["allow", "offer", "silent", "states"];
-const OTHERS: [&str; 5] = ["budget", "always", "reach", "id", "checksum"];
-const REPEATABLE: [&str; 6] = ["set", "allow", "offer", "silent", "always", "reach"];
+const OTHERS: [&str; 6] = ["budget", "always", "reach", "readonly", "id", "checksum"];
+const REPEATABLE: [&str; 7] = ["set", "allow", "offer", "silent", "always", "reach", "readonly"];
 /// The most directives. Each may cost a search, which begins when a link is opened.
 const DIRECTIVES_MAX: usize = 40;
 
@@ -23,6 +25,8 @@ pub struct Directive<'a> {
 
 pub struct Markup<'a> {
     directives: Vec<Directive<'a>>,
+    /// The text with empty gaps, without a checksum.
+    pub outline: String,
     pub checksum: String,
     /// The text with empty gaps and its checksum; `None` if it has a checksum already.
     pub handout: Option<String>,
@@ -32,9 +36,15 @@ pub fn error<T>(line: u32, message: String) -> Parsed<T> {
     Err(TextError { line, column: 1, message })
 }
 
-/// True if a protocol's text is a task.
+/// True if a protocol's text is a task, or what is left of one.
 pub fn is_task(source: &str) -> bool {
-    source.lines().any(|line| line.starts_with("#: task "))
+    text_file::plain(source).lines().filter_map(|line| directive(0, line)).any(|line| {
+        match line.keyword {
+            "task" | "checksum" | "reach" => true,
+            "solution" | "answer" => line.value.is_empty(),
+            _ => false,
+        }
+    })
 }
 
 fn directive(number: u32, line: &str) -> Option<Directive<'_>> {
@@ -48,18 +58,21 @@ fn indent_of(line: &str) -> &str {
 }
 
 impl<'a> Markup<'a> {
-    pub fn read(source: &'a str) -> Parsed<Self> {
-        let mut markup = Markup { directives: Vec::new(), checksum: String::new(), handout: None };
-        let (mut given, mut has_gap) = (String::new(), false);
+    pub fn read(source: &'a str) -> Result<Self, Refusal> {
+        let (outline, checksum) = (String::new(), String::new());
+        let mut markup = Markup { directives: Vec::new(), outline, checksum, handout: None };
+        let (mut given, mut gaps, mut answer_line) = (String::new(), Vec::new(), None);
         let mut lines = (1..).zip(source.lines());
         while let Some((number, line)) = lines.next() {
             match directive(number, line) {
-                Some(Directive { keyword: "solution" | "answer", value: "", .. }) => {
+                Some(Directive {
+                    keyword: keyword @ ("solution" | "answer"), value: "", ..
+                }) => {
                     let indent = indent_of(line);
-                    skip_gap(&mut lines, number, indent)?;
+                    gaps.push(read_gap(&mut lines, number, indent)?);
                     let empty = if indent.is_empty() { "" } else { "pass" };
                     given.extend([indent, "#: answer\n", indent, empty, "\n", indent, "#: end\n"]);
-                    has_gap = true;
+                    answer_line = answer_line.or((keyword == "answer").then_some(number));
                 }
                 Some(found) if found.keyword == "checksum" => markup.add(found)?,
                 found => {
@@ -68,19 +81,43 @@ impl<'a> Markup<'a> {
                 }
             }
         }
-        if !has_gap {
-            return error(1, "expected “#: solution” and “#: end” around the lines to hide".into());
+        if gaps.is_empty() {
+            let message = "expected “#: solution” and “#: end” around the lines to hide".into();
+            return Ok(error(1, message)?);
         }
         let given = given.trim();
         let checksum = format!("{:012x}", hash_of(given) >> 16);
-        match markup.first("checksum") {
-            Some(line) if line.value == checksum => {}
-            Some(line) => {
-                return error(line.number, "the task was changed outside its gaps".to_owned());
+        // Only a text for students has gaps that are called answers, and it has a checksum.
+        let changed = match markup.first("checksum") {
+            Some(line) => (line.value != checksum).then_some(line.number),
+            None => {
+                markup.handout = Some(format!("{given}\n\n#: checksum {checksum}\n"));
+                answer_line
             }
-            None => markup.handout = Some(format!("{given}\n\n#: checksum {checksum}\n")),
+        };
+        if let Some(line) = changed {
+            let message = "the task was changed outside its gaps".to_owned();
+            return Err(Refusal::Changed(TextError { line, column: 1, message }));
         }
-        Ok(Markup { checksum, ..markup })
+        markup.check_readonly(given, &gaps)?;
+        Ok(Markup { outline: given.to_owned(), checksum, ..markup })
+    }
+
+    /// Refuses a gap that assigns to a field which the requirements rely on.
+    fn check_readonly(&self, given: &str, gaps: &[Gap]) -> Result<(), Refusal> {
+        for line in self.all(&["readonly"]) {
+            for field in line.value.split([' ', ',']).filter(|field| !field.is_empty()) {
+                if !gap::names(given, field) {
+                    error(line.number, worded!("no line outside the gaps uses “my.{0}”", field))?;
+                }
+                if let Some(line) = gaps.iter().find_map(|gap| gap.assignment_to(field)) {
+                    let message =
+                        worded!("an answer may read “my.{0}”, but not assign to it", field);
+                    return Err(Refusal::Forbidden(TextError { line, column: 1, message }));
+                }
+            }
+        }
+        Ok(())
     }
 
     fn add(&mut self, directive: Directive<'a>) -> Parsed<()> {
@@ -118,16 +155,14 @@ impl<'a> Markup<'a> {
 
 /// Reads up to the end of a gap. Its content must not change the meaning of the given lines, as a new
 /// function or an open string would.
-fn skip_gap(lines: &mut dyn Iterator<Item = (u32, &str)>, start: u32, indent: &str) -> Parsed<()> {
+fn read_gap(lines: &mut dyn Iterator<Item = (u32, &str)>, start: u32, indent: &str) -> Parsed<Gap> {
     let (mut content, mut is_first) = (String::new(), true);
     for (number, line) in lines {
         match directive(number, line) {
-            Some(Directive { keyword: "end", .. }) if is_closed(&content) => return Ok(()),
             Some(Directive { keyword: "end", .. }) => {
-                return error(
-                    number,
-                    "expected all quotes and brackets to close in the gap".into(),
-                );
+                let open =
+                    || error(number, "expected all quotes and brackets to close in the gap".into());
+                return Gap::read(&content, start + 1).map_or_else(open, Ok);
             }
             Some(_) => break,
             None => content.extend([line, "\n"]),
@@ -141,27 +176,4 @@ fn skip_gap(lines: &mut dyn Iterator<Item = (u32, &str)>, start: u32, indent: &s
         is_first = false;
     }
     error(start, "expected “#: end” at the end of this gap".to_owned())
-}
-
-/// True if code leaves no string and no bracket open.
-fn is_closed(code: &str) -> bool {
-    const QUOTES: [&[u8]; 4] = [b"\"\"\"", b"'''", b"\"", b"'"];
-    let (mut rest, mut quote, mut depth) = (code.as_bytes(), None, 0);
-    while let Some(byte) = rest.first() {
-        let mut length = 1;
-        match (quote, byte) {
-            (Some(_), b'\\') => length = 2,
-            (Some(open), _) if rest.starts_with(open) => (length, quote) = (open.len(), None),
-            (Some(_), _) => {}
-            (None, b'#') => length = rest.iter().take_while(|byte| **byte != b'\n').count(),
-            (None, b'(' | b'[' | b'{') => depth += 1,
-            (None, b')' | b']' | b'}') => depth -= 1,
-            (None, _) => {
-                quote = QUOTES.into_iter().find(|quote| rest.starts_with(quote));
-                length = quote.map_or(1, <[u8]>::len);
-            }
-        }
-        rest = rest.get(length..).unwrap_or_default();
-    }
-    quote.is_none() && depth == 0
 }

@@ -3,6 +3,7 @@
 //! All of it stands in comments that begin with `#:` (docs/tasks.md). So a task is still Python, and links,
 //! files and saved work carry it like any other text. No verdict is stored: each reader searches again.
 
+mod gap;
 mod grade;
 mod markup;
 #[cfg(not(target_arch = "wasm32"))]
@@ -11,7 +12,7 @@ mod review;
 pub use grade::Grade;
 pub use markup::is_task;
 #[cfg(not(target_arch = "wasm32"))]
-pub use review::{grade, review};
+pub use review::{grade, grade_handout, review};
 
 use serde::Serialize;
 
@@ -66,6 +67,47 @@ pub struct Requirement {
     pub request: Vec<String>,
 }
 
+impl Requirement {
+    /// It as the task writes it, such as `always invariants`.
+    pub fn name(&self) -> String {
+        [if self.is_goal { "reach " } else { "always " }, &self.subject].concat()
+    }
+}
+
+/// Why a text is refused before any of its code runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Refusal {
+    /// Its `#:` lines or its gaps are malformed.
+    Unreadable(TextError),
+    /// It was changed outside its gaps.
+    Changed(TextError),
+    /// A gap assigns to a field that the task declares `readonly`.
+    Forbidden(TextError),
+}
+
+impl From<TextError> for Refusal {
+    fn from(error: TextError) -> Self {
+        Refusal::Unreadable(error)
+    }
+}
+
+impl From<Refusal> for TextError {
+    fn from(refusal: Refusal) -> Self {
+        let (Refusal::Unreadable(error) | Refusal::Changed(error) | Refusal::Forbidden(error)) =
+            refusal;
+        error
+    }
+}
+
+/// Everything of a task outside its gaps: the same text for the teacher's version and all answers to it.
+///
+/// # Errors
+/// The reason to refuse the text.
+pub fn outline(source: &str) -> Result<String, Refusal> {
+    Ok(Markup::read(&text_file::plain(source))?.outline)
+}
+
 /// Reads a task from a protocol's text.
 ///
 /// # Errors
@@ -90,7 +132,7 @@ pub fn read(source: &str) -> Result<Assignment, TextError> {
         nodes: start.world().config().nodes,
         is_randomised: start.scenario().is_randomised(),
         budget: Budget::words().zip(budget.numbers()).collect(),
-        requirements: requirements(&markup, task.number),
+        requirements: requirements(&markup, &declared(&source, &start), task.number),
         checksum: markup.checksum,
         handout: markup.handout,
     })
@@ -122,11 +164,26 @@ fn scenario(markup: &Markup<'_>, source: &str, task_line: u32) -> Parsed<(String
     }
 }
 
-fn requirements(markup: &Markup<'_>, task_line: u32) -> Vec<Requirement> {
+/// The properties that the source itself declares.
+fn declared(source: &str, start: &Timeline) -> Vec<&'static str> {
+    let definition = start.world().config().definition.as_ref();
+    let model =
+        definition.and_then(|definition| definition.promised()).map(|model| model.info().id);
+    let is_goal = |line: &str| {
+        line.strip_prefix("def ").is_some_and(|rest| rest.trim().starts_with("eventually_"))
+    };
+    let liveness = source.lines().any(is_goal).then_some("converged");
+    ["invariants"].into_iter().chain(model).chain(liveness).collect()
+}
+
+fn requirements(markup: &Markup<'_>, declared: &[&str], task_line: u32) -> Vec<Requirement> {
     let mut options = vec![format!("states {STATES_MAX}")];
     let own = markup.all(&markup::OF_SEARCH);
     options.extend(own.map(|line| format!("{} {}", line.keyword, line.value)));
-    let invariants = Directive { number: task_line, keyword: "always", value: "invariants" };
+    let is_unsaid = |value: &&&str| markup.all(&["always"]).all(|line| line.value != **value);
+    let declared = declared.iter().filter(is_unsaid);
+    let declared: Vec<_> =
+        declared.map(|value| Directive { number: task_line, keyword: "always", value }).collect();
     let requirement = |line: &Directive<'_>| {
         let is_goal = line.keyword == "reach";
         let mut request = options.clone();
@@ -136,5 +193,5 @@ fn requirements(markup: &Markup<'_>, task_line: u32) -> Vec<Requirement> {
         }
         Requirement { line: line.number, is_goal, subject: line.value.to_owned(), request }
     };
-    std::iter::once(&invariants).chain(markup.all(&["always", "reach"])).map(requirement).collect()
+    declared.iter().chain(markup.all(&["always", "reach"])).map(requirement).collect()
 }

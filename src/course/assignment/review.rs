@@ -17,30 +17,48 @@ pub fn grade(task: &Assignment, requirement: &Requirement) -> Result<Grade, Text
     Ok(Grade::of(search.view(), requirement.is_goal))
 }
 
+/// The grade of a teacher's text for what it asks of students: it is met if empty gaps fail. `None` for a
+/// student's text.
+pub fn grade_handout(task: &Assignment) -> Option<Grade> {
+    let graded = |handout: &str| {
+        let (empty, mut found) =
+            (read(handout)?, Grade::Failed("it passes; add a line “#: reach”".to_owned()));
+        for requirement in &empty.requirements {
+            match grade(&empty, requirement)? {
+                Grade::Met => {}
+                Grade::Failed(_) => return Ok(Grade::Met),
+                Grade::Undecided => found = Grade::Undecided,
+            }
+        }
+        Ok(found)
+    };
+    Some(
+        graded(task.handout.as_ref()?)
+            .unwrap_or_else(|wrong: TextError| Grade::Failed(wrong.message)),
+    )
+}
+
 /// Lists the requirements that a text does not meet. A teacher's text must also fail with empty gaps.
 ///
 /// # Errors
 /// As [`grade`].
 pub fn review(task: &Assignment) -> Result<Vec<Complaint>, TextError> {
-    let mut complaints = Vec::new();
-    for requirement in &task.requirements {
-        let why = match grade(task, requirement)? {
-            Grade::Met => continue,
+    let complaint = |line, name: &str, grade| {
+        let why = match grade {
+            Grade::Met => return None,
             Grade::Failed(why) => why,
             Grade::Undecided => "undecided within the limits of the search".to_owned(),
         };
-        let keyword = if requirement.is_goal { "reach" } else { "always" };
-        let message = format!("{keyword} {}: {why}", requirement.subject);
-        complaints.push(Complaint { line: requirement.line, message });
+        Some(Complaint { line, message: format!("{name}: {why}") })
+    };
+    let mut complaints = Vec::new();
+    for requirement in &task.requirements {
+        complaints.extend(complaint(
+            requirement.line,
+            &requirement.name(),
+            grade(task, requirement)?,
+        ));
     }
-    let flaw = task.handout.as_ref().and_then(|handout| {
-        match read(handout).and_then(|empty| review(&empty)) {
-            Ok(unmet) if unmet.is_empty() => Some("it passes; add a line “#: reach”".to_owned()),
-            Ok(_) => None,
-            Err(wrong) => Some(wrong.message),
-        }
-    });
-    let complaint = |flaw| Complaint { line: 1, message: format!("with empty gaps: {flaw}") };
-    complaints.extend(flaw.map(complaint));
+    complaints.extend(grade_handout(task).and_then(|grade| complaint(1, "with empty gaps", grade)));
     Ok(complaints)
 }

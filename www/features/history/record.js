@@ -260,7 +260,7 @@ export class Record {
     this.shown = null;
     this.file = { name: file.name, number: ticket, text, options: {}, offered: [] };
     if (isTooLarge) this.#rest("wrong", this.app.t("consistency.tooLarge", { mb: FILE_BYTES_MAX / 2 ** 20 }));
-    else this.#begin(text, null);
+    else this.#begin(text, optionsText({}));
   }
 
   /** Checks the file with another value of an option; empty for the usual one. @param {string} name @param {string} value */

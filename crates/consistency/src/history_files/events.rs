@@ -4,12 +4,17 @@
 //! later the same process returns. A process does one thing at a time. Where a call ends in `:info`
 //! (nobody knows what became of it) its operation stays open; a process that calls again does so in
 //! another session.
+//!
+//! Elle's short forms are read too: transactions that return without any call in the file, and that name no
+//! process. Times decide no order, but a file whose order they rule out is refused.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use super::notation::Value;
-use super::{FileError, OPERATIONS_MAX};
+use super::FileError;
+use super::coverage::Coverage;
+use super::notation::{Moment, Value};
+use super::operations::are_steps;
 use stdx::worded;
 
 /// The kind of an event.
@@ -39,10 +44,11 @@ impl Kind {
 }
 
 /// One event of a file.
+#[derive(Clone)]
 pub(super) struct Event<'a> {
     /// Its line.
     pub(super) line: u32,
-    /// The process.
+    /// The process, by its number or name; empty if the file names none.
     pub(super) process: Cow<'a, str>,
     /// The kind.
     pub(super) kind: Kind,
@@ -52,6 +58,16 @@ pub(super) struct Event<'a> {
     pub(super) key: Option<Cow<'a, str>>,
     /// Argument or result.
     pub(super) value: Value<'a>,
+}
+
+/// True if a process injects faults, and so asks for nothing.
+pub(super) fn is_nemesis(process: &str) -> bool {
+    process.trim_start_matches(':').starts_with("nemesis")
+}
+
+/// True if a process has a name in the place of a number.
+pub(super) fn is_named(process: &str) -> bool {
+    process.starts_with(|c: char| !c.is_ascii_digit() && c != '-')
 }
 
 /// The end of an operation.
@@ -83,27 +99,70 @@ pub(super) struct Pair<'a> {
     pub(super) ending: Ending<'a>,
 }
 
+/// A time, and the line that has it.
+type Stamp = (Moment, u32);
+
 /// The present operation of a process.
 enum Doing {
     /// Nothing, in this session.
     Nothing(u32),
-    /// An operation: its place among the pairs.
-    Operation(usize),
+    /// An operation: its place among the pairs, and the latest time up to its call.
+    Operation(usize, Option<Stamp>),
     /// Nothing since its call on this line was left open, which ended this session.
     Gone(u32, u32),
 }
 
 /// Puts events together as they come.
-#[derive(Default)]
-pub(super) struct Pairing<'a> {
+pub(super) struct Pairing<'a, 'c> {
+    pub(super) coverage: &'c mut Coverage,
     pairs: Vec<Pair<'a>>,
     processes: BTreeMap<Cow<'a, str>, Doing>,
     events: u32,
+    latest: Option<Stamp>,
 }
 
-impl<'a> Pairing<'a> {
-    /// Takes the next event.
-    pub(super) fn add(&mut self, event: Event<'a>) -> Result<(), FileError> {
+impl<'a, 'c> Pairing<'a, 'c> {
+    pub(super) fn new(coverage: &'c mut Coverage) -> Self {
+        Pairing { coverage, pairs: Vec::new(), processes: BTreeMap::new(), events: 0, latest: None }
+    }
+
+    /// Takes the next event, with its time if it has one.
+    pub(super) fn add(&mut self, event: Event<'a>, time: Option<Moment>) -> Result<(), FileError> {
+        let is_busy = matches!(self.processes.get(&event.process), Some(Doing::Operation(..)));
+        let is_transaction = event.function == "txn" || are_steps(&event.value);
+        // What has a name may report on the test; that is no operation.
+        if event.kind == Kind::Info && is_named(&event.process) && !is_busy && !is_transaction {
+            self.coverage.events += 1;
+            return Ok(());
+        }
+        // The first event says whether the file is in a short form.
+        if self.events == 0 && is_transaction {
+            self.coverage.lacks_time = event.kind != Kind::Invoke;
+            self.coverage.lacks_sessions = event.process.is_empty();
+        }
+        let first = self.pairs.first().map_or(&event, |pair| &pair.call);
+        if event.process.is_empty() != self.coverage.lacks_sessions {
+            let line = if event.process.is_empty() { event.line } else { first.line };
+            return Err(FileError::expected(line, ":process", "a map without it"));
+        }
+        if !self.coverage.lacks_time {
+            return self.pair(event, time);
+        }
+        if event.kind == Kind::Invoke {
+            let message = worded!("process {0} returns without a call", first.process);
+            return Err(FileError { line: first.line, message });
+        }
+        self.pair(Event { kind: Kind::Invoke, ..event.clone() }, time)?;
+        self.pair(event, None)
+    }
+
+    fn pair(&mut self, event: Event<'a>, time: Option<Moment>) -> Result<(), FileError> {
+        if let Some(time) = time {
+            match self.latest {
+                Some((latest, _)) if time < latest => self.coverage.inversions += 1,
+                _ => self.latest = Some((time, event.line)),
+            }
+        }
         let place = self.events;
         self.events += 1;
         let doing = self.processes.get(&event.process);
@@ -116,14 +175,16 @@ impl<'a> Pairing<'a> {
                     Some(Doing::Gone(_, session)) => session + 1,
                     _ => 0,
                 };
-                if self.pairs.len() >= OPERATIONS_MAX {
-                    return Err(FileError::too_many(event.line));
-                }
-                self.processes.insert(event.process.clone(), Doing::Operation(self.pairs.len()));
+                self.coverage.admit(self.pairs.len(), event.line)?;
+                let doing = Doing::Operation(self.pairs.len(), self.latest);
+                self.processes.insert(event.process.clone(), doing);
                 self.pairs.push(Pair { call: event, place, session, ending: Ending::Open });
                 Ok(())
             }
-            (Kind::Invoke, Some(Doing::Operation(open))) => {
+            (Kind::Invoke, Some(Doing::Operation(..))) if process.is_empty() => {
+                Err(FileError::expected(event.line, ":process", "a map without it"))
+            }
+            (Kind::Invoke, Some(Doing::Operation(open, _))) => {
                 let line = self.pairs[*open].call.line;
                 wrong(worded!(
                     "process {0} calls while its call of line {1} is open",
@@ -139,7 +200,7 @@ impl<'a> Pairing<'a> {
             (_, None | Some(Doing::Nothing(_))) => {
                 wrong(worded!("process {0} returns without a call", process))
             }
-            (kind, Some(Doing::Operation(open))) => {
+            (kind, Some(Doing::Operation(open, before))) => {
                 let pair = &mut self.pairs[*open];
                 if pair.call.function != event.function || pair.call.key != event.key {
                     let line = pair.call.line;
@@ -157,6 +218,17 @@ impl<'a> Pairing<'a> {
                 if kind == Kind::Info {
                     self.processes.insert(event.process, Doing::Gone(event.line, session));
                     return Ok(());
+                }
+                // A recorder may write an event a little after it took the time. But no operation can end
+                // before an event that was written before it began.
+                if let (Some(time), Some((before, line))) = (time, before)
+                    && time < *before
+                {
+                    return wrong(worded!(
+                        "this operation ended before the time of line {0}, but is called behind it; \
+                         sort the events by their time",
+                        line
+                    ));
                 }
                 pair.ending = Ending::Returned {
                     is_failed: kind == Kind::Fail,

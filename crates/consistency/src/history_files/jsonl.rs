@@ -1,6 +1,6 @@
 //! Our own format: one operation a line, in JSON. docs/histories.md describes it.
 //!
-//! `call` and `return` are moments of any clock that all clients share, whole numbers. An operation
+//! `call` and `return` are moments of any clock that all clients share, numbers from 0 on. An operation
 //! comes before another where its `return` is smaller than the other's `call`; equal moments are at
 //! the same time. Moments become positions in one order of events: of equal ones, calls come first.
 //! So a client's next call needs a later moment than its last return.
@@ -11,11 +11,12 @@ use crate::Text;
 use crate::{Answer, Command, Contents, History, OBJECTS, Object, Record, Step};
 use stdx::compact_sort;
 
-use super::notation::{Notation, Reader, Value};
+use super::coverage::Coverage;
+use super::notation::{Moment, Notation, Reader, Value};
 use super::operations::Place;
 use super::picture::client_name;
 use super::subjects::Subject;
-use super::{FileError, Format, OPERATIONS_MAX, Recorded};
+use super::{FileError, Format, Recorded};
 use stdx::worded;
 
 /// The version that the first line may name.
@@ -24,8 +25,18 @@ pub(super) const VERSION: i64 = 1;
 /// Clients that are single letters have the numbers that the playground gives them.
 const LETTERS: u32 = 26;
 
+/// The fields that any operation may have.
+const COMMON: [&str; 7] = ["client", "session", "call", "return", "do", "key", "result"];
+/// The fields of arguments and results, each of which belongs to some operations.
+const SPECIAL: [&str; 6] = ["value", "expected", "steps", "found", "items", "present"];
+
 /// Reads the lines of a file.
-pub(super) fn read(text: &str, subject: Option<Subject>) -> Result<Recorded, FileError> {
+pub(super) fn read(
+    text: &str,
+    subject: Option<Subject>,
+    coverage: &mut Coverage,
+) -> Result<Recorded, FileError> {
+    let mut spans = Vec::new();
     let mut found = Recorded::new(Format::Jsonl, *Subject::of_object(Object::Register));
     let (mut named, mut clients, mut header) = (None, Clients::default(), 1);
     for (number, content) in (1..).zip(text.lines()) {
@@ -46,14 +57,17 @@ pub(super) fn read(text: &str, subject: Option<Subject>) -> Result<Recorded, Fil
                 return Err(line.wrong("`history` on the first line alone", "it after operations"));
             }
             named = line.header(&mut found.history, &mut clients)?;
+            line.others(&["history", "object", "initial"])
+                .for_each(|(name, _)| coverage.ignore_field(name));
             header = number;
             continue;
         }
-        if found.history.records.len() >= OPERATIONS_MAX {
-            return Err(FileError::too_many(number));
-        }
+        coverage.admit(found.history.records.len(), number)?;
         let client = clients.number(&line)?;
-        let record = line.record(client)?;
+        let span = line.span()?;
+        let record = line.record(client, span)?;
+        line.check_fields(&record, coverage)?;
+        spans.push(span);
         found.history.records.push(record);
         found.lines.push(number);
     }
@@ -72,9 +86,27 @@ pub(super) fn read(text: &str, subject: Option<Subject>) -> Result<Recorded, Fil
     for (record, line) in found.history.records.iter().zip(&found.lines) {
         belongs(record, found.object, *line)?;
     }
+    rank_fractions(&mut found.history.records, &spans);
     sort(&mut found);
     alone(&found)?;
     Ok(found)
+}
+
+/// The moments of a call and its return.
+type Span = (Moment, Option<Moment>);
+
+/// Replaces moments by their ranks, if any has a fraction: records hold whole numbers.
+fn rank_fractions(records: &mut [Record], spans: &[Span]) {
+    let moments = spans.iter().flat_map(|(call, returned)| returned.iter().chain([call]).copied());
+    if moments.clone().all(|(_, fraction)| fraction == 0) {
+        return;
+    }
+    let mut moments: Vec<Moment> = moments.collect();
+    compact_sort::by(&mut moments, Ord::cmp);
+    let rank = |moment: Moment| moments.partition_point(|other| *other < moment) as u64;
+    for (record, (call, returned)) in records.iter_mut().zip(spans) {
+        (record.call, record.returned) = (rank(*call), returned.map(rank));
+    }
 }
 
 /// One line.
@@ -167,14 +199,74 @@ impl Line<'_> {
         }
     }
 
-    fn record(&self, client: u32) -> Result<Record, FileError> {
-        let Some(call) = self.number("call")? else {
+    fn moment(&self, name: &str) -> Result<Option<Moment>, FileError> {
+        let Some(value) = self.map.field(name).filter(|value| **value != Value::Nil) else {
+            return Ok(None);
+        };
+        let wrong = || self.wrong(&worded!("a number from 0 on as {0}", name), value.kind());
+        value.moment().map(Some).ok_or_else(wrong)
+    }
+
+    fn span(&self) -> Result<Span, FileError> {
+        let Some(call) = self.moment("call")? else {
             return Err(self.wrong("the time of the call as call", "an operation without it"));
         };
-        let returned = self.number("return")?;
+        let returned = self.moment("return")?;
         if returned.is_some_and(|returned| returned < call) {
             return Err(self.wrong("a return that is not before the call", "one that is"));
         }
+        Ok((call, returned))
+    }
+
+    /// The fields that are none of these.
+    fn others(&self, known: &[&str]) -> impl Iterator<Item = (&str, &Value<'_>)> {
+        let entries = if let Value::Map(entries) = self.map { &entries[..] } else { &[] };
+        let named = entries.iter().map(|(name, value)| (name.word().unwrap_or_default(), value));
+        named.filter(|(name, _)| !known.contains(name))
+    }
+
+    /// Refuses a result that the record does not hold, and notes the fields that mean nothing.
+    fn check_fields(&self, record: &Record, coverage: &mut Coverage) -> Result<(), FileError> {
+        let (arguments, results) = fields_of(&record.command);
+        let is_open = record.returned.is_none();
+        let lacks_result = !is_open
+            && matches!(record.answer, Answer::Unknown | Answer::Done)
+            && self.map.field("result").is_none_or(|result| result.word() == Some("ok"));
+        let refuse = |message| Err(FileError { line: self.place.line, message });
+        let unreturned = || refuse("an operation with a result needs `return`".to_owned());
+        for (name, value) in self.others(&COMMON).filter(|(name, _)| !arguments.contains(name)) {
+            if results.contains(&name) {
+                // `"return":null` says that the other nulls of its line are no results either.
+                let is_told = !value.is_blank() || self.map.field("return").is_none();
+                if is_open && is_told {
+                    return unreturned();
+                }
+                if !value.is_blank() && matches!(record.answer, Answer::Unknown | Answer::Aborted) {
+                    return refuse(worded!("`{0}` contradicts `result`", name));
+                }
+            } else if let Some(result) = results.first().filter(|_| lacks_result) {
+                return refuse(worded!("expected the result in `{0}`, found `{1}`", result, name));
+            } else if !SPECIAL.contains(&name) {
+                coverage.ignore_field(name);
+            } else if !value.is_blank()
+                && self.map.field("found").filter(|_| !results.is_empty()) != Some(value)
+            {
+                return refuse(worded!("`{0}` has no field `{1}`", self.word("do")?, name));
+            }
+        }
+        let is_told =
+            |step: &Step| matches!(step, Step::Read(_, Some(_)) | Step::ReadList(_, Some(_)));
+        let has_read =
+            matches!(&record.command, Command::Transaction(steps) if steps.iter().any(is_told));
+        let result = self.map.field("result").and_then(Value::word);
+        if is_open && (has_read || matches!(result, Some("ok" | "refused" | "aborted"))) {
+            return unreturned();
+        }
+        Ok(())
+    }
+
+    fn record(&self, client: u32, (call, returned): Span) -> Result<Record, FileError> {
+        let (call, returned) = (call.0, returned.map(|returned| returned.0));
         let session = self.number("session")?.unwrap_or(0);
         let Ok(session) = u32::try_from(session) else {
             return Err(self.wrong("a session below 2^32", "a larger one"));
@@ -248,15 +340,15 @@ impl Line<'_> {
 
     /// The answer of an operation that returned.
     fn answer(&self, command: &Command) -> Result<Answer, FileError> {
-        if self.map.field("result").is_some() {
-            return match self.word("result")? {
-                "ok" => Ok(Answer::Done),
-                "refused" => Ok(Answer::Refused),
-                "aborted" => Ok(Answer::Aborted),
-                "unknown" => Ok(Answer::Unknown),
-                other => Err(self.instead("ok, refused, aborted or unknown as result", other)),
-            };
+        let is_said = self.map.field("result").is_some();
+        match if is_said { self.word("result")? } else { "ok" } {
+            "ok" => {}
+            "refused" => return Ok(Answer::Refused),
+            "aborted" => return Ok(Answer::Aborted),
+            "unknown" => return Ok(Answer::Unknown),
+            other => return Err(self.instead("ok, refused, aborted or unknown as result", other)),
         }
+        let untold = if is_said { Answer::Done } else { Answer::Unknown };
         let field = |name: &str| self.map.field(name);
         Ok(match command {
             Command::Read if field("items").is_some() => {
@@ -264,19 +356,34 @@ impl Line<'_> {
             }
             Command::Read | Command::Dequeue | Command::Propose(_) => match field("found") {
                 Some(found) => Answer::Found(self.place.held(found)?),
-                None => Answer::Unknown,
+                None => untold,
             },
             Command::ReadAll => match field("items") {
                 Some(items) => Answer::Items(self.place.items(items)?),
-                None => Answer::Unknown,
+                None => untold,
             },
             Command::Contains(_) => match field("present") {
                 Some(Value::Truth(truth)) => Answer::Present(*truth),
                 Some(other) => return Err(self.wrong("true or false as present", other.kind())),
-                None => Answer::Unknown,
+                None => untold,
             },
             _ => Answer::Done,
         })
+    }
+}
+
+/// The fields of a command's arguments, and those that may hold its result.
+fn fields_of(command: &Command) -> (&'static [&'static str], &'static [&'static str]) {
+    match command {
+        Command::Read => (&[], &["found", "items"]),
+        Command::Dequeue => (&[], &["found"]),
+        Command::ReadAll => (&[], &["items"]),
+        Command::Contains(_) => (&["value"], &["present"]),
+        Command::Propose(_) => (&["value"], &["found"]),
+        Command::Cas(..) => (&["value", "expected"], &[]),
+        Command::Transaction(_) => (&["steps"], &[]),
+        Command::Lock | Command::Unlock => (&[], &[]),
+        _ => (&["value"], &[]),
     }
 }
 

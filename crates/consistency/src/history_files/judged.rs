@@ -2,11 +2,11 @@
 
 use serde::Serialize;
 
-use crate::{Limits, Model, OBJECTS, Verdict, judge};
+use crate::{Limits, Model, OBJECTS, Verdict};
 
 use super::options::{Options, unknown};
 use super::question::Question;
-use super::{FORMATS, Recorded, read_as};
+use super::{BYTES_MAX, Checker, FORMATS, HistoryFile, Recorded};
 
 /// A file and the verdict on it.
 #[derive(Serialize)]
@@ -42,10 +42,13 @@ pub fn judged(
     let Some(model) = Model::of_id(guarantee) else {
         return Err(unknown("guarantee", guarantee));
     };
-    let recorded = read_as(text, &options.reading).map_err(|error| error.to_string())?;
-    let verdict = match Question::of(&recorded, &options) {
-        Some(question) => question.answer(&recorded).0,
-        None => judge(&recorded.history, recorded.object, model, Limits::default()),
+    let file =
+        HistoryFile::read(text, &options.reading, BYTES_MAX).map_err(|error| error.to_string())?;
+    let recorded = file.recorded();
+    let verdict = match Question::of(&file, &options) {
+        Some(Question::Level(level)) => Checker::new(&file, Limits::default()).level(level).verdict,
+        Some(question) => question.answer(&file, Limits::default()).0.verdict,
+        None => Checker::new(&file, Limits::default()).model(model).verdict,
     };
     let holds = verdict.holds();
     let (why, culprits) = match verdict {
@@ -54,7 +57,7 @@ pub fn judged(
         Verdict::GaveUp(why) | Verdict::NotApplicable(why) => (why.to_owned(), Vec::new()),
     };
     let line = |place: &u32| recorded.lines.get(*place as usize).copied();
-    let (format, object) = named(&recorded);
+    let (format, object) = (file.format().0, named(recorded).1);
     Ok(JudgedFile {
         format,
         object,

@@ -13,7 +13,8 @@ use super::options::{Options, unknown};
 use super::picture::{PictureView, client_name, picture};
 use super::question::Question;
 use super::words::{label, short};
-use super::{Recorded, read_as};
+use super::{Answered, BYTES_MAX, Checker, Format, HistoryFile, Recorded};
+use stdx::worded;
 
 /// The most numbers of an order that are told with a verdict; of the rest their count.
 const PLACES_MAX: usize = 20_000;
@@ -24,7 +25,9 @@ const TEXT_MAX: usize = 160;
 
 /// A history and the models it is judged by.
 pub struct Judging {
-    recorded: Recorded,
+    file: HistoryFile,
+    /// The sentences on what no verdict covers.
+    remarks: Vec<String>,
     limits: Limits,
     models: Vec<Model>,
     question: Option<Question>,
@@ -74,7 +77,7 @@ pub struct Standing {
 pub struct VerdictView {
     /// `holds`, `violated`, `gave-up` or `not-applicable`.
     pub state: &'static str,
-    /// Why it does not hold, or why that is not known.
+    /// Why it does not hold, or why that is not known; where it holds, what was not checked.
     pub why: String,
     /// The operations that cannot be ordered, by their calls.
     pub culprits: Vec<Told>,
@@ -171,7 +174,8 @@ impl Judging {
     /// Reads a history. Format and object are guessed where they are absent; `wanted` names models
     /// with blanks between them, and empty all. `object` may go on with a line for each option of `history`.
     /// A test with a rule of its own is judged by that alone, as the model `rule`; the option `guarantee` as
-    /// `level`; a history in which all failed as `idle`.
+    /// `level`; a history without a result that could be wrong as `idle`. JSON lines without options are taken
+    /// for a run that is still going on, and judged as far as they go.
     ///
     /// # Errors
     /// The fault in the options or the text, with its line.
@@ -193,24 +197,25 @@ impl Judging {
         if models.is_empty() {
             models.extend(MODELS.iter().map(|info| info.model));
         }
-        let recorded = read_as(text, &options.reading)
+        let file = HistoryFile::read(text, &options.reading, BYTES_MAX)
             .map_err(|error| (Some(error.line), error.to_string()))?;
-        let question = Question::of(&recorded, &options)
-            .filter(|question| wanted.is_empty() || !matches!(question, Question::Idle));
+        let is_run = object.is_none() && file.recorded.format == Format::Jsonl;
+        let question = Question::of(&file, &options).filter(|_| !is_run);
+        let remarks = if is_run { Vec::new() } else { file.remarks() };
         if question.is_some() {
             models.truncate(1);
         }
-        Ok(Judging { recorded, limits, models, question, verdicts: Vec::new(), judge: None })
+        Ok(Judging { file, remarks, limits, models, question, verdicts: Vec::new(), judge: None })
     }
 
     /// The facts of the history.
     pub fn facts(&self) -> Facts {
-        let (format, object) = named(&self.recorded);
+        let (format, object) = (self.file.format().0, named(&self.file.recorded).1);
         Facts {
             format,
             object,
-            operations: self.recorded.history.records.len() as u32,
-            clients: self.recorded.history.clients() as u32,
+            operations: self.file.recorded.history.records.len() as u32,
+            clients: self.file.recorded.history.clients() as u32,
             models: self.models.iter().map(|model| self.id(*model)).collect(),
         }
     }
@@ -228,15 +233,25 @@ impl Judging {
             verdict: None,
         };
         let Some(model) = model else { return standing };
-        let (progress, anomaly) = if let Some(question) = self.question {
-            let (verdict, finding) = question.answer(&self.recorded);
-            (Progress::Done(verdict), finding.map(|finding| anomaly(&self.recorded, &finding)))
-        } else {
-            let judge = self.judge.get_or_insert_with(|| {
-                let Recorded { history, object, .. } = &self.recorded;
-                Judge::new(history.clone(), *object, model, self.limits)
-            });
-            (judge.advance(steps), judge.finding().map(|finding| anomaly(&self.recorded, finding)))
+        let (answered, strongest) = match self.question {
+            Some(question) => {
+                let (answered, strongest) = question.answer(&self.file, self.limits);
+                (Some(answered), strongest)
+            }
+            None if self.judge.is_some() => (None, None),
+            None => (Checker::new(&self.file, self.limits).at_once(model), None),
+        };
+        let (progress, finding) = match answered {
+            Some(Answered { verdict, finding, further }) => {
+                (Progress::Done(verdict), further.or(finding))
+            }
+            None => {
+                let judge = self.judge.get_or_insert_with(|| {
+                    let Recorded { history, object, .. } = &self.file.recorded;
+                    Judge::new(history.clone(), *object, model, self.limits)
+                });
+                (judge.advance(steps), None)
+            }
         };
         match progress {
             Progress::Running { done, parts, tried } => {
@@ -245,7 +260,16 @@ impl Judging {
             Progress::Done(verdict) => {
                 self.judge = None;
                 standing.judged += 1;
-                standing.verdict = Some(VerdictView { anomaly, ..self.view(&verdict) });
+                let anomaly = finding.map(|finding| anomaly(&self.file.recorded, &finding));
+                let mut view = VerdictView { anomaly, ..self.view(&verdict) };
+                let remarks = self.remarks.iter().filter(|_| verdict.holds() == Some(true));
+                for sentence in remarks.chain(&strongest) {
+                    view.why = match view.why.is_empty() {
+                        true => sentence.clone(),
+                        false => worded!("{0} ({1})", view.why, sentence),
+                    };
+                }
+                standing.verdict = Some(view);
                 self.verdicts.push(verdict);
             }
         }
@@ -256,7 +280,7 @@ impl Judging {
     pub fn picture(&self, word: &str) -> PictureView {
         let model = Model::of_id(word).unwrap_or(Model::Linearizable);
         let place = self.models.iter().position(|other| *other == model || self.id(*other) == word);
-        picture(&self.recorded, model, place.and_then(|place| self.verdicts.get(place)))
+        picture(&self.file.recorded, model, place.and_then(|place| self.verdicts.get(place)))
     }
 
     fn id(&self, model: Model) -> &'static str {
@@ -274,7 +298,7 @@ impl Judging {
                 let (orders, more_orders) = self.orders(longest.map_or(&[], std::slice::from_ref));
                 let culprits = &violation.culprits;
                 let told = culprits.iter().take(CULPRITS_MAX).map(|place| self.told(*place));
-                let mut records = (0..).zip(&self.recorded.history.records);
+                let mut records = (0..).zip(&self.file.recorded.history.records);
                 VerdictView {
                     state: "violated",
                     why: violation.explanation.clone(),
@@ -296,12 +320,12 @@ impl Judging {
     }
 
     fn told(&self, place: u32) -> Told {
-        let record = &self.recorded.history.records[place as usize];
+        let record = &self.file.recorded.history.records[place as usize];
         Told {
             place,
-            client: client_name(&self.recorded, record.client),
+            client: client_name(&self.file.recorded, record.client),
             text: short(&label(record), TEXT_MAX),
-            line: self.recorded.lines.get(place as usize).copied().unwrap_or_default(),
+            line: self.file.recorded.lines.get(place as usize).copied().unwrap_or_default(),
         }
     }
 
@@ -314,7 +338,7 @@ impl Judging {
                 break;
             }
             told.push(OrderView {
-                client: order.viewer.map(|(client, _)| client_name(&self.recorded, client)),
+                client: order.viewer.map(|(client, _)| client_name(&self.file.recorded, client)),
                 session: order.viewer.map_or(0, |(_, session)| session),
                 places: order.records.clone(),
             });

@@ -1,7 +1,7 @@
 //! The lines that Jepsen logs: `PROCESS  :TYPE  :FUNCTION  VALUE  ERROR`, set apart by tabs or blanks.
 //!
 //! They stand alone in a `history.txt`, and in a `jepsen.log` behind the name of what logged them, which
-//! each year's lines write a little differently. Other lines of a log are passed over.
+//! each year's lines write a little differently. Other lines of a log are counted.
 //!
 //! In the logs of the etcd test, of which porcupine has a collection, `:fail` of a `:cas` is an answer: the
 //! value was not the expected one. A read that fails was told nothing, so it constrains nothing.
@@ -9,7 +9,8 @@
 use std::borrow::Cow;
 
 use super::FileError;
-use super::events::{Event, Kind, Pair, Pairing};
+use super::coverage::Coverage;
+use super::events::{Event, Kind, Pair, Pairing, is_nemesis};
 use super::notation::{Notation, Reader};
 
 /// The name of what logs events.
@@ -18,8 +19,9 @@ pub(super) const LOGGER: &str = "jepsen.util";
 /// The text before each event in the logs of the etcd test.
 pub(super) const MARK: &str = "jepsen.util - ";
 
-/// The words of an event: process, type, function, and the rest.
-fn words(line: &str) -> Option<[&str; 4]> {
+/// The words of an event: process, type, function, and the rest. `is_log` says that the file has remarks
+/// between its events.
+fn words(line: &str, is_log: bool) -> Option<[&str; 4]> {
     let event = match line.split_once(LOGGER) {
         Some((_, event)) => event.strip_prefix(" -").or(event.strip_prefix(':')).unwrap_or(event),
         None => line,
@@ -32,9 +34,11 @@ fn words(line: &str) -> Option<[&str; 4]> {
         word
     };
     let (process, kind, function) = (word(), word(), word());
-    // The remarks of a log have no type; what injects faults has a name instead of a number.
-    let is_client = !process.is_empty() && process.bytes().all(|byte| byte.is_ascii_digit());
-    (is_client && kind.starts_with(':')).then_some([process, kind, function, rest])
+    let is_number = !process.is_empty() && process.bytes().all(|byte| byte.is_ascii_digit());
+    let kind = kind.strip_prefix(':')?;
+    // A remark of several lines may hold keywords, too.
+    let is_named = Kind::parse(kind).is_some() && (!is_log || line.contains(LOGGER));
+    (is_number || is_named).then_some([process.trim_matches([':', '"']), kind, function, rest])
 }
 
 /// True if a line is an event of a client, or of what injects faults.
@@ -42,15 +46,23 @@ pub(super) fn is_event(line: &str) -> bool {
     let mut words = line.split_whitespace();
     let process = words.next().unwrap_or_default().trim_start_matches(':');
     let kind = words.next().and_then(|word| word.strip_prefix(':'));
-    process.bytes().all(|byte| byte.is_ascii_alphanumeric()) && kind.and_then(Kind::parse).is_some()
+    let is_of_name = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+    process.bytes().all(is_of_name) && kind.and_then(Kind::parse).is_some()
 }
 
 /// Reads the events of a log.
-pub(super) fn read(text: &str) -> Result<Vec<Pair<'_>>, FileError> {
-    let mut pairing = Pairing::default();
+pub(super) fn read<'a>(text: &'a str, coverage: &mut Coverage) -> Result<Vec<Pair<'a>>, FileError> {
+    let (mut pairing, is_log) = (Pairing::new(coverage), text.contains(LOGGER));
     for (line, content) in (1..).zip(text.lines()) {
-        let Some([process, kind, function, value]) = words(content) else { continue };
-        let Some(kind) = Kind::parse(&kind[1..]) else {
+        let Some([process, kind, function, value]) = words(content, is_log) else {
+            pairing.coverage.lines += u32::from(!content.trim().is_empty());
+            continue;
+        };
+        if is_nemesis(process) {
+            pairing.coverage.events += 1;
+            continue;
+        }
+        let Some(kind) = Kind::parse(kind) else {
             return Err(FileError::instead(line, "one of :invoke, :ok, :fail, :info", kind));
         };
         let function = function.strip_prefix(':').unwrap_or(function);
@@ -64,7 +76,7 @@ pub(super) fn read(text: &str) -> Result<Vec<Pair<'_>>, FileError> {
             return Err(reader.wrong("the end of the line"));
         }
         let (process, function) = (Cow::Borrowed(process), Cow::Borrowed(function));
-        pairing.add(Event { line, process, kind, function, key: None, value })?;
+        pairing.add(Event { line, process, kind, function, key: None, value }, None)?;
     }
     Ok(pairing.finish())
 }

@@ -2,20 +2,30 @@
 //! porcupine's tests.
 //!
 //! A map has `:process`, `:type`, `:f` and `:value`; a file is a vector or list of them, or one after the
-//! other. Porcupine's have a `:key`, too. What else a map holds (`:time`, `:index`, `:error`) is passed
-//! over; so is every process that is no number, such as `:nemesis`, which injects faults and asks for
-//! nothing. Transactions may lack their `:f`.
+//! other. Porcupine's have a `:key`, too. The `:nemesis` injects faults and asks for nothing; every other
+//! process is a client. Transactions may lack their `:f`.
 
 use std::borrow::Cow;
 
 use super::FileError;
-use super::events::{Event, Kind, Pair, Pairing};
+use super::coverage::Coverage;
+use super::events::{Event, Kind, Pair, Pairing, is_nemesis};
 use super::notation::{Notation, Reader, Value};
 use super::operations::are_steps;
+use stdx::worded;
+
+/// Fields that Jepsen's events have and that say nothing about a result.
+const USUAL: [&str; 4] = ["index", "error", "exception", "node"];
+/// Fields in which a recorder may have put a result by mistake.
+const RESULTS: [&str; 4] = ["result", "found", "output", "values"];
 
 /// Reads the events of a file.
-pub(super) fn read(text: &str, notation: Notation) -> Result<Vec<Pair<'_>>, FileError> {
-    let mut pairing = Pairing::default();
+pub(super) fn read<'a>(
+    text: &'a str,
+    notation: Notation,
+    coverage: &mut Coverage,
+) -> Result<Vec<Pair<'a>>, FileError> {
+    let mut pairing = Pairing::new(coverage);
     let mut reader = Reader::new(text, 1, notation);
     let is_json = notation == Notation::Json;
     let closing = match reader.peek()? {
@@ -52,19 +62,27 @@ pub(super) fn read(text: &str, notation: Notation) -> Result<Vec<Pair<'_>>, File
         }
         let line = reader.line();
         let value = reader.read()?;
-        if let Some(event) = event(line, value, is_json)? {
-            pairing.add(event)?;
-        }
+        add(&mut pairing, line, value, is_json)?;
     }
     Ok(pairing.finish())
 }
 
-/// The event that a map tells of; `None` for what clients have nothing to do with.
-fn event(line: u32, map: Value<'_>, is_json: bool) -> Result<Option<Event<'_>>, FileError> {
+/// Adds the event that a map tells of.
+fn add<'a>(
+    pairing: &mut Pairing<'a, '_>,
+    line: u32,
+    map: Value<'a>,
+    is_json: bool,
+) -> Result<(), FileError> {
+    if map.field("process").and_then(Value::word).is_some_and(is_nemesis) {
+        pairing.coverage.events += 1;
+        return Ok(());
+    }
     let Value::Map(entries) = map else {
         return Err(FileError::expected(line, "a map", map.kind()));
     };
     let (mut process, mut kind, mut function, mut key, mut value) = (None, None, None, None, None);
+    let (mut time, mut stray) = (None, None);
     for (name, found) in entries {
         let place = match name.word() {
             Some("process") => &mut process,
@@ -72,18 +90,27 @@ fn event(line: u32, map: Value<'_>, is_json: bool) -> Result<Option<Event<'_>>, 
             Some("f") => &mut function,
             Some("key") => &mut key,
             Some("value") => &mut value,
-            _ => continue,
+            Some("time") if found.moment().is_some() => &mut time,
+            Some(name) if USUAL.contains(&name) => continue,
+            name => {
+                let result = RESULTS.into_iter().find(|result| Some(*result) == name);
+                stray = stray.or(result.filter(|_| !found.is_blank()));
+                pairing.coverage.ignore_field(name.unwrap_or("…"));
+                continue;
+            }
         };
         *place = Some(found);
     }
     let lacks = |name: &str| FileError::expected(line, name, "a map without it");
-    let process = match process.ok_or_else(|| lacks(":process"))? {
-        Value::Integer(number) => Cow::Owned(number.to_string()),
-        Value::Name(_) => return Ok(None),
-        // A table's export has its numbers as texts.
-        Value::Text(name) if is_json && name.starts_with(|c: char| c.is_ascii_digit()) => name,
-        Value::Text(_) if is_json => return Ok(None),
-        other => return Err(FileError::expected(line, "a number as :process", other.kind())),
+    let process = match process {
+        None | Some(Value::Nil) => Cow::Borrowed(""),
+        Some(Value::Integer(number)) => Cow::Owned(number.to_string()),
+        Some(Value::Name(name)) => Cow::Borrowed(name),
+        // A table's export has its numbers as texts, too.
+        Some(Value::Text(name)) => name,
+        Some(other) => {
+            return Err(FileError::expected(line, "a number or a name as :process", other.kind()));
+        }
     };
     let kind = kind.ok_or_else(|| lacks(":type"))?;
     let Some(kind) = kind.word().and_then(Kind::parse) else {
@@ -107,5 +134,12 @@ fn event(line: u32, map: Value<'_>, is_json: bool) -> Result<Option<Event<'_>>, 
         Some(Value::Integer(key)) => Some(Cow::Owned(key.to_string())),
         Some(other) => return Err(FileError::expected(line, "a text as :key", other.kind())),
     };
-    Ok(Some(Event { line, process, kind, function, key, value: value.unwrap_or(Value::Nil) }))
+    let value = value.unwrap_or(Value::Nil);
+    let is_read = ["read", "get", "dequeue", "drain"].contains(&&*function);
+    if let Some(name) = stray.filter(|_| kind == Kind::Ok && is_read && value == Value::Nil) {
+        let message = worded!("expected the result in `{0}`, found `{1}`", "value", name);
+        return Err(FileError { line, message });
+    }
+    let time = time.and_then(|time| time.moment());
+    pairing.add(Event { line, process, kind, function, key, value }, time)
 }

@@ -4,10 +4,12 @@
 //! a transaction, whose aborted writes must not be read by others. In the etcd log it says of a
 //! `:cas` that the comparison failed. A read that failed was told nothing, and is left out, too.
 
+use std::collections::BTreeMap;
+
 use crate::Text;
 use crate::{Answer, Command, Invariant, Object, Record};
 
-use super::events::{Ending, Pair};
+use super::events::{Ending, Pair, is_named};
 use super::notation::Value;
 use super::operations::{Manner, Place, are_steps};
 use super::subjects::Subject;
@@ -29,12 +31,10 @@ pub(super) fn recorded(
         && subject.reads_lists.unwrap_or_else(|| pairs.iter().any(has_list));
     let manner = Manner { subject, has_lists };
     let mut found = Recorded::new(format, subject);
-    for pair in pairs {
+    let clients = clients(&pairs, &mut found.history.names)?;
+    for (pair, client) in pairs.into_iter().zip(clients) {
         let Pair { call, place, session, ending } = pair;
         let line = Place { line: call.line };
-        let client: u32 = call.process.parse().map_err(|_| {
-            FileError::instead(call.line, "a process that is a number below 2^32", &call.process)
-        })?;
         let mut record = Record {
             client,
             session,
@@ -57,6 +57,8 @@ pub(super) fn recorded(
                 record.answer = match &record.command {
                     Command::Cas(..) if format == Format::Etcd => Answer::Refused,
                     Command::Transaction(_) => Answer::Aborted,
+                    // It was tried, which is all that the rule of a queue's test asks.
+                    Command::Enqueue(_) if subject.invariant.is_some() => Answer::Aborted,
                     _ => continue,
                 };
                 record.returned = Some(u64::from(place));
@@ -67,6 +69,13 @@ pub(super) fn recorded(
                 if of_return != key {
                     return Err(FileError::instead(line.line, "the key of the call", &of_return));
                 }
+                if contradicts(&record.command, &argument, &value) {
+                    return Err(FileError::expected(
+                        line.line,
+                        "the value of the call",
+                        "another value",
+                    ));
+                }
                 record.answer = line.answer(manner, &mut record.command, &value)?;
                 record.returned = Some(u64::from(place));
             }
@@ -76,6 +85,41 @@ pub(super) fn recorded(
         found.history.records.push(record);
     }
     Ok(found)
+}
+
+/// The client of each operation. Processes with names get the numbers behind all others, and an operation
+/// without a process gets one of its own.
+fn clients(pairs: &[Pair<'_>], names: &mut Vec<(u32, Text)>) -> Result<Vec<u32>, FileError> {
+    let numbers = pairs.iter().filter_map(|pair| pair.call.process.parse::<u32>().ok());
+    let free = numbers.max().map_or(0, |last| u64::from(last) + 1);
+    let mut named = BTreeMap::new();
+    let mut clients = Vec::with_capacity(pairs.len());
+    for (place, Pair { call, .. }) in (0..).zip(pairs) {
+        let next = u32::try_from(free + names.len() as u64).ok();
+        let client = match &*call.process {
+            "" => Some(place),
+            name if is_named(name) => *named.entry(name).or_insert_with(|| {
+                names.extend(next.map(|next| (next, Text::from(name))));
+                next
+            }),
+            number => number.parse().ok(),
+        };
+        let expected = "a process that is a number below 2^32";
+        clients.push(client.ok_or_else(|| FileError::instead(call.line, expected, &call.process))?);
+    }
+    Ok(clients)
+}
+
+/// True if the return of a write tells of another write than its call did, or that it did not happen.
+fn contradicts(command: &Command, argument: &Value<'_>, told: &Value<'_>) -> bool {
+    let is_same_kind = std::mem::discriminant(argument) == std::mem::discriminant(told);
+    let is_other = match told {
+        Value::Truth(truth) => !truth,
+        Value::Integer(_) => is_same_kind || *argument == Value::Nil,
+        Value::List(_) => is_same_kind,
+        _ => false,
+    };
+    matches!(command, Command::Write(_) | Command::Cas(..)) && is_other && argument != told
 }
 
 /// A drain takes one item after the other until there is none: so many dequeues, all within its time.

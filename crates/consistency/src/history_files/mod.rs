@@ -1,13 +1,16 @@
 //! Histories that others recorded, read from text.
 //!
 //! The formats are guessed from the content where nobody says which: what Jepsen logs and stores, in
-//! EDN or in JSON, the key-value lines of porcupine's tests, the operations of etcd's robustness tests, and
-//! lines of JSON of our own (docs/histories.md). All become a [`History`], which the checkers judge.
+//! EDN or in JSON, the key-value lines of porcupine's tests, the operations of etcd's robustness tests,
+//! Plume's text, and lines of JSON of our own (docs/histories.md). All become a [`History`], which the
+//! checkers judge.
 //!
 //! Pure text in, data out, so that the command line and the page read alike. A file is read once,
 //! value by value; what is wrong is said with its line.
 
 mod anomaly;
+mod checker;
+mod coverage;
 mod events;
 mod folder;
 mod jsonl;
@@ -22,6 +25,7 @@ mod notation;
 mod operations;
 mod options;
 mod picture;
+mod plume;
 mod question;
 mod robustness;
 mod subjects;
@@ -29,6 +33,7 @@ mod words;
 mod write;
 
 pub use anomaly::{AnomalyView, DependencyView, anomaly};
+pub use checker::{Answered, Checker, Strongest};
 pub use folder::{RUN_FILES, history_in};
 pub use judged::{JudgedFile, judged, named};
 pub use judging::{
@@ -46,13 +51,14 @@ use std::fmt;
 use crate::{Answer, Command, History, Object, Step, Text};
 use stdx::{compact_sort, text_file};
 
+use coverage::Coverage;
 use notation::Notation;
 use stdx::worded;
 
-/// The largest file, in bytes.
+/// The largest file, in bytes, unless [`HistoryFile::read`] is given another limit.
 pub const BYTES_MAX: usize = 64 << 20;
 
-/// The most operations of one file.
+/// The most operations for each [`BYTES_MAX`] of that limit.
 pub const OPERATIONS_MAX: usize = 1_000_000;
 
 /// The format of a history.
@@ -66,7 +72,7 @@ pub enum Format {
     Edn,
     /// Our own lines of JSON.
     Jsonl,
-    /// Lines as Jepsen logs them, whatever it tests.
+    /// Lines as Jepsen logs them, whatever it tests, or as Plume writes them.
     Log,
     /// The events of Jepsen's EDN, in JSON.
     Json,
@@ -74,7 +80,7 @@ pub enum Format {
     Robustness,
 }
 
-/// All formats with their words and names.
+/// All formats with their words and names. The content tells the two kinds of [`Format::Log`] apart.
 pub const FORMATS: &[(Format, &str, &str)] = &[
     (Format::Etcd, "etcd", "log lines of Jepsen's etcd test"),
     (Format::Kv, "kv", "porcupine's key-value lines"),
@@ -83,6 +89,7 @@ pub const FORMATS: &[(Format, &str, &str)] = &[
     (Format::Log, "log", "Jepsen's log lines"),
     (Format::Json, "json", "Jepsen's events in JSON"),
     (Format::Robustness, "robustness", "operations of etcd's robustness tests"),
+    (Format::Log, "plume", "Plume's text"),
 ];
 
 /// A history as it was read.
@@ -109,7 +116,7 @@ impl Recorded {
         Recorded { format, object: subject.object, subject, history, lines, failed: 0 }
     }
 
-    /// True if no operation is known to have happened: whatever is asked of such a history holds.
+    /// True if no operation is known to have happened.
     pub fn is_idle(&self) -> bool {
         self.history.records.iter().all(|record| record.answer == Answer::Aborted)
     }
@@ -151,10 +158,6 @@ impl FileError {
         quoted += if found.chars().nth(FOUND_MAX).is_some() { "…”" } else { "”" };
         FileError::expected(line, expected, &quoted)
     }
-
-    fn too_many(line: u32) -> Self {
-        FileError { line, message: worded!("a history has at most {0} operations", OPERATIONS_MAX) }
-    }
 }
 
 impl fmt::Display for FileError {
@@ -176,42 +179,81 @@ pub fn read(
     read_as(text, &Reading { format, subject, ..Reading::default() })
 }
 
-/// Reads a history of which more may be known.
+/// Reads a history of which more may be known. Where the file does not tell the real-time order, its
+/// operations stand one behind the other; a [`Checker`] knows that this order is no evidence.
 ///
 /// # Errors
 /// The fault, with its line.
 pub fn read_as(text: &str, reading: &Reading<'_>) -> Result<Recorded, FileError> {
-    if text.len() > BYTES_MAX {
-        let message = worded!("a history has at most {0} bytes", BYTES_MAX);
-        return Err(FileError { line: 1, message });
-    }
-    let text = &*text_file::plain(text);
-    let subject = reading.subject.copied();
-    let format = match reading.format {
-        Some(format) => format,
-        None => guess(text)?,
-    };
-    let mut recorded = match format {
-        Format::Jsonl => jsonl::read(text, subject)?,
-        Format::Robustness => robustness::read(text, subject)?,
-        Format::Etcd | Format::Log => meaning::recorded(log::read(text)?, format, subject)?,
-        Format::Json => meaning::recorded(maps::read(text, Notation::Json)?, format, subject)?,
-        Format::Kv | Format::Edn => {
-            meaning::recorded(maps::read(text, Notation::Edn)?, format, subject)?
+    HistoryFile::read(text, reading, BYTES_MAX).map(|file| file.recorded)
+}
+
+/// A history as it was read, with what its file does not tell and what of it was left out.
+#[derive(Clone, Debug)]
+pub struct HistoryFile {
+    recorded: Recorded,
+    coverage: Coverage,
+    is_plume: bool,
+}
+
+impl HistoryFile {
+    /// Reads a text of at most so many bytes.
+    ///
+    /// # Errors
+    /// The fault, with its line.
+    pub fn read(text: &str, reading: &Reading<'_>, bytes_max: usize) -> Result<Self, FileError> {
+        if text.len() > bytes_max {
+            let message = worded!("a history has at most {0} bytes", bytes_max);
+            return Err(FileError { line: 1, message });
         }
-    };
-    if recorded.history.records.is_empty() && recorded.failed == 0 {
-        let message = "expected operations of clients, found none in the whole file".to_owned();
-        return Err(FileError { line: 1, message });
+        let text = &*text_file::plain(text);
+        let subject = reading.subject.copied();
+        let format = match reading.format {
+            Some(format) => format,
+            None => guess(text)?,
+        };
+        let is_plume = format == Format::Log && plume::is_plume(text);
+        let mut coverage =
+            Coverage::new(bytes_max.div_ceil(BYTES_MAX).saturating_mul(OPERATIONS_MAX));
+        let events = |pairs| meaning::recorded(pairs, format, subject);
+        let mut recorded = match format {
+            Format::Jsonl => jsonl::read(text, subject, &mut coverage)?,
+            Format::Robustness => robustness::read(text, subject, &coverage)?,
+            Format::Log if is_plume => plume::read(text, subject, &mut coverage)?,
+            Format::Etcd | Format::Log => events(log::read(text, &mut coverage)?)?,
+            Format::Json => events(maps::read(text, Notation::Json, &mut coverage)?)?,
+            Format::Kv | Format::Edn => events(maps::read(text, Notation::Edn, &mut coverage)?)?,
+        };
+        if recorded.history.records.is_empty() && recorded.failed == 0 {
+            let message = "expected operations of clients, found none in the whole file".to_owned();
+            return Err(FileError { line: 1, message });
+        }
+        recorded.format = format;
+        if reading.nil_is_unknown.unwrap_or(recorded.subject.nil_is_unknown) {
+            forget_nil(&mut recorded.history);
+        }
+        let initial = reading.initial.filter(|initial| !initial.is_empty());
+        if let Some(initial) = initial.or(is_plume.then_some(plume::INITIAL)) {
+            begin(&mut recorded, initial)?;
+        }
+        Ok(HistoryFile { recorded, coverage, is_plume })
     }
-    recorded.format = format;
-    if reading.nil_is_unknown.unwrap_or(recorded.subject.nil_is_unknown) {
-        forget_nil(&mut recorded.history);
+
+    /// The history.
+    pub fn recorded(&self) -> &Recorded {
+        &self.recorded
     }
-    if let Some(initial) = reading.initial.filter(|initial| !initial.is_empty()) {
-        begin(&mut recorded, initial)?;
+
+    /// The word and the name of its format.
+    pub fn format(&self) -> (&'static str, &'static str) {
+        let mut rows = FORMATS.iter().filter(|(format, ..)| *format == self.recorded.format);
+        rows.nth(usize::from(self.is_plume)).map_or(("", ""), |(_, word, name)| (word, name))
     }
-    Ok(recorded)
+
+    /// Sentences on what no verdict covers.
+    pub fn remarks(&self) -> Vec<String> {
+        self.coverage.remarks(&self.recorded)
+    }
 }
 
 /// Takes a read that found nil for one that was told nothing.
@@ -280,12 +322,15 @@ fn guess(text: &str) -> Result<Format, FileError> {
     }
     let first = first.trim_start();
     match first.as_bytes().first() {
-        _ if log::is_event(first) => Ok(Format::Log),
+        _ if log::is_event(first) || plume::is_plume(first) => Ok(Format::Log),
         Some(b'{' | b'[') if is_json(text) => {
             let has = |word| text.lines().take(LINES_MAX).any(|line| line.contains(word));
             Ok(if has("\"ClientId\"") && has("\"Input\"") {
                 Format::Robustness
-            } else if has("\"process\"") || first.starts_with('[') {
+            } else if has("\"process\"")
+                || has("\"type\"") && !has("\"call\"")
+                || first.starts_with('[')
+            {
                 Format::Json
             } else {
                 Format::Jsonl

@@ -24,6 +24,9 @@ pub(super) enum Notation {
     Json,
 }
 
+/// A time on some clock: its whole part, and its fraction.
+pub(super) type Moment = (u64, u64);
+
 /// A value.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Value<'a> {
@@ -59,6 +62,39 @@ impl Value<'_> {
             Value::Text(text) => Some(text),
             _ => None,
         }
+    }
+
+    /// True for what programs write into a field that they do not use.
+    pub(super) fn is_blank(&self) -> bool {
+        match self {
+            Value::Nil | Value::Truth(false) => true,
+            Value::Text(text) => text.is_empty(),
+            Value::List(items) => items.is_empty(),
+            _ => false,
+        }
+    }
+
+    /// The time that it is: a number from 0 on, with or without a fraction or an exponent.
+    pub(super) fn moment(&self) -> Option<Moment> {
+        /// The digits of a fraction that count. Times that differ only behind them are equal.
+        const DIGITS: i32 = 18;
+        let written = match self {
+            Value::Integer(whole) => return Some((u64::try_from(*whole).ok()?, 0)),
+            Value::Other(written) => *written,
+            _ => return None,
+        };
+        let (number, exponent) = written.split_once(['e', 'E']).unwrap_or((written, "0"));
+        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+        let point = i32::try_from(whole.len()).ok()? + i32::from(exponent.parse::<i8>().ok()?);
+        let digits = [whole, fraction].concat().into_bytes();
+        let part = |places: std::ops::Range<i32>| {
+            places.into_iter().try_fold(0_u64, |sum, place| {
+                let digit = usize::try_from(place).ok().and_then(|place| digits.get(place));
+                sum.checked_mul(10)?.checked_add(digit.map_or(0, |digit| u64::from(digit - b'0')))
+            })
+        };
+        digits.iter().all(u8::is_ascii_digit).then_some(())?;
+        Some((part(0..point)?, part(point..point + DIGITS)?))
     }
 
     /// Its kind, in words.
@@ -411,6 +447,17 @@ mod tests {
         for wrong in ["[1 2]", "{\"a\" 1}", "{a: 1}", "nil", "[1,]", "01", "+1", "\"\\ud800\"", ""]
         {
             assert!(read(wrong, Notation::Json).is_err(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn moments_keep_their_order_in_every_spelling() {
+        let moment = |text| read(text, Notation::Json).unwrap().moment();
+        let rising = ["0", "1e-05", "0.25", "0.3", "1", "1.0000001", "1.5E+1", "1700000000.123456"];
+        assert!(rising.windows(2).all(|both| moment(both[0]).unwrap() < moment(both[1]).unwrap()));
+        assert_eq!(moment("2.50e1"), moment("25"));
+        for wrong in ["-1", "-0.5", "1e99", "1.2.3", "\"5\""] {
+            assert_eq!(moment(wrong), None, "{wrong}");
         }
     }
 

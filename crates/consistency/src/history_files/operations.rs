@@ -27,9 +27,11 @@ const STEPS: [&str; 5] = ["r", "w", "append", "read", "write"];
 /// True if a value is the steps of a transaction, whatever its function is called.
 pub(super) fn are_steps(value: &Value<'_>) -> bool {
     let is_step = |step: &Value<'_>| match step {
-        Value::List(parts) if parts.len() == 3 => {
-            parts[0].word().is_some_and(|word| STEPS.contains(&word))
-        }
+        Value::List(parts) => match &parts[..] {
+            [name, _, _] => name.word().is_some_and(|word| STEPS.contains(&word)),
+            [name, _] => name.word() == Some("r"),
+            _ => false,
+        },
         _ => false,
     };
     matches!(value, Value::List(steps) if !steps.is_empty() && steps.iter().all(is_step))
@@ -118,6 +120,7 @@ impl Place {
     ) -> Result<Command, FileError> {
         let object = manner.subject.object;
         if let Some(invariant) = manner.subject.invariant
+            && object != Object::Bag
             && !are_steps(value)
         {
             return self.tested(invariant, function, value);
@@ -206,9 +209,13 @@ impl Place {
 
     /// The balances that a read of all accounts found.
     fn balances(self, value: &Value<'_>) -> Result<Vec<Step>, FileError> {
-        let Value::Map(entries) = value else {
-            let form = "a map of accounts and what they hold";
-            return Err(FileError::expected(self.line, form, value.kind()));
+        let entries = match value {
+            Value::Map(entries) => &entries[..],
+            Value::Nil => &[],
+            other => {
+                let form = "a map of accounts and what they hold";
+                return Err(FileError::expected(self.line, form, other.kind()));
+            }
         };
         let read = |(key, balance): &(Value<'_>, Value<'_>)| {
             Ok(Step::Read(self.key(key)?, Some(self.held(balance)?)))
@@ -246,7 +253,9 @@ impl Place {
                 Answer::Done
             }
             // Of a transfer the call says all.
-            Command::Transaction(_) if invariant == Some(Invariant::Total) => Answer::Done,
+            Command::Transaction(steps) if matches!(steps[..], [Step::Transfer(..)]) => {
+                Answer::Done
+            }
             Command::Transaction(steps) => {
                 let told = self.steps(value, manner.has_lists, true)?;
                 if told.len() != steps.len() {
@@ -276,7 +285,13 @@ impl Place {
         let Value::List(steps) = value else { return Err(wrong(value)) };
         let step = |step: &Value<'_>| {
             let Value::List(parts) = step else { return Err(wrong(step)) };
-            let [name, key, value] = &parts[..] else { return Err(wrong(step)) };
+            let (name, key, value) = match &parts[..] {
+                [name, key, value] => (name, key, value),
+                [name, key] if matches!(name.word(), Some("r" | "read")) => {
+                    (name, key, &Value::Nil)
+                }
+                _ => return Err(wrong(step)),
+            };
             let key = self.key(key)?;
             Ok(match name.word() {
                 Some("r" | "read") if has_lists => {

@@ -1,10 +1,11 @@
 //! Questions about a history that take the place of the consistency models, and are answered in one step.
 
-use crate::transactions::{Finding, Isolation, Judged, Transactions};
-use crate::{Bounds, Invariant, Order, Verdict};
+use crate::transactions::Isolation;
+use crate::{Bounds, Invariant, Limits, Verdict};
 
-use super::Recorded;
+use super::checker::NO_EVIDENCE;
 use super::options::Options;
+use super::{Answered, Checker, HistoryFile};
 
 /// The only question about a history.
 #[derive(Clone, Copy)]
@@ -13,17 +14,19 @@ pub(super) enum Question {
     Rule(Invariant, Bounds),
     /// A level of isolation.
     Level(Isolation),
-    /// None, because every operation failed.
+    /// None, because no operation has a result that could be wrong.
     Idle,
 }
 
 impl Question {
     /// `None` if the history is judged by consistency models.
-    pub fn of(recorded: &Recorded, options: &Options<'_>) -> Option<Question> {
-        match recorded.subject.invariant {
-            _ if recorded.failed > 0 && recorded.is_idle() => Some(Question::Idle),
-            Some(invariant) => Some(Question::Rule(invariant, options.bounds)),
-            None => options.level.map(Question::Level),
+    pub fn of(file: &HistoryFile, options: &Options<'_>) -> Option<Question> {
+        match file.recorded.subject.invariant {
+            Some(invariant) if !file.recorded.is_idle() => {
+                Some(Question::Rule(invariant, options.bounds))
+            }
+            _ if !file.has_evidence() => Some(Question::Idle),
+            _ => options.level.map(Question::Level),
         }
     }
 
@@ -36,18 +39,22 @@ impl Question {
         }
     }
 
-    pub fn answer(self, Recorded { history, .. }: &Recorded) -> (Verdict, Option<Box<Finding>>) {
-        let level = match self {
-            Question::Rule(invariant, bounds) => return (invariant.judge(history, &bounds), None),
-            Question::Idle => return (Verdict::Holds(Vec::new()), None),
-            Question::Level(level) => level,
-        };
-        match Transactions::new(history).map_or_else(Judged::Unclear, |all| all.judge(level)) {
-            Judged::Holds(records) => (Verdict::Holds(vec![Order { viewer: None, records }]), None),
-            Judged::Broken(finding) => {
-                (Verdict::Violated(finding.violation(history)), Some(finding))
+    /// The answer; where a level does not hold, with those that do.
+    pub fn answer(self, file: &HistoryFile, limits: Limits) -> (Answered, Option<String>) {
+        let verdict = match self {
+            Question::Rule(invariant, bounds) => invariant.judge(&file.recorded.history, &bounds),
+            Question::Idle => Verdict::NotApplicable(NO_EVIDENCE),
+            Question::Level(level) => {
+                let checker = Checker::new(file, limits);
+                let answered = checker.level(level);
+                let strongest = if answered.verdict.holds() == Some(false) {
+                    checker.strongest()
+                } else {
+                    None
+                };
+                return (answered, strongest.map(|strongest| strongest.sentence()));
             }
-            Judged::Unclear(why) => (Verdict::NotApplicable(why), None),
-        }
+        };
+        (verdict.into(), None)
     }
 }

@@ -11,10 +11,11 @@ use std::collections::BTreeMap;
 use crate::{Answer, Command, Object, Record, Step, Text, Value as Held};
 use stdx::compact_sort;
 
+use super::coverage::Coverage;
 use super::jsonl::{alone, sort};
 use super::notation::{Notation, Reader, Value};
 use super::subjects::Subject;
-use super::{FileError, Format, OPERATIONS_MAX, Recorded};
+use super::{FileError, Format, Recorded};
 use stdx::worded;
 
 /// Of more keys than this those that a range did not find are not looked at: each would be a read.
@@ -53,15 +54,17 @@ struct Operations {
 }
 
 /// Reads the operations of a file.
-pub(super) fn read(text: &str, subject: Option<Subject>) -> Result<Recorded, FileError> {
+pub(super) fn read(
+    text: &str,
+    subject: Option<Subject>,
+    coverage: &Coverage,
+) -> Result<Recorded, FileError> {
     let mut reader = Reader::new(text, 1, Notation::Json);
     let mut operations = Operations::default();
     while reader.peek()?.is_some() {
         let line = reader.line();
         let value = reader.read()?;
-        if operations.all.len() >= OPERATIONS_MAX {
-            return Err(FileError::too_many(line));
-        }
+        coverage.admit(operations.all.len(), line)?;
         operations.add(&Entry { line, map: &value })?;
     }
     compact_sort::by(&mut operations.keys, Ord::cmp);

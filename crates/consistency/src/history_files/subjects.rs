@@ -55,6 +55,7 @@ pub const SUBJECTS: &[Subject] = &[
     invariant("long-fork", Object::Bank, Invariant::Unforked),
     invariant("sequential", Object::Set, Invariant::Gapless),
     invariant("comments", Object::Set, Invariant::Foregone),
+    invariant("total-queue", Object::Bag, Invariant::Lasting),
 ];
 
 impl Subject {

@@ -27,6 +27,7 @@ pub fn label(record: &Record) -> String {
         Command::Lock => format!("lock{key}"),
         Command::Unlock => format!("unlock{key}"),
         Command::Propose(value) => format!("propose {value}"),
+        Command::Transaction(steps) if steps.is_empty() => "[]".to_owned(),
         Command::Transaction(steps) => {
             let steps: Vec<String> = steps.iter().map(step).collect();
             steps.join("; ")

@@ -3,10 +3,14 @@
 use super::circles::Hop;
 use super::graph::Kind;
 use super::isolation::{Base, Isolation, Reach};
-use super::observed::{NOBODY, Observed};
-use crate::record::History;
+use super::observed::{NOBODY, Observed, Read};
+use crate::history_files::short;
+use crate::record::{History, Text};
 use crate::words;
 use stdx::{Phrase, Say, phrase, worded};
+
+/// The most characters of a value in a sentence.
+const VALUE_MAX: usize = 60;
 
 /// An anomaly (Adya 1999; Kingsbury and Alvaro 2020).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -81,7 +85,7 @@ impl Anomaly {
             RepeatableRead, Serializable, SnapshotIsolation, UpdateSerializable,
         };
         match self {
-            Anomaly::G0 => true,
+            Anomaly::G0 | Anomaly::DuplicateElements => true,
             Anomaly::FracturedRead => !matches!(
                 base,
                 ReadUncommitted | ReadCommitted | CursorStability | MonotonicAtomicView
@@ -112,11 +116,20 @@ impl Anomaly {
 }
 
 /// Something that no order of versions can explain.
+#[derive(Clone)]
 pub(super) struct Wrong {
     pub anomaly: Anomaly,
     pub key: u32,
-    /// The transactions that it takes.
+    /// The transactions that it takes: the writer first and the reader last, where it has both.
     pub by: Vec<u32>,
+    /// The value that shows it; empty for nil, and where no single value does.
+    pub value: Text,
+}
+
+impl Wrong {
+    pub fn new(anomaly: Anomaly, key: u32, by: &[u32]) -> Self {
+        Wrong { anomaly, key, by: by.to_vec(), value: Text::default() }
+    }
 }
 
 /// An anomaly that breaks a level of isolation.
@@ -240,16 +253,7 @@ pub(super) fn found(
         Reach::Time => worded!("{0}-realtime", anomaly.name()),
     };
     let why = match &told[..] {
-        [] if wrong.anomaly == Anomaly::LostUpdate => {
-            let (one, other) = (who(wrong.by[0]), who(wrong.by[1]));
-            phrase!(
-                "{0} and {1} read {2} and wrote it without seeing each other",
-                one,
-                other,
-                key(wrong.key)
-            )
-        }
-        [] => because(anomaly).said(),
+        [] => because(observed, wrong, &who),
         told => {
             const TOLD_MAX: usize = 4;
             let mut why: Vec<&str> = told.iter().take(TOLD_MAX).map(|one| &*one.why).collect();
@@ -259,6 +263,14 @@ pub(super) fn found(
     };
     let readers =
         circle.iter().filter(|hop| !observed.transactions[hop.from as usize].writes).count();
+    let mut excludes = Isolation::excluded(anomaly, reach, readers);
+    // One transaction missed a write of another that it had read from, or that came before it.
+    if anomaly == Anomaly::GSingle
+        && circle.len() == 2
+        && circle.iter().all(|hop| hop.kind != Kind::Write)
+    {
+        excludes.insert(0, Isolation { base: Base::ReadAtomic, reach });
+    }
     Finding {
         anomaly,
         also: dirty.or(also(circle)),
@@ -266,29 +278,84 @@ pub(super) fn found(
         name,
         circle: told,
         culprits: by.iter().map(|by| record(*by)).collect(),
-        excludes: Isolation::excluded(anomaly, reach, readers),
+        excludes,
     }
 }
 
-/// Why something is wrong without a circle.
-fn because(anomaly: Anomaly) -> &'static str {
-    match anomaly {
-        Anomaly::G1a => "a transaction read what an aborted transaction had written",
-        Anomaly::G1b => "a transaction read what another wrote in the middle and then overwrote",
-        Anomaly::Internal => "a transaction did not find what it had written itself",
-        Anomaly::GarbageRead => "a transaction read what nobody had written",
-        Anomaly::FutureRead => "a transaction read what it wrote only later",
-        Anomaly::DuplicateElements => "a transaction read twice what was appended once",
+/// Why something is wrong without a circle. `who` names the client of a transaction.
+fn because(observed: &Observed, wrong: &Wrong, who: &dyn Fn(u32) -> Phrase) -> Phrase {
+    let by: Vec<u32> = wrong.by.iter().copied().filter(|by| *by != NOBODY).collect();
+    let (first, last) = (who(by[0]), who(by[by.len() - 1]));
+    let key = &observed.keys[wrong.key as usize].name;
+    let value = if wrong.value.is_empty() { "nil".into() } else { short(&wrong.value, VALUE_MAX) };
+    let read = phrase!("{0} read {1} in {2}", last, value, key);
+    let is_unrepeatable = || {
+        let own = |read: &&Read| (read.by, read.key) == (by[by.len() - 1], wrong.key);
+        let mut versions = observed.reads.iter().filter(own).map(|read| read.version);
+        versions.next().is_some_and(|first| versions.any(|other| other != first))
+    };
+    match wrong.anomaly {
+        Anomaly::G1a | Anomaly::DirtyUpdate => {
+            phrase!("{0}, which {1} had written in a transaction that aborted", read, first)
+        }
+        Anomaly::G1b => {
+            phrase!("{0}, which was not the last write of the transaction of {1}", read, first)
+        }
+        Anomaly::Internal => phrase!("{0}, against what its own transaction had written", read),
+        Anomaly::GarbageRead => phrase!("{0}, which nobody had written", read),
+        Anomaly::FutureRead => phrase!("{0}, which its own transaction wrote only later", read),
+        Anomaly::DuplicateElements => phrase!("{0} twice, though it was appended once", read),
+        Anomaly::IncompatibleOrder if !wrong.value.is_empty() => {
+            phrase!("{0} without what {1} had appended before it", read, first)
+        }
+        Anomaly::IncompatibleOrder if by[0] == by[1] => {
+            phrase!("{0} read {1} twice, in orders that exclude each other", first, key)
+        }
         Anomaly::IncompatibleOrder => {
-            "two transactions read a list in orders that exclude each other"
+            phrase!("{0} and {1} read {2} in orders that exclude each other", first, last, key)
         }
         Anomaly::LostUpdate => {
-            "two transactions read one version and wrote the next, and one was lost"
+            let claim = |by: u32| {
+                let mut reads = observed.reads.iter().filter(|read| read.claims);
+                reads.find(|read| (read.by, read.key) == (by, wrong.key)).map(|read| read.version)
+            };
+            let other = who(by[1]);
+            if claim(by[0]) == claim(by[1]) {
+                phrase!(
+                    "{0} and {1} read {2} and wrote it without seeing each other",
+                    first,
+                    other,
+                    key
+                )
+            } else {
+                phrase!(
+                    "{0} read {1} and wrote it, and missed the write of {2} in between",
+                    first,
+                    key,
+                    other
+                )
+            }
         }
-        Anomaly::FracturedRead => "a transaction saw a part of what another wrote",
-        Anomaly::Vanishing => {
-            "a transaction saw a write of another, and then not what came with it"
+        Anomaly::FracturedRead if is_unrepeatable() => {
+            phrase!("{0} read two versions of {1} in one transaction", last, key)
         }
-        _ => "a transaction wrote upon what an aborted transaction had written",
+        Anomaly::FracturedRead if by.len() == 2 => {
+            phrase!(
+                "{0} read from the transaction of {1}, but missed its write of {2}",
+                last,
+                first,
+                key
+            )
+        }
+        Anomaly::Vanishing if by.len() == 2 => {
+            phrase!(
+                "{0} read from the transaction of {1}, and then missed its write of {2}",
+                last,
+                first,
+                key
+            )
+        }
+        Anomaly::FracturedRead => "a transaction saw a part of what another wrote".said(),
+        _ => "a transaction saw a write of another, and then not what came with it".said(),
     }
 }

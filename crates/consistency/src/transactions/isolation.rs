@@ -102,6 +102,28 @@ impl Isolation {
         Some(Isolation { base, reach })
     }
 
+    /// All levels, each before those that it implies.
+    pub(crate) fn all() -> impl Iterator<Item = Isolation> {
+        let reaches = |(base, _): &(Base, &str)| {
+            [Reach::Time, Reach::Session, Reach::Nothing]
+                .map(|reach| Isolation { base: *base, reach })
+        };
+        BASES.iter().rev().flat_map(reaches)
+    }
+
+    /// True if whatever satisfies this level satisfies the other, where sessions follow real time.
+    pub(crate) fn implies(self, other: Isolation) -> bool {
+        self.reach >= other.reach
+            && match (self.base, other.base) {
+                (Base::RepeatableRead, Base::Serializable) => true,
+                (Base::MonotonicAtomicView | Base::ReadAtomic, Base::CursorStability) => false,
+                (Base::UpdateSerializable, weaker) if weaker != self.base => {
+                    weaker <= Base::CursorStability
+                }
+                (stronger, weaker) => stronger >= weaker,
+            }
+    }
+
     /// The levels that an anomaly excludes, which takes this order. What is stronger than one of them is
     /// excluded, too.
     pub(super) fn excluded(anomaly: Anomaly, reach: Reach, readers: usize) -> Vec<Isolation> {

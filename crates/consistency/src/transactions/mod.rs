@@ -5,6 +5,7 @@
 //! order of all versions is known; where it is not, `versions.rs` searches for one that fits.
 
 mod anomaly;
+mod atomic;
 mod circles;
 mod graph;
 mod isolation;
@@ -15,6 +16,8 @@ mod versions;
 pub use anomaly::{Anomaly, Dependency, Finding};
 pub use graph::Kind;
 pub use isolation::{BASES, Base, Isolation, Reach};
+
+use std::sync::OnceLock;
 
 use crate::model::Model;
 use crate::record::History;
@@ -30,6 +33,7 @@ const SHORTER_STEPS: u64 = 5_000_000;
 /// Steps to make sure that there is no circle of a kind that components do not tell.
 const SURE_STEPS: u64 = 2_000_000_000;
 
+const NO_ORDER: &str = "what was read shows no order of versions";
 const UNORDERED: &str = "the order in which values of a key were written does not show";
 const UNREAD: &str = "nobody read in which order some writes came, and none was found that fits";
 
@@ -49,6 +53,8 @@ pub struct Transactions<'a> {
     history: &'a History,
     observed: Observed,
     graph: Graph,
+    /// The verdict on each level by itself, once it was asked for.
+    verdicts: Vec<OnceLock<Judged>>,
 }
 
 /// The verdict on a history of transactions, with what breaks the model; `None` where it takes a search.
@@ -67,6 +73,11 @@ pub(crate) fn judge(history: &History, model: Model) -> Option<(Verdict, Option<
 }
 
 impl Finding {
+    /// True if it excludes a level, or the same level with a weaker order.
+    pub(crate) fn rules_out(&self, level: Isolation) -> bool {
+        self.excludes.iter().any(|out| out.base == level.base && out.reach <= level.reach)
+    }
+
     /// The finding as the violation of a model.
     pub fn violation(&self, history: &History) -> Violation {
         let ends =
@@ -84,7 +95,7 @@ impl Finding {
 type Broken = (Wrong, Vec<Hop>);
 
 fn circle(circle: Vec<Hop>) -> Broken {
-    (Wrong { anomaly: Anomaly::G2Item, key: 0, by: Vec::new() }, circle)
+    (Wrong::new(Anomaly::G2Item, 0, &[]), circle)
 }
 
 const ANTI: Kinds = Kind::Anti.bit();
@@ -106,37 +117,90 @@ impl<'a> Transactions<'a> {
     pub fn new(history: &'a History) -> Result<Self, &'static str> {
         let observed = Observed::new(history)?;
         let graph = Graph::new(&observed);
-        Ok(Transactions { history, observed, graph })
+        let verdicts = Isolation::all().map(|_| OnceLock::new()).collect();
+        Ok(Transactions { history, observed, graph, verdicts })
     }
 
-    /// Judges one level.
+    /// Judges one level. It is undecided only if no verdict on another level decides it.
     pub fn judge(&self, isolation: Isolation) -> Judged {
-        let broken = |(wrong, circle): Broken| {
-            Judged::Broken(Box::new(found(
-                self.history,
-                &self.observed,
-                &wrong,
-                &circle,
-                Reach::Nothing,
-            )))
+        let alone = self.alone(isolation);
+        let decides = |level: &Isolation| match self.alone(*level) {
+            Judged::Holds(_) => {
+                level.implies(isolation) && self.implies(level.reach, isolation.reach)
+            }
+            Judged::Broken(finding) => {
+                finding.rules_out(isolation)
+                    && self.implies(isolation.reach, finding.excludes[0].reach)
+            }
+            Judged::Unclear(_) => false,
         };
+        let better = match alone {
+            Judged::Unclear(_) => Isolation::all().find(decides),
+            // Write skew and its like are the mildest anomalies; the history may have a worse one, too.
+            Judged::Broken(finding) if finding.anomaly == Anomaly::G2Item => {
+                let reach = finding.excludes[0].reach;
+                Some(Isolation { base: Base::SnapshotIsolation, reach }).filter(decides)
+            }
+            _ => None,
+        };
+        better.map_or(alone, |level| self.alone(level)).clone()
+    }
+
+    /// What breaks a level beside reads of values that nobody wrote. An excerpt from a longer history has
+    /// such reads, because it lacks the earlier writers.
+    pub(crate) fn beside_garbage(&self, isolation: Isolation) -> Option<Box<Finding>> {
+        match self.of_written(isolation) {
+            Judged::Broken(finding) => Some(finding),
+            _ => None,
+        }
+    }
+
+    /// The verdict on a level, whatever those on the others are.
+    fn alone(&self, isolation: Isolation) -> &Judged {
+        self.verdicts[isolation.base as usize * 3 + isolation.reach as usize].get_or_init(|| {
+            // Values that nobody wrote are reported first: others may follow from it.
+            let Some(garbage) = self.wrong(Anomaly::GarbageRead) else {
+                return self.of_written(isolation);
+            };
+            match isolation.base {
+                Base::ReadUncommitted => {
+                    self.beside_garbage(isolation).map_or(Judged::Unclear(NO_ORDER), Judged::Broken)
+                }
+                _ => self.verdict((garbage.clone(), Vec::new())),
+            }
+        })
+    }
+
+    fn wrong(&self, anomaly: Anomaly) -> Option<&Wrong> {
+        self.observed.wrong.iter().find(|wrong| wrong.anomaly == anomaly)
+    }
+
+    fn verdict(&self, (wrong, circle): Broken) -> Judged {
+        Judged::Broken(Box::new(found(
+            self.history,
+            &self.observed,
+            &wrong,
+            &circle,
+            Reach::Nothing,
+        )))
+    }
+
+    /// The verdict on a level by the reads of values that somebody wrote.
+    fn of_written(&self, isolation: Isolation) -> Judged {
+        use Anomaly::{
+            DirtyUpdate, DuplicateElements, FutureRead, G1a, G1b, IncompatibleOrder, Internal,
+        };
+        let broken = |broken| self.verdict(broken);
         let is_weakest = isolation.base == Base::ReadUncommitted;
-        // Values that nobody wrote are reported first: others may follow from it.
-        let wrong = &self.observed.wrong;
-        let of_kind = |anomaly| wrong.iter().find(|wrong| wrong.anomaly == anomaly);
-        let first =
-            of_kind(Anomaly::GarbageRead).or(of_kind(Anomaly::DirtyUpdate)).or(wrong.first());
-        if let Some(wrong) = first {
-            if !is_weakest {
-                let Wrong { anomaly, key, by } = wrong;
-                return broken((
-                    Wrong { anomaly: *anomaly, key: *key, by: by.clone() },
-                    Vec::new(),
-                ));
+        // The most specific comes first: a list with an item twice or too early is also out of order.
+        let kinds =
+            [DuplicateElements, DirtyUpdate, G1a, FutureRead, Internal, IncompatibleOrder, G1b];
+        match kinds.into_iter().find_map(|anomaly| self.wrong(anomaly)) {
+            Some(wrong) if wrong.anomaly.excludes(isolation.base, 0) => {
+                return broken((wrong.clone(), Vec::new()));
             }
-            if self.observed.wrong.iter().any(|wrong| wrong.anomaly != Anomaly::G1b) {
-                return Judged::Unclear("what was read shows no order of versions");
-            }
+            Some(wrong) if wrong.anomaly != G1b => return Judged::Unclear(NO_ORDER),
+            _ => {}
         }
         // Circles of what was read and written come before what takes fewer transactions.
         if isolation.base > Base::ReadCommitted {
@@ -164,6 +228,14 @@ impl<'a> Transactions<'a> {
                 Err(why) => return Judged::Unclear(why),
             }
         }
+        if isolation.base == Base::ReadAtomic && isolation.reach > Reach::Nothing {
+            // A read that is fractured whatever the order is named so.
+            let plain = Isolation { reach: Reach::Nothing, ..isolation };
+            return match self.of_written(plain) {
+                Judged::Holds(_) => self.atomic(isolation),
+                other => other,
+            };
+        }
         match self.witness(isolation) {
             Ok(order) => Judged::Holds(order),
             Err(why) => self.judge_unordered(isolation).unwrap_or(Judged::Unclear(why)),
@@ -178,7 +250,7 @@ impl<'a> Transactions<'a> {
     /// An anomaly that breaks a level without a circle.
     fn single(&self, base: Base) -> Option<Wrong> {
         let is_out = |anomaly: Anomaly| anomaly.excludes(base, 0);
-        let wrong = |anomaly, key, by: &[u32]| Some(Wrong { anomaly, key, by: by.to_vec() });
+        let wrong = |anomaly, key, by: &[u32]| Some(Wrong::new(anomaly, key, by));
         if is_out(Anomaly::LostUpdate) {
             // Transactions that read a version and write the next.
             let mut claims: Vec<(u64, u32)> = Vec::new();

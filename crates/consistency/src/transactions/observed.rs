@@ -166,9 +166,9 @@ impl Observed {
                 found.note_reads(by, steps, &mut names)?;
             }
         }
-        found.order_lists()?;
+        found.order_lists(&names.texts)?;
         found.note_lasts();
-        found.find_writers()?;
+        found.find_writers(&names.texts)?;
         found.note_others();
         Ok(found)
     }
@@ -219,9 +219,10 @@ impl Observed {
         Ok(())
     }
 
-    fn blame(&mut self, anomaly: Anomaly, key: u32, by: &[u32]) {
+    /// Notes the first anomaly of each kind, with the value that shows it.
+    fn blame(&mut self, anomaly: Anomaly, key: u32, by: &[u32], value: &str) {
         if !self.wrong.iter().any(|wrong| wrong.anomaly == anomaly) {
-            self.wrong.push(Wrong { anomaly, key, by: by.to_vec() });
+            self.wrong.push(Wrong { value: value.into(), ..Wrong::new(anomaly, key, by) });
         }
     }
 
@@ -259,7 +260,9 @@ impl Observed {
                         Some(own)
                             if own.as_ref().filter(|own| !own.is_empty())
                                 == value.as_ref().filter(|value| !value.is_empty()) => {}
-                        Some(_) => self.blame(Anomaly::Internal, key, &[by]),
+                        Some(_) => {
+                            self.blame(Anomaly::Internal, key, &[by], names.texts.text(version))
+                        }
                         None => {
                             self.reads.push(Read {
                                 by,
@@ -282,8 +285,11 @@ impl Observed {
                         others.filter(|_| items.iter().rev().zip(&own).all(|(a, b)| a == *b));
                     let key = names.key(key, true) as u32;
                     match others {
-                        Some(others) => self.note_list(by, key, &items[..others], names),
-                        None => self.blame(Anomaly::Internal, key, &[by]),
+                        Some(others) => self.note_list(by, key, items, others as u32, names),
+                        None => {
+                            let list = ["[", &items.join(" "), "]"].concat();
+                            self.blame(Anomaly::Internal, key, &[by], &list);
+                        }
                     }
                 }
                 _ => {}
@@ -292,19 +298,20 @@ impl Observed {
         Ok(())
     }
 
-    fn note_list(&mut self, by: u32, key: u32, items: &[Text], names: &mut Names) {
+    /// Notes a list that was read. All of it tells the order of versions, also the reader's own items behind
+    /// the first `version`.
+    fn note_list(&mut self, by: u32, key: u32, items: &[Text], version: u32, names: &mut Names) {
         let known = &mut self.keys[key as usize];
         let is_same = |(number, item): (&u32, &Text)| names.texts.text(*number) == item;
         if !known.items.iter().zip(items).all(is_same) {
             let other = known.reader;
-            return self.blame(Anomaly::IncompatibleOrder, key, &[other, by]);
+            return self.blame(Anomaly::IncompatibleOrder, key, &[other, by], "");
         }
         if items.len() > known.items.len() {
             let more = &items[known.items.len()..];
             known.items.extend(more.iter().map(|item| names.texts.number(item)));
             known.reader = by;
         }
-        let version = items.len() as u32;
         self.reads.push(Read { by, key, version, writer: NOBODY, claims: false });
     }
 
@@ -320,7 +327,7 @@ impl Observed {
     }
 
     /// Finds who appended the items that were read.
-    fn order_lists(&mut self) -> Result<(), &'static str> {
+    fn order_lists(&mut self, texts: &Texts) -> Result<(), &'static str> {
         // By transaction, how many of its items stand in the present list.
         let mut found = vec![0_u32; self.transactions.len()];
         for key in 0..self.keys.len() as u32 {
@@ -328,29 +335,30 @@ impl Observed {
             let reader = self.keys[key as usize].reader;
             let mut aborted = None;
             for (place, item) in (1..).zip(&items) {
+                let value = texts.text(*item);
                 let Some(at) = self.write(pair(key, *item))? else {
-                    self.blame(Anomaly::GarbageRead, key, &[reader]);
+                    self.blame(Anomaly::GarbageRead, key, &[reader], value);
                     self.keys[key as usize].order.push(NOBODY);
                     continue;
                 };
                 let by = self.writes[at].by;
                 if self.writes[at].place > 0 {
-                    self.blame(Anomaly::DuplicateElements, key, &[by, reader]);
+                    self.blame(Anomaly::DuplicateElements, key, &[by, reader], value);
                 }
                 self.writes[at].place = place;
                 // The appends of one transaction come whole and in their order.
                 if self.writes[at].earlier != found[by as usize] {
-                    self.blame(Anomaly::IncompatibleOrder, key, &[by, reader]);
+                    self.blame(Anomaly::IncompatibleOrder, key, &[by, reader], value);
                 }
                 found[by as usize] += 1;
                 let counts = self.take_part(by);
                 if !counts {
-                    self.blame(Anomaly::G1a, key, &[by, reader]);
-                    aborted = Some(by);
-                } else if let Some(aborted) = aborted
+                    self.blame(Anomaly::G1a, key, &[by, reader], value);
+                    aborted = Some((by, value));
+                } else if let Some((aborted, value)) = aborted
                     && self.transactions[by as usize].returned.is_some()
                 {
-                    self.blame(Anomaly::DirtyUpdate, key, &[aborted, by, reader]);
+                    self.blame(Anomaly::DirtyUpdate, key, &[aborted, by, reader], value);
                 }
                 self.keys[key as usize].order.push(if counts { by } else { NOBODY });
             }
@@ -372,14 +380,14 @@ impl Observed {
     }
 
     /// Finds who wrote the version that each read found.
-    fn find_writers(&mut self) -> Result<(), &'static str> {
+    fn find_writers(&mut self, texts: &Texts) -> Result<(), &'static str> {
         for at in 0..self.reads.len() {
             let Read { by, key, version, claims, .. } = self.reads[at];
             let about = &self.keys[key as usize];
             // Its own earlier appends are no part of the version.
-            let is_own = |place: u32| about.is_list && (1..=version).contains(&place);
-            if self.place(key, by).is_some_and(is_own) {
-                self.blame(Anomaly::FutureRead, key, &[by]);
+            let mut writers = about.order.iter().take(version as usize);
+            if let Some(own) = writers.position(|writer| *writer == by) {
+                self.blame(Anomaly::FutureRead, key, &[by], texts.text(about.items[own]));
                 continue;
             }
             let item = match about.is_list {
@@ -387,29 +395,33 @@ impl Observed {
                 true => about.items[version as usize - 1],
                 false => version,
             };
+            let value = texts.text(item);
             let is_initial = !about.is_list && item == self.initial[key as usize];
             let write = match self.write(pair(key, item))? {
                 Some(_) if is_initial => return Err(TWICE),
                 Some(write) => &self.writes[write],
                 None if is_initial || about.is_list => continue,
                 None => {
-                    self.blame(Anomaly::GarbageRead, key, &[by]);
+                    self.blame(Anomaly::GarbageRead, key, &[by], value);
+                    self.reads[at].by = NOBODY;
                     continue;
                 }
             };
             let (writer, is_last) = (write.by, write.is_last);
             if writer == by {
-                self.blame(Anomaly::FutureRead, key, &[by]);
+                self.blame(Anomaly::FutureRead, key, &[by], value);
             } else if !self.take_part(writer) {
                 let anomaly = if claims { Anomaly::DirtyUpdate } else { Anomaly::G1a };
-                self.blame(anomaly, key, &[writer, by]);
+                self.blame(anomaly, key, &[writer, by], value);
             } else {
                 if !is_last {
-                    self.blame(Anomaly::G1b, key, &[writer, by]);
+                    self.blame(Anomaly::G1b, key, &[writer, by], value);
                 }
                 self.reads[at].writer = writer;
             }
         }
+        // A value that nobody wrote has no place among the versions, so its reader depends on nobody by it.
+        self.reads.retain(|read| read.by != NOBODY);
         Ok(())
     }
 
@@ -433,6 +445,11 @@ impl Observed {
             compact_sort::numbers(&mut key.others);
             key.others.dedup();
         }
+    }
+
+    /// Each transaction with each key that it writes.
+    pub fn written(&self) -> impl Iterator<Item = (u32, u32)> {
+        self.lasts.iter().map(|(both, _)| ((both >> 32) as u32, *both as u32))
     }
 
     /// The place of a transaction's last item in a list, from 1, and 0 where nobody read it or it is no list;

@@ -183,8 +183,8 @@ fn satisfies(
             let order = versions[number];
             let Some(length) = found.len().checked_sub(own.len()) else { return false };
             let is_own = found[length..].iter().zip(&own).all(|(one, other)| one == *other);
-            let is_prefix = length <= order.len()
-                && found[..length].iter().zip(order).all(|(item, (_, other))| item == other);
+            let is_prefix = found.len() <= order.len()
+                && found.iter().zip(order).all(|(item, (_, other))| item == other);
             let rest = order.get(length..).unwrap_or_default();
             let last = length.checked_sub(1).and_then(|last| order.get(last)).map(|last| last.0);
             // No part of what a transaction appends is a version.
@@ -243,6 +243,13 @@ fn satisfies(
                     || order[*length..].iter().all(|(by, _)| by != one)
                     || order[*length].0 == *one
             })
+        }
+        Base::ReadAtomic
+            if reads.iter().any(|(one, key, length, _)| {
+                versions[*key][*length..].iter().any(|(by, _)| time[*by][*one])
+            }) =>
+        {
+            false
         }
         Base::MonotonicAtomicView | Base::ReadAtomic => (0..reads.len()).all(|at| {
             let (one, _, _, Some(from)) = reads[at] else { return true };
@@ -318,6 +325,7 @@ fn levels_are_judged_as_defined() {
     for seed in 0..1_500 {
         let history = drawn(seed);
         let transactions = Transactions::new(&history).unwrap();
+        let mut excluded = std::collections::BTreeSet::<Isolation>::new();
         for (base, name) in BASES {
             for reach in [Reach::Nothing, Reach::Session, Reach::Time] {
                 let level = Isolation { base: *base, reach };
@@ -334,6 +342,7 @@ fn levels_are_judged_as_defined() {
                     level.name()
                 );
                 if let Judged::Broken(finding) = &judged {
+                    excluded.extend(&finding.excludes);
                     assert!(
                         finding.excludes.contains(&level)
                             || finding
@@ -347,6 +356,10 @@ fn levels_are_judged_as_defined() {
                 *counts.entry((*name, found)).or_insert(0) += 1;
             }
         }
+        for level in excluded {
+            let judged = transactions.judge(level);
+            assert!(matches!(judged, Judged::Broken(_)), "{seed} {}: {judged:?}", level.name());
+        }
     }
     for (_, name) in BASES {
         let count = |found| counts.get(&(*name, found)).copied().unwrap_or(0);
@@ -354,6 +367,20 @@ fn levels_are_judged_as_defined() {
         // Reads that contradict each other leave no order of versions to check.
         assert!(count(None) < if *name == "read-uncommitted" { 1_500 } else { 50 }, "{counts:#?}");
     }
+}
+
+#[test]
+fn snapshots_that_follow_sessions_are_causal() {
+    let level = Isolation::of("strong-session-snapshot-isolation").unwrap();
+    let mut count = 0;
+    for history in (0..1_500).map(drawn) {
+        if matches!(Transactions::new(&history).unwrap().judge(level), Judged::Holds(_)) {
+            let causal = judge(&history, Object::Bank, Model::Causal, Limits::default());
+            assert_ne!(causal.holds(), Some(false), "{history:#?}");
+            count += usize::from(causal.holds().is_some());
+        }
+    }
+    assert!(count > 100, "{count}");
 }
 
 /// A history that no graph is made of: it has a transfer of nothing.

@@ -73,7 +73,9 @@ fn compare(history: &History) -> bool {
             Judged::Holds(_) => allowed.contains(&level),
             Judged::Broken(finding) => {
                 is_searched |= finding.explanation.contains("Every other order");
-                finding.excludes.iter().chain([&level]).all(|level| !allowed.contains(level))
+                let is_broken = |level| matches!(transactions.judge(level), Judged::Broken(_));
+                let mut excluded = finding.excludes.iter().chain([&level]);
+                excluded.all(|level| !allowed.contains(level) && is_broken(*level))
             }
             Judged::Unclear(_) => matches!(
                 level.base,

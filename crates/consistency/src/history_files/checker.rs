@@ -1,0 +1,292 @@
+//! The verdicts on a file, as the command line and the page give them.
+//!
+//! The checkers say whether a history satisfies a model. A file earns "holds" only if it also has the
+//! evidence: a result that could have been wrong, and the order of sessions or of real time where the model
+//! speaks of it.
+
+use crate::transactions::{Anomaly, Base, Finding, Isolation, Judged, Reach, Transactions};
+use crate::{
+    Answer, Command, Limits, MODELS, Model, Object, Order, Record, Step, Verdict, decide, judge,
+};
+use stdx::{Phrase, phrase, worded};
+
+use super::{HistoryFile, Recorded};
+
+pub(super) const NO_EVIDENCE: &str = "no operation has a result that could be wrong";
+const NO_TRANSACTIONS: &str = "this level speaks of transactions, and the history has none";
+const NO_TIME: &str = "the file has no calls, so the real-time order is not known";
+const NO_SESSIONS: &str = "the file names no processes, so the sessions are not known";
+
+/// The most steps for a model that nobody asked about.
+const ASIDE_STEPS: u64 = 500_000;
+
+/// The verdict on one question.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Answered {
+    /// The verdict.
+    pub verdict: Verdict,
+    /// The finding in the dependencies of transactions, where they break the model.
+    pub finding: Option<Box<Finding>>,
+    /// Where that is a garbage read, what breaks the model apart from such reads.
+    pub further: Option<Box<Finding>>,
+}
+
+impl From<Verdict> for Answered {
+    fn from(verdict: Verdict) -> Self {
+        Answered { verdict, finding: None, further: None }
+    }
+}
+
+/// The upper end of what a history satisfies.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Strongest {
+    /// The names of the models that hold, without those that they imply.
+    pub holding: Vec<String>,
+    /// The names of the models whose check stopped at a limit.
+    pub undecided: Vec<String>,
+}
+
+impl Strongest {
+    /// True if a level of isolation is among those that hold, or implied by one.
+    pub fn covers(&self, level: Isolation) -> bool {
+        self.holding.iter().filter_map(|name| Isolation::of(name)).any(|one| one.implies(level))
+    }
+
+    /// It in a sentence.
+    pub fn sentence(&self) -> String {
+        let (holding, undecided) = (Phrase::list(&self.holding), Phrase::list(&self.undecided));
+        let sentence = match (self.holding.is_empty(), self.undecided.is_empty()) {
+            (true, true) => phrase!("No model was found to hold."),
+            (true, false) => phrase!("No model was found to hold; undecided: {0}.", undecided),
+            (false, true) => phrase!("The strongest that hold: {0}.", holding),
+            (false, false) => {
+                phrase!("The strongest that hold: {0}; undecided: {1}.", holding, undecided)
+            }
+        };
+        sentence.english()
+    }
+}
+
+/// Answers questions about one file; the dependencies of its transactions are read once for all.
+pub struct Checker<'a> {
+    file: &'a HistoryFile,
+    transactions: Result<Transactions<'a>, &'static str>,
+    limits: Limits,
+}
+
+/// True if some state of the object would have made the answer to an operation wrong.
+fn is_evidence(record: &Record) -> bool {
+    let is_told = |step: &Step| {
+        matches!(step, Step::Read(_, Some(_)) | Step::ReadList(_, Some(_)) | Step::Transfer(..))
+    };
+    match (&record.command, &record.answer) {
+        (_, Answer::Aborted) => false,
+        (Command::Transaction(steps), _) => record.returned.is_some() && steps.iter().any(is_told),
+        (_, Answer::Unknown) => false,
+        (command, Answer::Done) => {
+            matches!(command, Command::Cas(..) | Command::Lock | Command::Unlock)
+        }
+        _ => true,
+    }
+}
+
+/// The order that a model needs to know.
+fn reach_of(model: Model) -> Reach {
+    match model {
+        Model::Eventual | Model::StrongEventual => Reach::Time,
+        _ => Isolation::of_model(model).map_or(Reach::Session, |level| level.reach),
+    }
+}
+
+impl HistoryFile {
+    pub(super) fn has_evidence(&self) -> bool {
+        self.recorded.history.records.iter().any(is_evidence)
+    }
+
+    /// Why the file cannot show that an order is kept, if it cannot.
+    fn lacks(&self, reach: Reach) -> Option<&'static str> {
+        match reach {
+            Reach::Time if self.coverage.lacks_time => Some(NO_TIME),
+            Reach::Session if self.coverage.lacks_sessions => Some(NO_SESSIONS),
+            _ => None,
+        }
+    }
+}
+
+impl<'a> Checker<'a> {
+    /// Prepares the checks; each of them has the whole of the limits.
+    pub fn new(file: &'a HistoryFile, limits: Limits) -> Self {
+        let transactions = match file.recorded.object {
+            Object::Bank => Transactions::new(&file.recorded.history),
+            _ => Err(NO_TRANSACTIONS),
+        };
+        Checker { file, transactions, limits }
+    }
+
+    /// The verdict on a consistency model.
+    pub fn model(&self, model: Model) -> Answered {
+        if !self.file.has_evidence() {
+            return Verdict::NotApplicable(NO_EVIDENCE).into();
+        }
+        self.at_once(model).unwrap_or_else(|| self.searched(model).into())
+    }
+
+    /// The verdict on a model, unless it takes a search.
+    pub(super) fn at_once(&self, model: Model) -> Option<Answered> {
+        let level = Isolation::of_model(model);
+        if let Some(why) = self.file.lacks(reach_of(model)) {
+            return Some(
+                level.map_or(Verdict::NotApplicable(why).into(), |level| self.level(level)),
+            );
+        }
+        let snapshots = Isolation { base: Base::SnapshotIsolation, reach: Reach::Session };
+        match level {
+            Some(level) => self.by_dependencies(level).ok(),
+            // A session sees its own transactions at their snapshots, and all others at their commits.
+            None if Model::Causal.implies(model) => {
+                self.by_dependencies(snapshots).ok().filter(|one| one.finding.is_none())
+            }
+            None => None,
+        }
+    }
+
+    /// Where the strongest model holds, it holds for those that it implies, with the same order; that is
+    /// found sooner, since it may be sought for each key alone.
+    fn searched(&self, model: Model) -> Verdict {
+        let Recorded { history, object, .. } = &self.file.recorded;
+        let strongest =
+            if *object == Object::Bank { Model::StrictSerializable } else { Model::Linearizable };
+        if strongest != model && strongest.implies(model) {
+            let verdict = decide(history, *object, strongest, self.limits);
+            if verdict.holds() == Some(true) {
+                return verdict;
+            }
+        }
+        judge(history, *object, model, self.limits)
+    }
+
+    /// The verdict on a level of isolation.
+    pub fn level(&self, level: Isolation) -> Answered {
+        self.level_within(level, Some(self.limits))
+    }
+
+    fn level_within(&self, level: Isolation, search: Option<Limits>) -> Answered {
+        if !self.file.has_evidence() {
+            return Verdict::NotApplicable(NO_EVIDENCE).into();
+        }
+        if let Some(why) = self.file.lacks(level.reach) {
+            // Whatever the sessions were, they follow real time.
+            if level.reach == Reach::Session && self.file.lacks(Reach::Time).is_none() {
+                let timed = self.by_dependencies(Isolation { reach: Reach::Time, ..level });
+                if let Some(holds) = timed.ok().filter(|timed| timed.finding.is_none()) {
+                    return holds;
+                }
+            }
+            let reach = if level.reach == Reach::Time { Reach::Session } else { Reach::Nothing };
+            let weaker = self.level_within(Isolation { reach, ..level }, search);
+            let is_broken = weaker.verdict.holds() == Some(false);
+            return if is_broken { weaker } else { Verdict::NotApplicable(why).into() };
+        }
+        self.by_dependencies(level).unwrap_or_else(|why| {
+            let found = search.and_then(|limits| self.by_models(level, limits));
+            found.unwrap_or(Verdict::NotApplicable(why)).into()
+        })
+    }
+
+    fn by_dependencies(&self, level: Isolation) -> Result<Answered, &'static str> {
+        let transactions = self.transactions.as_ref().map_err(|why| *why)?;
+        let finding = match transactions.judge(level) {
+            Judged::Holds(records) => {
+                return Ok(Verdict::Holds(vec![Order { viewer: None, records }]).into());
+            }
+            Judged::Unclear(why) => return Err(why),
+            Judged::Broken(finding) => finding,
+        };
+        let mut violation = finding.violation(&self.file.recorded.history);
+        let is_garbage = finding.anomaly == Anomaly::GarbageRead;
+        let further = if is_garbage { transactions.beside_garbage(level) } else { None };
+        if let Some(further) = &further {
+            violation.explanation =
+                worded!("{0} Apart from that, {1}", violation.explanation, further.explanation);
+        }
+        Ok(Answered { verdict: Verdict::Violated(violation), finding: Some(finding), further })
+    }
+
+    /// Dependencies may not show what a search for an order of all transactions does: that a stronger model
+    /// holds, or that a weaker one does not.
+    fn by_models(&self, level: Isolation, limits: Limits) -> Option<Verdict> {
+        use Model::{
+            ReadCommitted, Sequential, Serializable, SnapshotIsolation, StrictSerializable,
+        };
+        let Recorded { history, object, .. } = &self.file.recorded;
+        let models =
+            [ReadCommitted, Serializable, SnapshotIsolation, Sequential, StrictSerializable];
+        models.into_iter().filter(|_| *object == Object::Bank).find_map(|model| {
+            let other = Isolation::of_model(model).filter(|other| other.reach <= level.reach)?;
+            let (is_stronger, is_weaker) = (other.implies(level), level.implies(other));
+            let verdict = match is_weaker {
+                true => judge(history, *object, model, limits),
+                false if is_stronger => decide(history, *object, model, limits),
+                false => return None,
+            };
+            (if verdict.holds()? { is_stronger } else { is_weaker }).then_some(verdict)
+        })
+    }
+
+    /// The strongest levels of isolation that hold, or of other histories the strongest models. Searches get
+    /// few steps. `None` if the file has no evidence for any.
+    pub fn strongest(&self) -> Option<Strongest> {
+        let mut found = self.file.has_evidence().then(Strongest::default)?;
+        if self.transactions.is_ok() {
+            self.strongest_levels(&mut found);
+        } else {
+            self.strongest_models(&mut found);
+        }
+        Some(found)
+    }
+
+    fn strongest_levels(&self, found: &mut Strongest) {
+        let (mut holding, mut findings) = (Vec::<Isolation>::new(), Vec::<Box<Finding>>::new());
+        for level in Isolation::all().filter(|level| self.file.lacks(level.reach).is_none()) {
+            let is_known = holding.iter().any(|stronger| stronger.implies(level))
+                || findings.iter().any(|finding| finding.rules_out(level));
+            if is_known || level.base == Base::RepeatableRead {
+                continue;
+            }
+            let answered = self.level_within(level, None);
+            match answered.verdict.holds() {
+                Some(true) => holding.push(level),
+                Some(false) => findings.extend(answered.finding),
+                None if level.reach == Reach::Nothing => found.undecided.push(level.name()),
+                None => {}
+            }
+        }
+        found.holding = holding.iter().map(|level| level.name()).collect();
+    }
+
+    fn strongest_models(&self, found: &mut Strongest) {
+        let Recorded { history, object, .. } = &self.file.recorded;
+        let limits = Limits { steps: self.limits.steps.min(ASIDE_STEPS), ..self.limits };
+        let is_of_transactions = matches!(object, Object::Bank | Object::Store);
+        let mut holding: Vec<Model> = Vec::new();
+        for info in MODELS.iter().filter(|info| self.file.lacks(reach_of(info.model)).is_none()) {
+            let model = info.model;
+            if holding.iter().any(|stronger| stronger.implies(model))
+                || model >= Model::StrictSerializable && !is_of_transactions
+            {
+                continue;
+            }
+            match decide(history, *object, model, limits) {
+                Verdict::Holds(_) => {
+                    holding.retain(|weaker| !model.implies(*weaker));
+                    holding.push(model);
+                }
+                Verdict::GaveUp(_) => found.undecided.push(info.id.to_owned()),
+                _ => {}
+            }
+        }
+        found.holding = holding.iter().map(|model| model.info().id.to_owned()).collect();
+    }
+}
