@@ -212,7 +212,7 @@ fn a_dirty_read() {
 fn an_intermediate_read() {
     let records = [committed(1, "w x 1, w x 2", (1, 4)), committed(2, "r x 1", (2, 3))];
     let why = breaks(&records, Object::Bank, Model::ReadCommitted);
-    assert!(why.contains("middle"), "{why}");
+    assert!(why.contains("read 1 in x, which was not the last write"), "{why}");
     breaks(&records, Object::Bank, Model::SnapshotIsolation);
 }
 

@@ -112,7 +112,7 @@ impl Check<'_> {
                         }
                         // Its own items tell the order too, unless somebody else appended the same.
                         let is_own = |item: &u32| self.writers[&(key, true, *item)].len() == 1;
-                        let told = if mine.iter().all(is_own) { &list[..] } else { others };
+                        let told = if mine.iter().all(is_own) { list } else { others };
                         self.lists.entry(key).or_default().push((told.to_vec(), reader));
                     }
                     Act::Write(_) => {}

@@ -159,6 +159,17 @@ fn what_is_left_out_is_named_also_on_the_page() {
 }
 
 #[test]
+fn a_model_that_the_page_asks_for_by_name_needs_evidence_too() {
+    let mut judging =
+        Judging::open(&edn("0 write 1"), None, None, "causal", Limits::default()).unwrap();
+    let standing = judging.advance(1_000);
+    assert_eq!(
+        (standing.model, standing.verdict.unwrap().state),
+        (Some("causal"), "not-applicable")
+    );
+}
+
+#[test]
 fn a_test_is_undecided_if_it_could_not_have_failed() {
     for (name, operations, expected) in [
         ("linearizable", "0 write 1; 1 write 2", "undecided"),

@@ -189,7 +189,7 @@ fn tell(
     }
 }
 
-/// A text as a cell of CSV. An apostrophe keeps a spreadsheet from taking it for a formula, a number or a date.
+/// A text as a cell of CSV. An apostrophe keeps a spreadsheet from reading a formula, number or date.
 fn cell(text: &str) -> String {
     let start = text.trim_start();
     let is_formula = start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);

@@ -146,7 +146,7 @@ struct Judgement {
     file: HistoryFile,
     /// The verdicts, each with the word of what was asked.
     verdicts: Vec<(String, Answered)>,
-    /// What does hold, if a model that was asked for does not.
+    /// What does hold, unless the strongest model was asked for and does.
     strongest: Option<Strongest>,
 }
 
@@ -286,7 +286,9 @@ fn judgement(
                 Guarantee::Isolation(level) => (guarantee.name(), checker.level(level)),
             };
             let verdicts: Vec<(String, Answered)> = asked.iter().map(answer).collect();
-            if verdicts.iter().any(|(_, one)| one.verdict.holds() != Some(true)) {
+            let is_top = |name: &str| ["linearizable", "strict-serializable"].contains(&name);
+            if !verdicts.iter().any(|(name, one)| is_top(name) && one.verdict.holds() == Some(true))
+            {
                 strongest = checker.strongest();
             }
             verdicts

@@ -253,6 +253,8 @@ pub(super) fn object_of(judgement: &Judgement) -> Value {
         }
         value
     };
+    let strongest =
+        strongest.as_ref().map(|one| json!({ "hold": one.holding, "undecided": one.undecided }));
     let (format, object) = (file.format().0, named(recorded).1);
     json!({
         "file": name,
@@ -263,7 +265,7 @@ pub(super) fn object_of(judgement: &Judgement) -> Value {
         "open": records.iter().filter(|record| record.returned.is_none()).count(),
         "failed": recorded.failed,
         "verdicts": verdicts.iter().map(one).collect::<Vec<_>>(),
-        "strongest": strongest.as_ref().map(|one| json!({ "hold": one.holding, "undecided": one.undecided })),
+        "strongest": strongest,
         "remarks": file.remarks(),
     })
 }
@@ -272,6 +274,9 @@ fn add_finding(value: &mut Value, finding: &Finding) {
     value["anomaly"] = finding.name.clone().into();
     value["also"] = finding.also.map(|also| also.name()).into();
     value["excludes"] = finding.excludes.iter().map(|level| level.name()).collect();
-    let dependency = |one: &Dependency| json!({ "from": one.from, "to": one.to, "kind": one.kind.name(), "why": one.why });
+    let dependency = |one: &Dependency| {
+        let kind = one.kind.name();
+        json!({ "from": one.from, "to": one.to, "kind": kind, "why": one.why })
+    };
     value["circle"] = finding.circle.iter().map(dependency).collect();
 }

@@ -4,6 +4,8 @@
 //! evidence: a result that could have been wrong, and the order of sessions or of real time where the model
 //! speaks of it.
 
+use std::cell::RefCell;
+
 use crate::transactions::{Anomaly, Base, Finding, Isolation, Judged, Reach, Transactions};
 use crate::{
     Answer, Command, Limits, MODELS, Model, Object, Order, Record, Step, Verdict, decide, judge,
@@ -74,10 +76,12 @@ pub struct Checker<'a> {
     file: &'a HistoryFile,
     transactions: Result<Transactions<'a>, &'static str>,
     limits: Limits,
+    /// The verdicts of searches so far, which shorter searches must not call undecided.
+    searched: RefCell<Vec<(Model, bool)>>,
 }
 
 /// True if some state of the object would have made the answer to an operation wrong.
-fn is_evidence(record: &Record) -> bool {
+pub(super) fn is_evidence(record: &Record) -> bool {
     let is_told = |step: &Step| {
         matches!(step, Step::Read(_, Some(_)) | Step::ReadList(_, Some(_)) | Step::Transfer(..))
     };
@@ -101,10 +105,6 @@ fn reach_of(model: Model) -> Reach {
 }
 
 impl HistoryFile {
-    pub(super) fn has_evidence(&self) -> bool {
-        self.recorded.history.records.iter().any(is_evidence)
-    }
-
     /// Why the file cannot show that an order is kept, if it cannot.
     fn lacks(&self, reach: Reach) -> Option<&'static str> {
         match reach {
@@ -122,15 +122,28 @@ impl<'a> Checker<'a> {
             Object::Bank => Transactions::new(&file.recorded.history),
             _ => Err(NO_TRANSACTIONS),
         };
-        Checker { file, transactions, limits }
+        Checker { file, transactions, limits, searched: RefCell::default() }
     }
 
     /// The verdict on a consistency model.
     pub fn model(&self, model: Model) -> Answered {
-        if !self.file.has_evidence() {
+        if !self.file.has_evidence {
             return Verdict::NotApplicable(NO_EVIDENCE).into();
         }
-        self.at_once(model).unwrap_or_else(|| self.searched(model).into())
+        self.at_once(model).unwrap_or_else(|| self.noted(model, self.search(model)).into())
+    }
+
+    fn noted(&self, model: Model, verdict: Verdict) -> Verdict {
+        self.searched.borrow_mut().extend(verdict.holds().map(|holds| (model, holds)));
+        verdict
+    }
+
+    /// What the searches so far say of something, given which models imply it and which it implies.
+    fn recalled(&self, relation: &dyn Fn(Model) -> (bool, bool)) -> Option<bool> {
+        self.searched.borrow().iter().find_map(|(model, holds)| {
+            let (is_stronger, is_weaker) = relation(*model);
+            (if *holds { is_stronger } else { is_weaker }).then_some(*holds)
+        })
     }
 
     /// The verdict on a model, unless it takes a search.
@@ -154,7 +167,7 @@ impl<'a> Checker<'a> {
 
     /// Where the strongest model holds, it holds for those that it implies, with the same order; that is
     /// found sooner, since it may be sought for each key alone.
-    fn searched(&self, model: Model) -> Verdict {
+    fn search(&self, model: Model) -> Verdict {
         let Recorded { history, object, .. } = &self.file.recorded;
         let strongest =
             if *object == Object::Bank { Model::StrictSerializable } else { Model::Linearizable };
@@ -173,7 +186,7 @@ impl<'a> Checker<'a> {
     }
 
     fn level_within(&self, level: Isolation, search: Option<Limits>) -> Answered {
-        if !self.file.has_evidence() {
+        if !self.file.has_evidence {
             return Verdict::NotApplicable(NO_EVIDENCE).into();
         }
         if let Some(why) = self.file.lacks(level.reach) {
@@ -231,6 +244,7 @@ impl<'a> Checker<'a> {
                 false if is_stronger => decide(history, *object, model, limits),
                 false => return None,
             };
+            let verdict = self.noted(model, verdict);
             (if verdict.holds()? { is_stronger } else { is_weaker }).then_some(verdict)
         })
     }
@@ -238,7 +252,7 @@ impl<'a> Checker<'a> {
     /// The strongest levels of isolation that hold, or of other histories the strongest models. Searches get
     /// few steps. `None` if the file has no evidence for any.
     pub fn strongest(&self) -> Option<Strongest> {
-        let mut found = self.file.has_evidence().then(Strongest::default)?;
+        let mut found = self.file.has_evidence.then(Strongest::default)?;
         if self.transactions.is_ok() {
             self.strongest_levels(&mut found);
         } else {
@@ -256,7 +270,11 @@ impl<'a> Checker<'a> {
                 continue;
             }
             let answered = self.level_within(level, None);
-            match answered.verdict.holds() {
+            let relation = |model| {
+                Isolation::of_model(model)
+                    .map_or((false, false), |other| (other.implies(level), level.implies(other)))
+            };
+            match answered.verdict.holds().or_else(|| self.recalled(&relation)) {
                 Some(true) => holding.push(level),
                 Some(false) => findings.extend(answered.finding),
                 None if level.reach == Reach::Nothing => found.undecided.push(level.name()),
@@ -278,13 +296,17 @@ impl<'a> Checker<'a> {
             {
                 continue;
             }
-            match decide(history, *object, model, limits) {
-                Verdict::Holds(_) => {
-                    holding.retain(|weaker| !model.implies(*weaker));
-                    holding.push(model);
+            let recalled = self.recalled(&|other| (other.implies(model), model.implies(other)));
+            let holds = recalled.or_else(|| {
+                let verdict = decide(history, *object, model, limits);
+                if matches!(verdict, Verdict::GaveUp(_)) {
+                    found.undecided.push(info.id.to_owned());
                 }
-                Verdict::GaveUp(_) => found.undecided.push(info.id.to_owned()),
-                _ => {}
+                verdict.holds()
+            });
+            if holds == Some(true) {
+                holding.retain(|weaker| !model.implies(*weaker));
+                holding.push(model);
             }
         }
         found.holding = holding.iter().map(|model| model.info().id.to_owned()).collect();

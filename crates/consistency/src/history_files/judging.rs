@@ -31,6 +31,8 @@ pub struct Judging {
     limits: Limits,
     models: Vec<Model>,
     question: Option<Question>,
+    /// True if verdicts go by the names of the models although there is a question.
+    is_named: bool,
     verdicts: Vec<Verdict>,
     judge: Option<Judge>,
 }
@@ -174,8 +176,8 @@ impl Judging {
     /// Reads a history. Format and object are guessed where they are absent; `wanted` names models
     /// with blanks between them, and empty all. `object` may go on with a line for each option of `history`.
     /// A test with a rule of its own is judged by that alone, as the model `rule`; the option `guarantee` as
-    /// `level`; a history without a result that could be wrong as `idle`. JSON lines without options are taken
-    /// for a run that is still going on, and judged as far as they go.
+    /// `level`; a history without a result that could be wrong as `idle`. JSON lines without options are
+    /// taken for a run that is still going on, and judged as far as they go.
     ///
     /// # Errors
     /// The fault in the options or the text, with its line.
@@ -202,10 +204,21 @@ impl Judging {
         let is_run = object.is_none() && file.recorded.format == Format::Jsonl;
         let question = Question::of(&file, &options).filter(|_| !is_run);
         let remarks = if is_run { Vec::new() } else { file.remarks() };
-        if question.is_some() {
+        // Models that were asked for by name keep their names, whatever the answer.
+        let is_named = !wanted.is_empty() && matches!(question, Some(Question::Idle));
+        if question.is_some() && !is_named {
             models.truncate(1);
         }
-        Ok(Judging { file, remarks, limits, models, question, verdicts: Vec::new(), judge: None })
+        Ok(Judging {
+            file,
+            remarks,
+            limits,
+            models,
+            question,
+            is_named,
+            verdicts: Vec::new(),
+            judge: None,
+        })
     }
 
     /// The facts of the history.
@@ -284,7 +297,7 @@ impl Judging {
     }
 
     fn id(&self, model: Model) -> &'static str {
-        self.question.map_or(model.info().id, Question::id)
+        self.question.filter(|_| !self.is_named).map_or(model.info().id, Question::id)
     }
 
     fn view(&self, verdict: &Verdict) -> VerdictView {

@@ -194,6 +194,8 @@ pub struct HistoryFile {
     recorded: Recorded,
     coverage: Coverage,
     is_plume: bool,
+    /// True if some operation has a result that could be wrong.
+    has_evidence: bool,
 }
 
 impl HistoryFile {
@@ -229,6 +231,9 @@ impl HistoryFile {
             return Err(FileError { line: 1, message });
         }
         recorded.format = format;
+        let any_evidence = |history: &History| history.records.iter().any(checker::is_evidence);
+        // Whoever asks that nil be unknown has declared it a right answer, where another one might be wrong.
+        let is_accepted = reading.nil_is_unknown == Some(true) && any_evidence(&recorded.history);
         if reading.nil_is_unknown.unwrap_or(recorded.subject.nil_is_unknown) {
             forget_nil(&mut recorded.history);
         }
@@ -236,7 +241,8 @@ impl HistoryFile {
         if let Some(initial) = initial.or(is_plume.then_some(plume::INITIAL)) {
             begin(&mut recorded, initial)?;
         }
-        Ok(HistoryFile { recorded, coverage, is_plume })
+        let has_evidence = is_accepted || any_evidence(&recorded.history);
+        Ok(HistoryFile { recorded, coverage, is_plume, has_evidence })
     }
 
     /// The history.

@@ -1,5 +1,5 @@
-//! The text format of Plume, which PolySI, AWDIT and IsoVista share: a line `r(KEY,VALUE,SESSION,TRANSACTION)`
-//! or `w(…)` for each step.
+//! The text format of Plume, which PolySI, AWDIT and IsoVista share: a line
+//! `r(KEY,VALUE,SESSION,TRANSACTION)` or `w(…)` for each step.
 //!
 //! Keys hold 0 at first, and the transaction -1 stands for all that aborted. The lines tell the order of each
 //! session, and nothing of real time: the transactions are put one behind the other as they first appear.

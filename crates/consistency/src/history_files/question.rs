@@ -25,7 +25,7 @@ impl Question {
             Some(invariant) if !file.recorded.is_idle() => {
                 Some(Question::Rule(invariant, options.bounds))
             }
-            _ if !file.has_evidence() => Some(Question::Idle),
+            _ if !file.has_evidence => Some(Question::Idle),
             _ => options.level.map(Question::Level),
         }
     }
