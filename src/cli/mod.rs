@@ -3,6 +3,7 @@
 mod asked;
 mod caveats;
 mod check;
+mod child;
 mod connection;
 mod explore;
 mod find;
@@ -105,15 +106,8 @@ enum Command {
     Sweep(sweep::SweepArguments),
     /// Check recorded client histories against consistency models.
     History(history::HistoryArguments),
-    /// Check the scenarios and links in Markdown or HTML, a course chapter, or a protocol or task (.py).
-    Check {
-        /// The files to check, or `-` for standard input.
-        #[arg(required = true)]
-        files: Vec<PathBuf>,
-        /// Print one JSON object for each failure instead of text.
-        #[arg(long)]
-        json: bool,
-    },
+    /// Check the scenarios and links in Markdown or HTML, a scenario, a chapter, or a protocol or task.
+    Check(check::CheckArguments),
     /// Search all runs within a budget, shortest first, for a counterexample to an invariant.
     #[command(after_help = asked::ENDS)]
     Explore(Box<asked::ExploreArguments>),
@@ -194,7 +188,7 @@ pub fn main() -> ExitCode {
         Some(Command::Show { link, json }) => run::show(&link, json),
         Some(Command::Sweep(arguments)) => sweep::sweep(&arguments),
         Some(Command::History(arguments)) => history::history(&arguments),
-        Some(Command::Check { files, json }) => check::check(&files, json),
+        Some(Command::Check(arguments)) => check::check(&arguments),
         Some(Command::Explore(arguments)) => explore::explore(&arguments).map(Ending::from),
         Some(Command::Nodes(arguments)) => nodes::nodes(&arguments),
         Some(Command::Test(arguments)) => nodes::test(&arguments),

@@ -321,7 +321,7 @@ test("a test is judged by its own rule with its options, and transactions by any
   await panel.getByText("client 0 read 0=-1, less than nothing.").waitFor();
   await panel.locator(".history-picture .culprit").waitFor();
   await panel.getByLabel("negative balances").selectOption("allowed");
-  await panel.locator(".verdict.holds").waitFor();
+  await panel.getByText("the accounts were read only once").waitFor();
   for (const [total, words] of [
     ["ten", "expected a whole number, found “ten”"],
     ["9", "found 10 in all accounts, which hold 9."],
@@ -331,7 +331,7 @@ test("a test is judged by its own rule with its options, and transactions by any
     await panel.getByText(words).waitFor();
   }
   await drop(page, "failed.edn", read("fail", "nil"));
-  await panel.getByText("Every operation failed, so nothing was checked.").waitFor();
+  await panel.getByText("Nothing was checked: no operation has a result that could be wrong.").waitFor();
   await drop(page, "skew.edn", readFileSync("tests/history_files/write-skew.edn", "utf8"));
   await panel.getByLabel("checked against").selectOption("read-atomic");
   await panel.locator(".verdict.holds").waitFor();

@@ -18,8 +18,9 @@ test("a teacher hides a line, a student fails and then passes, and the student's
   await press(teacher.page, "Edit protocol");
   await teacher.page.locator(".cm-line", { hasText: "my.votes.add(sender)" }).click({ clickCount: 3 });
   await press(teacher.page, "Make a task");
-  await shows(teacher.page, ".task-verdict", "passes with empty gaps");
+  await shows(teacher.page, ".task-verdict", "Your solution passes.");
   await teacher.page.keyboard.insertText("\n#: reach leader n1");
+  await shows(teacher.page, ".task li", "leader n1");
   const link = await teacher.page.getByRole("textbox", { name: "Link for students" }).inputValue(PATIENCE);
   const [checksum] = /Task \w{12}/.exec(await teacher.page.locator(".task").innerText());
 

@@ -141,7 +141,7 @@ fn history_judges_files_and_ends_by_the_verdict() {
     assert!(output.starts_with("-: writes-follow-reads.\n-: not monotonic-reads: "), "{output}");
     assert_eq!(
         ends(0, &["history", "-", guarantees[0], guarantees[1]], Some(STEPS_BACK)).lines().count(),
-        2
+        3
     );
 }
 

@@ -7,7 +7,7 @@ const GAP = /^( *#: (?:answer|solution)\n)([^]*?)\n *#: end$/gm;
 const MARK = Decoration.line({ class: "cm-gap" });
 
 /** @param {string} text */
-export const isTask = (text) => /^#: task /m.test(text);
+export const isTask = (text) => /^\s*#:[ \t]*((task|checksum|reach)( |$)|(solution|answer)\s*$)/m.test(text);
 /** True for the students' version of a task. @param {string} text */
 export const isHandout = (text) => isTask(text) && /^#: checksum /m.test(text);
 

@@ -113,7 +113,7 @@ export function followAddress(app, overlays, onError) {
     await openFromAddress(app, overlays).catch((error) => (isCoreError(error) ? onError(error) : app.fail(error)));
     isNavigating = false;
     // The link of a task is about its source.
-    if (run.recoveryText.includes("\n#: task ")) app.panels.show("protocol");
+    if (/\n#: (task|checksum) /.test(run.recoveryText)) app.panels.show("protocol");
   };
   // A link that is pasted into the address bar fires both.
   addEventListener("popstate", navigate);
