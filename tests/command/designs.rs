@@ -154,6 +154,11 @@ fn the_nodes_that_make_a_property_false_are_blamed() {
         "n2"
     );
     assert_eq!(blamed(design(1, "coins", "--offer command~n2~go~n1 --budget timers=0")), "n2");
+    // No single change would do: two nodes work.
+    let two = "memory(active = False, done = False)\ndef on_start():\n    my.active = me in (1, 3)\n    \
+               my.done = me == 0\ndef always_quiet(nodes):\n    \
+               return not any(a.active for a in nodes) or not any(a.done for a in nodes)\n";
+    assert_eq!(blamed(source(1, "explore", two, "--nodes 4")), "n1 n2 n4");
     assert!(
         why(&design(1, "lost_wakeup", "--budget timers=0")).contains("no single node is to blame")
     );
@@ -197,6 +202,7 @@ fn a_property_that_nothing_could_have_violated_is_no_pass() {
         assert!(caveat(&result, "misnamed").starts_with("Nothing calls or reads invariant_zero."));
         assert_ne!(caveat(&result, "no-invariant"), "");
     }
+    assert!(ends(3, &["check", &path("misspelt")], None).contains(":1: no verdict: Nothing calls"));
     let promise = std::fs::read_to_string(path("promise")).unwrap();
     let misspelt =
         source(3, "explore", &promise.replace("promises =", "promise ="), "--budget operations=1");

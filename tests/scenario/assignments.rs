@@ -152,7 +152,7 @@ fn the_built_in_tasks_refuse_empty_wrong_and_hard_coded_answers() {
 fn what_the_source_declares_is_required() {
     let task = assignment::read(&(built_in(0) + "promises = \"causal\"\n")).unwrap();
     let names: Vec<String> = task.requirements.iter().map(|one| one.name()).collect();
-    assert_eq!(names[..3], ["always invariants", "always causal", "always converged"]);
+    assert_eq!(names[..3], ["always invariants", "always liveness", "always causal"]);
 }
 
 #[test]

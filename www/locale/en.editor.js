@@ -30,6 +30,7 @@ export default {
   "task.mistake": "Line {line}: {why}",
   "task.handoutMistake": "Without the hidden lines the code cannot run: {why}",
   "task.invariants": "Every run must keep the invariants.",
+  "task.liveness": "Every eventually_ function must become true once all is repaired.",
   "task.always": "Every run must be “{subject}”.",
   "task.reach": "Some run must reach “{subject}”.",
   "task.row.running": "…",

@@ -30,6 +30,7 @@ export default {
   "task.mistake": "第 {line} 行：{why}",
   "task.handoutMistake": "去掉隐藏的几行后，代码无法运行：{why}",
   "task.invariants": "每次运行都必须保持不变式。",
+  "task.liveness": "全部修复之后，每个 eventually_ 函数都必须变为真。",
   "task.always": "每次运行都必须满足“{subject}”。",
   "task.reach": "必须有一次运行达到“{subject}”。",
   "task.row.running": "…",

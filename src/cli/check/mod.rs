@@ -26,12 +26,16 @@ use serde_json::json;
 
 use self::grading::{Graded, Verdict};
 use super::find::{self, Claim, Found};
-use super::{BadInput, Ending, child, input, run, say, terminal};
+use super::{BadInput, Ending, caveats, child, input, run, say, terminal};
 
 /// The longest document.
 const DOCUMENT_BYTES_MAX: usize = 16 << 20;
 /// The time for all searches of one task, unless another is given.
 const TIME_LIMIT: Duration = Duration::from_secs(60);
+
+/// What `check` leaves out of source code that is no task.
+const ONE_RUN: &str = "note: Only the invariants were checked, in one run without requests, commands or \
+    faults. `explore` checks all that the source code declares.";
 
 /// The arguments of `check`.
 #[derive(Args)]
@@ -151,7 +155,7 @@ impl Report<'_> {
             self.shown += 1;
             return match assignment::is_task(text) {
                 true => self.task(text, None),
-                false => self.complain(program(text)),
+                false => self.program(text),
             };
         }
         let found = claims(file, text);
@@ -167,6 +171,31 @@ impl Report<'_> {
                 Ok(Some(source)) if assignment::is_task(&source) => self.task(&source, Some(*line)),
                 _ => self.complain(complaints(*line, claim)),
             }
+        }
+    }
+
+    /// Lets a protocol's text run for a while: it must be one, and its invariants must hold.
+    fn program(&mut self, text: &str) {
+        let scenario = match program::read(text) {
+            Ok(scenario) => run::for_a_while(scenario),
+            Err(TextError { line, column, message }) => {
+                let message = format!("column {column}: {message}");
+                return self.complain(vec![Complaint {
+                    line: line as usize,
+                    message,
+                    is_bad: true,
+                }]);
+            }
+        };
+        let complaints = failures(&scenario, |_| 1);
+        if !complaints.is_empty() {
+            return self.complain(complaints);
+        }
+        self.say(1, ONE_RUN, Verdict::Passed);
+        for caveat in scenario.config.source_caveats() {
+            self.undecided += usize::from(caveat.inconclusive);
+            let verdict = if caveat.inconclusive { Verdict::Undecided } else { Verdict::Passed };
+            self.say(1, &caveats::line(&caveat), verdict);
         }
     }
 
@@ -227,17 +256,6 @@ fn ending(failed: usize, undecided: usize) -> Ending {
         (0, 0) => Ending::Held,
         (0, _) => Ending::Limited,
         _ => Ending::Failed,
-    }
-}
-
-/// Lets a protocol's text run for a while: it must be one, and its invariants must hold.
-fn program(text: &str) -> Vec<Complaint> {
-    match program::read(text) {
-        Ok(scenario) => failures(&run::for_a_while(scenario), |_| 1),
-        Err(TextError { line, column, message }) => {
-            let message = format!("column {column}: {message}");
-            vec![Complaint { line: line as usize, message, is_bad: true }]
-        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Grading a task: the search for each requirement, and what its result means.
 
 use super::{Assignment, Requirement};
-use crate::explore::{Budget, ExplorationView, Progress};
+use crate::explore::{Budget, Exploration, Progress};
 
 /// The result for one requirement.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,21 +10,24 @@ pub enum Grade {
     Met,
     /// It is not met, for this reason.
     Failed(String),
-    /// The search reached a limit, or could not judge a history.
+    /// The search reached a limit, could not judge a history, or had nothing to judge.
     Undecided,
 }
 
 impl Grade {
     /// The grade that a finished search gives to a goal, or to a property that must always hold.
-    pub(crate) fn of(search: ExplorationView, is_goal: bool) -> Self {
+    pub(crate) fn of(search: &dyn Exploration, is_goal: bool) -> Self {
+        let caveats = search.caveats();
+        let lacks_evidence =
+            caveats.iter().any(|it| ["no-evidence", "undecided"].contains(&it.kind));
+        let search = search.view();
         let is_found = search.progress == Progress::Found.word();
         let is_exhausted = search.progress == Progress::Exhausted.word();
-        let (_, undecided_histories) = search.judged;
         match is_goal {
             true if is_found => Grade::Met,
             true if is_exhausted => Grade::Failed("no run reaches it".to_owned()),
             false if is_found => Grade::Failed(search.why.unwrap_or_default()),
-            false if is_exhausted && undecided_histories == 0 => Grade::Met,
+            false if is_exhausted && !lacks_evidence => Grade::Met,
             _ => Grade::Undecided,
         }
     }

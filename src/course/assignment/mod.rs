@@ -16,6 +16,7 @@ pub use review::{grade, grade_handout, review};
 
 use serde::Serialize;
 
+use crate::explore::{CONVERGED, LIVENESS, Properties, Request};
 use crate::model::budget::Budget;
 use crate::scenario::line_reader::Parsed;
 use crate::scenario::{TextError, text};
@@ -118,12 +119,13 @@ pub fn read(source: &str) -> Result<Assignment, TextError> {
     let Some(task) = markup.first("task") else {
         return error(1, "expected “#: task” and an instruction".to_owned());
     };
+    let (scenario, start) = scenario(&markup, &source, task.number)?;
+    let usual = Request::usual(start.scenario()).plan;
     let budget = match markup.first("budget") {
         Some(line) => Budget::parse(line.value)
             .or_else(|expected| error(line.number, worded!("expected {0}", expected)))?,
-        None => Budget::usual(),
+        None => usual.budget,
     };
-    let (scenario, start) = scenario(&markup, &source, task.number)?;
     let chinese = markup.first("task.zh").unwrap_or(task);
     Ok(Assignment {
         id: markup.first("id").map(|line| line.value.to_owned()),
@@ -132,7 +134,7 @@ pub fn read(source: &str) -> Result<Assignment, TextError> {
         nodes: start.world().config().nodes,
         is_randomised: start.scenario().is_randomised(),
         budget: Budget::words().zip(budget.numbers()).collect(),
-        requirements: requirements(&markup, &declared(&source, &start), task.number),
+        requirements: requirements(&markup, usual.properties, task.number),
         checksum: markup.checksum,
         handout: markup.handout,
     })
@@ -164,24 +166,15 @@ fn scenario(markup: &Markup<'_>, source: &str, task_line: u32) -> Parsed<(String
     }
 }
 
-/// The properties that the source itself declares.
-fn declared(source: &str, start: &Timeline) -> Vec<&'static str> {
-    let definition = start.world().config().definition.as_ref();
-    let model =
-        definition.and_then(|definition| definition.promised()).map(|model| model.info().id);
-    let is_goal = |line: &str| {
-        line.strip_prefix("def ").is_some_and(|rest| rest.trim().starts_with("eventually_"))
-    };
-    let liveness = source.lines().any(is_goal).then_some("converged");
-    ["invariants"].into_iter().chain(model).chain(liveness).collect()
-}
-
-fn requirements(markup: &Markup<'_>, declared: &[&str], task_line: u32) -> Vec<Requirement> {
+fn requirements(markup: &Markup<'_>, declared: Properties, task_line: u32) -> Vec<Requirement> {
     let mut options = vec![format!("states {STATES_MAX}")];
     let own = markup.all(&markup::OF_SEARCH);
     options.extend(own.map(|line| format!("{} {}", line.keyword, line.value)));
-    let is_unsaid = |value: &&&str| markup.all(&["always"]).all(|line| line.value != **value);
-    let declared = declared.iter().filter(is_unsaid);
+    let is_said = |value: &str| markup.all(&["always"]).any(|line| line.value == value);
+    // Convergence includes the `eventually_` functions.
+    let converges = declared.converged || is_said(CONVERGED);
+    let declared =
+        declared.names().filter(|name| !is_said(name) && !(converges && *name == LIVENESS));
     let declared: Vec<_> =
         declared.map(|value| Directive { number: task_line, keyword: "always", value }).collect();
     let requirement = |line: &Directive<'_>| {
@@ -189,7 +182,7 @@ fn requirements(markup: &Markup<'_>, declared: &[&str], task_line: u32) -> Vec<R
         let mut request = options.clone();
         match is_goal {
             true => request.extend(super::goal::request(line.value.split(" and "))),
-            false => request.push(format!("property {}", line.value)),
+            false => request.extend([format!("property {}", line.value), "only".to_owned()]),
         }
         Requirement { line: line.number, is_goal, subject: line.value.to_owned(), request }
     };

@@ -14,7 +14,7 @@ pub fn grade(task: &Assignment, requirement: &Requirement) -> Result<Grade, Text
     let mut search = explore::open(&text::parse(&task.scenario)?, &task.request(requirement))
         .or_else(|why| error(requirement.line, why))?;
     search.advance(u64::MAX);
-    Ok(Grade::of(search.view(), requirement.is_goal))
+    Ok(Grade::of(&*search, requirement.is_goal))
 }
 
 /// The grade of a teacher's text for what it asks of students: it is met if empty gaps fail. `None` for a

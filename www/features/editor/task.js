@@ -107,7 +107,8 @@ export function createTask(app) {
   /** @param {Assignment["requirements"][number]} requirement @param {number} index */
   function row({ isGoal, subject }, index) {
     const { grade = /** @type {const} */ ("running"), view, story, problem } = grading.results.at(index) ?? {};
-    const demand = isGoal ? "task.reach" : subject === "invariants" ? "task.invariants" : "task.always";
+    const property = subject === "invariants" || subject === "liveness" ? subject : "always";
+    const demand = /** @type {const} */ (`task.${isGoal ? "reach" : property}`);
     const states = view?.distinct.toLocaleString(app.language) ?? "";
     const why = problem ?? (isGoal ? null : view?.why);
     const outcome = why ? app.say(why) : app.t(`task.row.${story ? "found" : grade}`, { states });
