@@ -13,12 +13,20 @@ use super::{BadInput, names};
 /// Reads a scenario from a file, or from standard input where the file is `-`. A name that no file has may be
 /// that of a shipped scenario.
 pub(super) fn scenario(file: &Path) -> Result<Scenario, BadInput> {
+    scenario_with_lines(file).map(|(scenario, _)| scenario)
+}
+
+/// As [`scenario`], with the line of each step.
+pub(super) fn scenario_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), BadInput> {
     let source = match shipped(file) {
         Some(preset) => preset.text.to_owned(),
         None => read(file, TEXT_BYTES_MAX, "a scenario")
             .map_err(|BadInput(error)| BadInput(error + &perhaps(file)))?,
     };
-    let read = if is_program(file) { program::read(&source) } else { text::parse(&source) };
+    let read = match is_program(file) {
+        true => program::read(&source).map(|scenario| (scenario, Vec::new())),
+        false => text::parse_with_lines(&source),
+    };
     read.map_err(|error| BadInput(format!("{}: {error}", file.display())))
 }
 

@@ -19,19 +19,25 @@ pub(super) fn run(
     as_mermaid: bool,
     history: Option<&Path>,
 ) -> Result<Ending, BadInput> {
-    let (scenario, recorded) = match (file, link) {
-        (Some(file), _) => (played(file)?, None),
+    let ((scenario, lines), recorded) = match (file, link) {
+        (Some(file), _) => (played_with_lines(file)?, None),
         (None, Some(link)) => {
             let Link { scenario, recorded } = decode(link)?;
-            (scenario, recorded)
+            ((scenario, Vec::new()), recorded)
         }
         (None, None) => return Err(BadInput("expected a file or --link".to_owned())),
     };
     if let Some(history) = history {
         write_history(&scenario, history)?;
     }
-    let mut report = transcript::report(&scenario);
-    if let (Some(recorded), Ok(timeline)) = (&recorded, Timeline::open(scenario.clone())) {
+    let (mut report, end) = transcript::report_with_end(&scenario);
+    if let Some((step, failure)) = end {
+        if let Some(line) = lines.get(step) {
+            report.failures[failure] += &format!(", in line {line}");
+        }
+    } else if let Some(recorded) = &recorded
+        && let Ok(timeline) = Timeline::open(scenario.clone())
+    {
         report.failures.extend(timeline.divergence(recorded));
     }
     if as_json {
@@ -71,8 +77,13 @@ const PLAY_MS: u32 = 2_000;
 
 /// Reads a scenario; of a protocol's text alone, one in which it runs for a while.
 pub(super) fn played(file: &Path) -> Result<Scenario, BadInput> {
-    let scenario = input::scenario(file)?;
-    Ok(if input::is_program(file) { for_a_while(scenario) } else { scenario })
+    played_with_lines(file).map(|(scenario, _)| scenario)
+}
+
+/// As [`played`], with the line of each step that the file has.
+fn played_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), BadInput> {
+    let (scenario, lines) = input::scenario_with_lines(file)?;
+    Ok((if input::is_program(file) { for_a_while(scenario) } else { scenario }, lines))
 }
 
 /// The scenario of a protocol's text alone, in which the protocol runs.

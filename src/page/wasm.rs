@@ -9,6 +9,7 @@ mod course;
 mod editing;
 mod explorer;
 mod judging;
+mod opening;
 mod writing;
 
 use std::sync::Once;
@@ -300,7 +301,8 @@ impl Playground {
     }
 
     /// The place where the replay of a link differed from the recorded run.
-    pub fn divergence(&self) -> Option<String> {
+    pub fn divergence(&mut self) -> Option<String> {
+        self.session.compare_with_link();
         self.session.divergence().map(str::to_owned)
     }
 

@@ -80,6 +80,8 @@ pub(crate) trait Machine: Send + Sync {
     fn disk<'a>(&self, node: &'a Opaque) -> &'a dyn Any;
     /// The part of a disk that survives a crash.
     fn surviving(&self, disk: &dyn Any, rules: RuleSet) -> Opaque;
+    /// The memory of a node, disk or message, in values.
+    fn values_in(&self, state: &dyn Any) -> u64;
     /// True if sending a message must wait for the disk.
     fn waits_for_disk(&self, message: &Opaque, rules: RuleSet) -> bool;
     /// True if answering a client must wait for the disk.
@@ -265,6 +267,10 @@ impl<P: Protocol> Machine for Typed<P> {
 
     fn waits_for_disk(&self, message: &Opaque, rules: RuleSet) -> bool {
         P::default().waits_for_disk(seen(&**message), rules)
+    }
+
+    fn values_in(&self, state: &dyn Any) -> u64 {
+        P::default().values_in(state)
     }
 
     fn reply_waits_for_disk(&self, rules: RuleSet) -> bool {

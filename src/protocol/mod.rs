@@ -219,6 +219,12 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     ) {
     }
 
+    /// The memory of a node, disk or message, in values, where the protocol's code does not bound it.
+    #[doc(hidden)]
+    fn values_in(&self, _state: &dyn std::any::Any) -> u64 {
+        0
+    }
+
     /// True if all history variables are in their hash: whatever the nodes are, two of one hash are the same.
     /// It is not so where some are left out because nodes tell as much.
     fn hashes_all(&self) -> bool {

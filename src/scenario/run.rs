@@ -84,58 +84,78 @@ impl Driver for World {
 /// # Errors
 /// Why the step is impossible; the actions before the failing one have happened.
 pub fn step(driver: &mut dyn Driver, pace: Pace, step: &Step) -> Result<(), StepError> {
-    let now_ms = driver.world().now_ms();
-    match step {
-        Step::Note(..) | Step::Expect(_) => Ok(()),
-        Step::Run(span_ms) => run_until(driver, now_ms + u64::from(*span_ms)),
-        Step::At(moment_ms) => run_until(driver, *moment_ms),
-        Step::Steps(count) => {
-            for _ in 0..*count {
-                let next = driver.world().next_action(pace.schedule());
-                act(driver, &next.ok_or(StepError::NothingLeft)?)?;
-            }
-            Ok(())
-        }
-        Step::Settle => settle(driver, now_ms),
-        Step::Wait(span_ms) => act(driver, &ActionKind::Wait.at(now_ms + u64::from(*span_ms))),
-        Step::Message(verb, selector) => {
-            for message in chosen(driver.world(), selector)? {
-                act(driver, &verb_on(*verb, message).at(now_ms))?;
-            }
-            Ok(())
-        }
-        Step::Act(kind) => act(driver, &kind.clone().at(now_ms)),
-    }
-}
-
-fn act(driver: &mut dyn Driver, action: &Action) -> Result<(), StepError> {
-    if driver.world().step() >= ACTIONS_MAX {
-        return Err(StepError::TooManyActions);
-    }
-    Ok(driver.apply(action)?)
-}
-
-fn run_until(driver: &mut dyn Driver, until_ms: u64) -> Result<(), StepError> {
-    while let Some(next) = driver.world().next_action(Schedule::ByTime) {
-        if next.at_ms > until_ms {
-            break;
-        }
-        act(driver, &next)?;
-    }
-    if driver.world().now_ms() < until_ms {
-        act(driver, &ActionKind::Wait.at(until_ms))?;
-    }
+    let mut rest = Unfolding::of(driver.world(), step)?;
+    while rest.advance(driver, pace)? {}
     Ok(())
 }
 
-fn settle(driver: &mut dyn Driver, now_ms: u64) -> Result<(), StepError> {
-    for _ in 0..SETTLE_MAX {
-        let Some(message) = next_deliverable(driver.world()) else { return Ok(()) };
-        act(driver, &ActionKind::Deliver(message).at(now_ms))?;
+/// The part of a step that is still to be carried out, so that a long one can be interrupted.
+pub(crate) enum Unfolding {
+    /// All that is due by a moment, in milliseconds.
+    Until(u64),
+    /// So many actions of the schedule.
+    Steps(u32),
+    /// At most so many deliveries.
+    Settle(u32),
+    /// These actions, the last one first.
+    Actions(Vec<Action>),
+}
+
+impl Unfolding {
+    /// A step that begins in this world.
+    pub(crate) fn of(world: &World, step: &Step) -> Result<Self, StepError> {
+        let now_ms = world.now_ms();
+        let actions = match step {
+            Step::Run(span_ms) => return Ok(Self::Until(now_ms + u64::from(*span_ms))),
+            Step::At(moment_ms) => return Ok(Self::Until(*moment_ms)),
+            Step::Steps(count) => return Ok(Self::Steps(*count)),
+            Step::Settle => return Ok(Self::Settle(SETTLE_MAX)),
+            Step::Note(..) | Step::Expect(_) => Vec::new(),
+            Step::Wait(span_ms) => vec![ActionKind::Wait.at(now_ms + u64::from(*span_ms))],
+            Step::Act(kind) => vec![kind.clone().at(now_ms)],
+            Step::Message(verb, selector) => {
+                let messages = chosen(world, selector)?.into_iter().rev();
+                messages.map(|message| verb_on(*verb, message).at(now_ms)).collect()
+            }
+        };
+        Ok(Self::Actions(actions))
     }
-    match next_deliverable(driver.world()) {
-        Some(_) => Err(StepError::NeverSettles),
-        None => Ok(()),
+
+    /// Applies the next action; false if the step is over.
+    pub(crate) fn advance(
+        &mut self,
+        driver: &mut dyn Driver,
+        pace: Pace,
+    ) -> Result<bool, StepError> {
+        let world = driver.world();
+        let Some(action) = self.next(world, pace)? else { return Ok(false) };
+        if world.step() >= ACTIONS_MAX {
+            return Err(StepError::TooManyActions);
+        }
+        world.within_bounds()?;
+        driver.apply(&action)?;
+        Ok(true)
+    }
+
+    fn next(&mut self, world: &World, pace: Pace) -> Result<Option<Action>, StepError> {
+        Ok(match self {
+            Self::Until(until_ms) => {
+                let due =
+                    world.next_action(Schedule::ByTime).filter(|next| next.at_ms <= *until_ms);
+                due.or_else(|| (world.now_ms() < *until_ms).then(|| ActionKind::Wait.at(*until_ms)))
+            }
+            Self::Steps(0) => None,
+            Self::Steps(count) => {
+                *count -= 1;
+                Some(world.next_action(pace.schedule()).ok_or(StepError::NothingLeft)?)
+            }
+            Self::Settle(count) => {
+                let Some(message) = next_deliverable(world) else { return Ok(None) };
+                *count = count.checked_sub(1).ok_or(StepError::NeverSettles)?;
+                Some(ActionKind::Deliver(message).at(world.now_ms()))
+            }
+            Self::Actions(actions) => actions.pop(),
+        })
     }
 }
 

@@ -1,12 +1,17 @@
 //! A run in words: each action with what it did, each note, each expectation. What the command line
 //! prints, what golden tests compare, and the same natively and in WebAssembly.
 
+use std::borrow::Cow;
+
 use super::run::{self, Driver, StepError};
 use super::{Language, Scenario, Step, expect, text};
 use crate::model::action::Action;
 use crate::model::ids::NodeId;
 use crate::world::Refusal;
 use crate::world::World;
+use crate::world::bounds::ACTION_WORK_MAX;
+use stdx::meter::Meter;
+use stdx::one_line;
 use stdx::sorted_map::SortedMap;
 
 /// The result of running a scenario.
@@ -33,12 +38,17 @@ struct Writer {
     summaries: Vec<String>,
     /// The number of invariants that had been false.
     violations: usize,
+    /// The size of the lines of all actions.
+    bytes: u64,
 }
+
+/// The most bytes of a transcript: a node can print far more than it holds.
+const BYTES_MAX: u64 = 500_000_000;
 
 impl Writer {
     fn new(sim: World) -> Self {
         let summaries = (0..sim.config().nodes).map(|node| sim.summary(NodeId(node))).collect();
-        Writer { sim, lines: Vec::new(), summaries, violations: 0 }
+        Writer { sim, lines: Vec::new(), summaries, violations: 0, bytes: 0 }
     }
 
     fn node_changes(&mut self) {
@@ -94,32 +104,43 @@ impl Driver for Writer {
     }
 
     fn apply(&mut self, action: &Action) -> Result<(), Refusal> {
-        let text = self.sim.describe(&action.kind);
+        if self.bytes >= BYTES_MAX {
+            return Err(Refusal::Bound("bytes in a transcript", BYTES_MAX));
+        }
+        let _meter = Meter::start(ACTION_WORK_MAX);
+        let (text, first) = (self.sim.describe(&action.kind), self.lines.len());
         self.sim.apply(action)?;
         let (step, now_ms) = (self.sim.step(), self.sim.now_ms());
         self.lines.push(format!("{step:>5} {now_ms:>6} ms  {text}"));
         self.node_changes();
         self.effects();
+        self.bytes += self.lines[first..].iter().map(|line| line.len() as u64).sum::<u64>();
         Ok(())
     }
 }
 
 /// Runs a scenario and reports on it.
 pub fn report(scenario: &Scenario) -> Report {
+    report_with_end(scenario).0
+}
+
+/// As [`report`]. If a step is impossible, also its place among the steps and that of its failure among the
+/// failures, both from zero.
+pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) {
     let mut report = Report::default();
     let entry = scenario.entry();
     let sim = match entry.world(scenario.config.clone()) {
         Ok(sim) => sim,
         Err(error) => {
             report.failures.push(error.to_string());
-            return report;
+            return (report, None);
         }
     };
     let sheet = scenario.sheet();
     let mut writer = Writer::new(sim);
     writer.lines.push(format!("# {} · {}", sheet.title, scenario.name()));
-    let mut impossible: Option<(&Step, StepError)> = None;
-    for step in &scenario.steps {
+    let mut impossible: Option<(usize, StepError)> = None;
+    for (place, step) in scenario.steps.iter().enumerate() {
         match step {
             Step::Note(Language::En, words) => writer.lines.push(format!("\n-- {words}")),
             Step::Note(..) => {}
@@ -139,15 +160,16 @@ pub fn report(scenario: &Scenario) -> Report {
             }
             step => {
                 if let Err(error) = run::step(&mut writer, scenario.pace, step) {
-                    impossible = Some((step, error));
+                    impossible = Some((place, error));
                     break;
                 }
             }
         }
     }
     let Writer { sim, mut lines, .. } = writer;
-    if let Some((step, error)) = impossible {
-        let words = text::print_step(sheet, step);
+    let end = impossible.as_ref().map(|(place, _)| (*place, report.failures.len()));
+    if let Some((place, error)) = impossible {
+        let words = text::print_step(sheet, &scenario.steps[place]);
         let failure = format!("{words}: {error} (after action {})", sim.step());
         lines.push(format!("{:17}IMPOSSIBLE {failure}", ""));
         report.failures.push(failure);
@@ -161,8 +183,16 @@ pub fn report(scenario: &Scenario) -> Report {
         sim.now_ms(),
         sim.fingerprint()
     ));
+    // Reasons, values and labels are a user's text, which must not pass for a line of the transcript. Notes
+    // and the last line begin with an empty line of ours.
+    for line in &mut lines {
+        let start = usize::from(line.starts_with('\n'));
+        if let Cow::Owned(shown) = one_line::shown(&line[start..]) {
+            line.replace_range(start.., &shown);
+        }
+    }
     report.lines = lines;
-    report
+    (report, end)
 }
 
 /// An invariant that is false at the end must be expected to be; silence means that all hold.

@@ -70,9 +70,19 @@ impl Timeline {
             automatic: 0,
             schedule: self.scenario.pace.schedule(),
         };
-        for action in actions.filter_map(|index| self.action(branch, index)) {
-            writer.write(action);
+        for index in actions.clone() {
+            let owner = self.branch(self.owner(branch, index));
+            let place = (index - owner.start()) as usize;
+            match owner.scheduled.get(place) {
+                Some(true) => writer.automatic += 1,
+                Some(false) => {
+                    writer.world = self.world_from(&writer.world, branch, index);
+                    writer.write(&owner.actions[place]);
+                }
+                None => break,
+            }
         }
+        writer.world = self.world_from(&writer.world, branch, actions.end);
         writer.end_automatic();
     }
 
@@ -95,6 +105,7 @@ impl Timeline {
 
 /// Turns actions into steps.
 struct Writer<'a> {
+    /// The world before the action that is written.
     world: World,
     steps: &'a mut Vec<Step>,
     /// The number of the last actions that would have happened by themselves.
@@ -103,24 +114,19 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
+    /// Writes an action that the schedule would not have picked.
     fn write(&mut self, action: &Action) {
+        let is_by_time = self.schedule == Schedule::ByTime;
         let next = self.world.next_action(self.schedule);
-        if next.as_ref() == Some(action) {
-            self.automatic += 1;
+        let nothing_due = next.is_none_or(|next| next.at_ms > action.at_ms);
+        if action.kind == ActionKind::Wait && is_by_time && nothing_due {
+            // `at T` means: all that is due by T, and then the clock shows T.
+            self.automatic = 0;
+            self.steps.push(Step::At(action.at_ms));
         } else {
-            let is_by_time = self.schedule == Schedule::ByTime;
-            let nothing_due = next.is_none_or(|next| next.at_ms > action.at_ms);
-            if action.kind == ActionKind::Wait && is_by_time && nothing_due {
-                // `at T` means: all that is due by T, and then the clock shows T.
-                self.automatic = 0;
-                self.steps.push(Step::At(action.at_ms));
-            } else {
-                self.end_automatic();
-                self.write_by_hand(action);
-            }
+            self.end_automatic();
+            self.write_by_hand(action);
         }
-        let replayed = self.world.apply(action);
-        debug_assert!(replayed.is_ok(), "exporting {action:?}: {replayed:?}");
     }
 
     /// Ends a stretch of what happens by itself.

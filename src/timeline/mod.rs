@@ -17,6 +17,7 @@ pub use replay::Prevention;
 use crate::model::action::{Action, ActionKind};
 use crate::model::ids::RuleSet;
 use crate::scenario::bounds::ACTIONS_MAX;
+use crate::scenario::run::Unfolding;
 use crate::scenario::{Pace, Scenario, Step};
 use crate::world::World;
 use crate::world::bounds::CLOCK_MS_MAX;
@@ -45,6 +46,8 @@ pub struct Branch {
     parent: Option<(BranchId, u64)>,
     actions: Vec<Action>,
     events: Vec<EventRecord>,
+    /// For each action, whether it is the one that the schedule picks. An export need not replay those.
+    scheduled: Vec<bool>,
     checkpoints: Checkpoints,
     /// The status of nodes after each action that changed one.
     statuses: Vec<(u64, Vec<Status>)>,
@@ -87,6 +90,8 @@ pub struct Timeline {
     moment_ms: u64,
     /// The record of the run, made while it is opened from a link.
     digest: Option<Digest>,
+    /// The rest of the step at which the opening was interrupted.
+    unfolding: Option<Unfolding>,
 }
 
 impl Timeline {
@@ -97,6 +102,7 @@ impl Timeline {
             parent: None,
             actions: Vec::new(),
             events: Vec::new(),
+            scheduled: Vec::new(),
             checkpoints: Checkpoints::default(),
             statuses: Vec::new(),
             missed: Vec::new(),
@@ -112,6 +118,7 @@ impl Timeline {
             expectations: Vec::new(),
             moment_ms: 0,
             digest: None,
+            unfolding: None,
         }
     }
 
@@ -178,6 +185,7 @@ impl Timeline {
         }
         match self.scenario.pace {
             Pace::ByHand => None,
+            _ if self.world.within_bounds().is_err() => None,
             pace => self.world.next_action(pace.schedule()),
         }
     }
@@ -238,9 +246,14 @@ impl Timeline {
         if index >= ACTIONS_MAX {
             return Err(Refusal::Bound("actions in a run", ACTIONS_MAX));
         }
+        self.world.within_bounds()?;
         if recorded.is_some() {
             self.start_branch()?;
         }
+        let is_scheduled =
+            self.world.next_action(self.scenario.pace.schedule()).is_some_and(|next| {
+                next.kind == action.kind && next.at_ms == action.at_ms.max(self.world.now_ms())
+            });
         let event = EventRecord::before(&self.world, action);
         let violations = self.world.violations().len();
         self.world.apply_checked(action)?;
@@ -253,6 +266,7 @@ impl Timeline {
         let branch = &mut self.branches[self.cursor.branch.0 as usize];
         branch.actions.push(Action { at_ms: end_ms, kind: action.kind.clone() });
         branch.events.push(event.after(&self.world, violated));
+        branch.scheduled.push(is_scheduled);
         branch.statuses.extend(statuses.map(|statuses| (index, statuses)));
         if missed != RuleSet::default() {
             branch.missed.push((index, missed));
@@ -302,6 +316,7 @@ impl Timeline {
             parent: Some((parent, at)),
             actions: Vec::new(),
             events: Vec::new(),
+            scheduled: Vec::new(),
             checkpoints: Checkpoints::default(),
             statuses: Vec::new(),
             missed: Vec::new(),
@@ -330,13 +345,20 @@ impl Timeline {
 
     /// The world at a moment, from the nearest one that is kept.
     pub fn world_at(&self, branch: BranchId, index: u64) -> World {
-        let mut start: (u64, &World) = (0, &self.origin);
+        self.world_from(&self.origin, branch, index)
+    }
+
+    /// As [`Timeline::world_at`], for a caller who has a world of that branch from before the moment.
+    fn world_from(&self, earlier: &World, branch: BranchId, index: u64) -> World {
+        let mut start: (u64, &World) = (earlier.step(), earlier);
         let (mut id, mut bound) = (branch, index);
         // The path to the moment leads through the branch's ancestors, each up to its fork.
         loop {
             let holder = self.branch(id);
             if let Some((at, world)) = holder.checkpoints.nearest(bound) {
-                start = (at, world);
+                if at > start.0 {
+                    start = (at, world);
+                }
                 break;
             }
             let Some((parent, at)) = holder.parent else { break };
@@ -364,7 +386,12 @@ impl Timeline {
     /// Plays on until a moment, in milliseconds: all that is recorded or due by then happens.
     /// Stops early after an action that makes an invariant false. Returns how many were applied.
     pub fn run_until(&mut self, until_ms: u64) -> u64 {
-        let mut applied = 0;
+        self.run_within(until_ms, u64::MAX)
+    }
+
+    /// As [`Timeline::run_until`], but it also stops early after so many units of work.
+    pub(crate) fn run_within(&mut self, until_ms: u64, work: u64) -> u64 {
+        let (mut applied, before) = (0, self.world.work());
         let violations = self.world.violations().len();
         // At random no time passes, and nothing would ever be due too late.
         if self.scenario.pace == Pace::AtRandom {
@@ -375,7 +402,7 @@ impl Timeline {
                 break;
             }
             applied += 1;
-            if self.world.violations().len() > violations {
+            if self.world.violations().len() > violations || self.world.work() - before > work {
                 return applied;
             }
         }

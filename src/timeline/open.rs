@@ -7,11 +7,14 @@ use std::mem::take;
 use super::{BranchId, Moment, Timeline};
 use crate::model::action::Action;
 use crate::scenario::link::Recorded;
-use crate::scenario::run::{self, Driver, StepError};
+use crate::scenario::run::{Driver, StepError, Unfolding};
 use crate::scenario::{Scenario, Step, Words, expect, text};
 use crate::world::Refusal;
 use crate::world::{SetupError, World};
 use stdx::{phrase, worded};
+
+/// The work that an expectation counts for in a slice of the opening: one may judge a whole history.
+const EXPECTATION_WORK: u64 = 10_000;
 
 /// Why a scenario cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,7 +83,9 @@ impl Timeline {
     /// # Errors
     /// A disk that cannot be read or a step that is impossible.
     pub fn open(scenario: Scenario) -> Result<Self, OpenError> {
-        Self::open_noting(scenario, None)
+        let mut timeline = Self::begin(scenario, None)?;
+        timeline.unfold(u64::MAX)?;
+        Ok(timeline)
     }
 
     /// Opens the scenario of a link and compares its run with the recorded one while it is replayed. Returns
@@ -92,49 +97,95 @@ impl Timeline {
         scenario: Scenario,
         recorded: &Recorded,
     ) -> Result<(Self, Option<String>), OpenError> {
-        let digest = Digest { stride: stride(recorded.actions), digests: Vec::new(), last: None };
-        let mut timeline = Self::open_noting(scenario, Some(digest))?;
-        let replayed = timeline.digest.take().and_then(|digest| {
-            let (actions, fingerprint) = digest.last?;
-            Some(Recorded { actions, fingerprint, digests: digest.digests })
-        });
-        let difference = match replayed {
-            Some(replayed) => difference(&replayed, recorded),
-            // A run without actions.
-            None => timeline.divergence(recorded),
-        };
+        let mut timeline = Self::begin(scenario, Some(recorded))?;
+        timeline.unfold(u64::MAX)?;
+        let difference = timeline.noted_difference(recorded);
         Ok((timeline, difference))
     }
 
-    fn open_noting(scenario: Scenario, digest: Option<Digest>) -> Result<Self, OpenError> {
-        let entry = scenario.entry();
-        let origin = entry.world(scenario.config.clone()).map_err(OpenError::Setup)?;
-        let (sheet, open_at) = (scenario.sheet(), scenario.open_at);
-        let (steps, pace) = (scenario.steps.clone(), scenario.pace);
-        let mut timeline = Timeline::new(scenario, origin);
-        timeline.digest = digest;
-        for (number, step) in steps.iter().enumerate() {
-            let start = timeline.cursor.index;
-            run::step(&mut timeline, pace, step).map_err(|error| OpenError::Step {
+    /// As [`Timeline::divergence`], from what was noted while the run was opened; nothing if that was cut.
+    pub(crate) fn noted_difference(&mut self, recorded: &Recorded) -> Option<String> {
+        let Digest { digests, last, .. } = self.digest.take()?;
+        let (actions, fingerprint) = last?;
+        difference(&Recorded { actions, fingerprint, digests }, recorded)
+    }
+
+    /// A timeline whose steps [`Timeline::unfold`] has yet to carry out.
+    pub(crate) fn begin(
+        scenario: Scenario,
+        recorded: Option<&Recorded>,
+    ) -> Result<Self, OpenError> {
+        let origin = scenario.entry().world(scenario.config.clone()).map_err(OpenError::Setup)?;
+        let digest = recorded.map(|recorded| Digest {
+            stride: stride(recorded.actions),
+            digests: Vec::new(),
+            last: None,
+        });
+        Ok(Timeline { digest, ..Timeline::new(scenario, origin) })
+    }
+
+    /// Carries out the scenario's steps for about so many units of work. After the last one it goes to the
+    /// moment that the scenario opens at, and returns true.
+    pub(crate) fn unfold(&mut self, work: u64) -> Result<bool, OpenError> {
+        let (sheet, pace) = (self.scenario.sheet(), self.scenario.pace);
+        let mut until = self.world.work().saturating_add(work);
+        while let Some(step) = self.scenario.steps.get(self.ranges.len()).cloned() {
+            let number = self.ranges.len();
+            let failed = |error| OpenError::Step {
                 step: number,
-                text: text::print_step(sheet, step),
+                text: text::print_step(sheet, &step),
                 error,
-            })?;
-            timeline.ranges.push((start, timeline.cursor.index));
-            if let Step::Expect(expectation) = step {
-                timeline.expectations.push(ExpectationResult {
+            };
+            let mut rest = match self.unfolding.take() {
+                Some(rest) => rest,
+                None => Unfolding::of(&self.world, &step).map_err(failed)?,
+            };
+            loop {
+                if self.world.work() >= until {
+                    self.unfolding = Some(rest);
+                    return Ok(false);
+                }
+                if !rest.advance(self, pace).map_err(failed)? {
+                    break;
+                }
+            }
+            self.ranges.push((self.own_length(), self.cursor.index));
+            if let Step::Expect(expectation) = &step {
+                self.expectations.push(ExpectationResult {
                     step: number,
-                    index: timeline.cursor.index,
-                    text: text::print_step(sheet, step),
-                    failure: expect::check(&timeline.world, expectation).err(),
+                    index: self.cursor.index,
+                    text: text::print_step(sheet, &step),
+                    failure: expect::check(&self.world, expectation).err(),
                 });
+                until = until.saturating_sub(EXPECTATION_WORK);
             }
         }
-        if let Some(digest) = &mut timeline.digest {
-            digest.last = Some((timeline.cursor.index, timeline.world.fingerprint()));
+        if let Some(digest) = &mut self.digest {
+            digest.last = Some((self.cursor.index, self.world.fingerprint()));
         }
-        timeline.seek(BranchId(0), open_at);
-        Ok(timeline)
+        self.seek(BranchId(0), self.scenario.open_at);
+        Ok(true)
+    }
+
+    /// An estimate of how far the opening is, per mille: towards the last step, or towards a bound.
+    pub(crate) fn unfolded_permille(&self) -> u64 {
+        let start = self.own_length();
+        let (done, left) = match self.unfolding {
+            Some(Unfolding::Steps(left)) => (self.cursor.index - start, u64::from(left)),
+            Some(Unfolding::Until(ms)) => {
+                (self.world.now_ms(), ms.saturating_sub(self.world.now_ms()))
+            }
+            _ => (0, 1),
+        };
+        let steps = 1000 * self.ranges.len() as u64 + 1000 * done / (done + left).max(1);
+        (steps / self.scenario.steps.len().max(1) as u64).max(self.world.used_permille()).min(999)
+    }
+
+    /// Ends the opening where it is. The actions so far stay, and the steps that are not complete go.
+    pub(crate) fn cut(&mut self) {
+        self.scenario.steps.truncate(self.ranges.len());
+        (self.unfolding, self.digest) = (None, None);
+        self.seek(BranchId(0), self.scenario.open_at);
     }
 
     /// All narration on the path to the end of a branch. What stands between two actions, in
@@ -183,11 +234,15 @@ impl Timeline {
 
     /// The recording that a link keeps of the run up to a moment.
     pub fn record(&self, moment: Moment) -> Recorded {
-        Recorded {
-            actions: moment.index,
-            fingerprint: self.world_at(moment.branch, moment.index).fingerprint(),
-            digests: self.digests(moment.branch, moment.index, stride(moment.index)),
-        }
+        self.record_within(moment, u64::MAX)
+    }
+
+    /// As [`Timeline::record`], but without digests if the replay for them takes more than so much work.
+    pub(crate) fn record_within(&self, Moment { branch, index }: Moment, work: u64) -> Recorded {
+        let world = self.world_at(branch, index);
+        let replayed = if world.work() <= work { index } else { 0 };
+        let digests = self.digests(branch, replayed, stride(index));
+        Recorded { actions: index, fingerprint: world.fingerprint(), digests }
     }
 
     /// Digests of a run, one every `stride` actions.
@@ -218,7 +273,7 @@ pub(super) struct Digest {
 impl Digest {
     /// Notes the world after so many actions, where a digest is due.
     pub(super) fn note(&mut self, actions: u64, world: &World) {
-        if actions.is_multiple_of(self.stride) {
+        if self.last.is_none() && actions.is_multiple_of(self.stride) {
             self.digests.push((world.fingerprint() & 15) as u8);
         }
     }
@@ -234,8 +289,10 @@ fn difference(replayed: &Recorded, recorded: &Recorded) -> Option<String> {
     let pairs = replayed.digests.iter().zip(&recorded.digests);
     let same = pairs.take_while(|(one, other)| one == other).count() as u64;
     let first = (same * stride).min(end);
-    let last = ((same + 1) * stride).min(recorded.actions.max(end));
-    let place = if stride == 1 || first == last {
+    // Without digests it may be anywhere.
+    let span = if recorded.digests.is_empty() { recorded.actions.max(1) } else { stride };
+    let last = (same * stride + span).min(recorded.actions.max(end));
+    let place = if span == 1 || first == last {
         phrase!("at action {0}", last)
     } else {
         phrase!("between actions {0} and {1}", first, last)

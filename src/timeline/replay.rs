@@ -11,6 +11,28 @@ use crate::world::{Refusal, World};
 /// The most actions that are played to learn from where on a rule keeps a promise.
 const ACTIONS_TRIED_MAX: u64 = 200_000;
 
+/// The most units of work for the same. The page waits for it.
+const WORK_TRIED_MAX: u64 = 4_000_000;
+
+/// A world that takes no action beyond so much work: with one more rule a run may be far more costly.
+struct Trial {
+    world: World,
+    work_max: u64,
+}
+
+impl Driver for Trial {
+    fn world(&self) -> &World {
+        &self.world
+    }
+
+    fn apply(&mut self, action: &Action) -> Result<(), Refusal> {
+        if self.world.work() > self.work_max {
+            return Err(Refusal::NothingToDo);
+        }
+        self.world.apply(action)
+    }
+}
+
 /// An action, by hand or by time, in a form that another run understands.
 enum Deed {
     /// Whatever was due by then, in milliseconds.
@@ -53,12 +75,14 @@ impl Timeline {
         let broken = self.world.violations().iter().find(|one| one.invariant == invariant);
         let Some(broken) = broken.map(|violation| violation.step) else { return Vec::new() };
         let Moment { branch, .. } = self.cursor;
+        let whole = self.world_at(branch, self.length(branch)).work();
+        let Some(mut work_left) = WORK_TRIED_MAX.checked_sub(whole) else { return Vec::new() };
         let missed = self.missed(Moment { branch, index: broken });
         let crashes = self.status_changes(branch, broken);
         let deeds = self.deeds(branch, 0);
         let mut tries = (ACTIONS_TRIED_MAX / (deeds.len() as u64).max(1)).max(1);
         let mut found: Vec<Prevention> = Vec::new();
-        for rule in rules.iter() {
+        'rules: for rule in rules.iter() {
             let applies = missed.iter().rev().filter(|(_, rules)| rules.contains(rule));
             let applies = applies.map(|(at, _)| (at - 1, Some(*at)));
             // The state that a crash leaves is decided when it happens.
@@ -70,7 +94,7 @@ impl Timeline {
             moments.push((0, first.flatten()));
             for (from, at) in moments {
                 if tries == 0 {
-                    return found;
+                    break 'rules;
                 }
                 tries -= 1;
                 let mut world = self.world_at(branch, from);
@@ -78,8 +102,14 @@ impl Timeline {
                 if world.apply(&on).is_err() {
                     continue;
                 }
-                perform(&mut world, self.scenario.pace, rule, &deeds[from as usize..]);
-                if world.violations().iter().all(|one| one.invariant != invariant) {
+                let mut trial = Trial { work_max: world.work() + work_left, world };
+                perform(&mut trial, self.scenario.pace, rule, &deeds[from as usize..]);
+                // A trial that was cut short shows nothing.
+                let Some(left) = trial.work_max.checked_sub(trial.world.work()) else {
+                    break 'rules;
+                };
+                work_left = left;
+                if trial.world.violations().iter().all(|one| one.invariant != invariant) {
                     found.push(Prevention { rule, from, at });
                     break;
                 }

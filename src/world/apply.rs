@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use super::bounds::{CLOCK_MS_MAX, OPERATIONS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
+use super::bounds::{
+    ACTION_WORK_MAX, CLOCK_MS_MAX, OPERATIONS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX,
+};
 use super::client::{OpenOperation, REDIRECTIONS_MAX};
 use super::network::{Envelope, Payload};
 use super::node::Status;
@@ -14,6 +16,7 @@ use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, NodeSet};
 use crate::model::operation::Operation;
 use crate::protocol::machine::Input;
 use crate::protocol::{Answer, Reply, Request};
+use stdx::meter::Meter;
 use stdx::stable_hash::{Purpose, draw_between};
 
 impl World {
@@ -41,6 +44,7 @@ impl World {
         self.last =
             super::LastAction { sent: std::mem::take(&mut self.last.sent), ..Default::default() };
         self.last.sent.clear();
+        let meter = Meter::start(ACTION_WORK_MAX);
         match &action.kind {
             ActionKind::Wait => {}
             ActionKind::Deliver(message) => self.deliver(*message),
@@ -131,6 +135,7 @@ impl World {
         }
         self.hops = 0;
         self.last.overflow = self.network.overflow - overflow_before;
+        self.add_cost(meter.stop());
         Ok(())
     }
 

@@ -109,6 +109,12 @@ pub mod bounds {
     pub const CLOCK_MS_MAX: u64 = 1_000_000_000;
     /// Delays, waits and jumps of one action, in milliseconds.
     pub const SPAN_MS_MAX: u32 = 10_000_000;
+    /// Units of work of one action, its handler and all invariants together; and of the start of all nodes.
+    pub const ACTION_WORK_MAX: u64 = language::WORK_MAX;
+    /// Units of work of a run: a few seconds.
+    pub const RUN_WORK_MAX: u64 = 100_000_000;
+    /// Values in the memory of a run, those of its checkpoints included.
+    pub const RUN_VALUES_MAX: u64 = 10_000_000;
     /// A clock's rate, in local milliseconds per thousand true ones.
     pub const RATE_PERMILLE_MAX: u32 = 10_000;
 }

@@ -11,6 +11,7 @@ mod apply;
 mod client;
 mod config;
 mod coverage;
+mod cost;
 pub(crate) mod describe;
 mod explored;
 mod handling;
@@ -118,6 +119,7 @@ pub struct World {
     scratch: Effects,
     /// The number of messages that led to the action that is being carried out.
     hops: u32,
+    cost: cost::Cost,
 }
 
 impl World {
@@ -130,6 +132,7 @@ impl World {
         machine: &'static dyn Machine,
         config: Config,
     ) -> Result<Self, SetupError> {
+        let _meter = stdx::meter::Meter::start(bounds::ACTION_WORK_MAX);
         let disks = Self::disks(machine, &config)?;
         let mut nodes = Vec::with_capacity(disks.len());
         for (id, disk) in (0..config.nodes).map(NodeId).zip(disks) {
@@ -165,6 +168,7 @@ impl World {
             last: LastAction::default(),
             scratch: Effects::default(),
             hops: 0,
+            cost: cost::Cost::default(),
             config: Arc::new(config),
         };
         let config = Arc::clone(&world.config);

@@ -123,10 +123,8 @@ impl Network {
     /// Puts a message under way and gives it the next id; `None` where the network
     /// or the receiver's share of it is full.
     pub fn insert(&mut self, mut envelope: Envelope) -> Option<MessageId> {
-        use super::bounds::{MESSAGES_MAX, RECEIVER_MESSAGES_MAX};
         let receiver = self.receiver(envelope.to);
-        let receiver_is_full = usize::from(self.waiting[receiver]) >= RECEIVER_MESSAGES_MAX;
-        if self.in_flight.len() >= MESSAGES_MAX || receiver_is_full {
+        if self.is_full(envelope.to) {
             self.overflow += 1;
             return None;
         }
@@ -138,6 +136,12 @@ impl Network {
         self.expect(id, envelope.due_ms);
         self.in_flight.push((id, Arc::new(envelope)));
         Some(id)
+    }
+
+    fn is_full(&self, to: Endpoint) -> bool {
+        use super::bounds::{MESSAGES_MAX, RECEIVER_MESSAGES_MAX};
+        self.in_flight.len() >= MESSAGES_MAX
+            || usize::from(self.waiting[self.receiver(to)]) >= RECEIVER_MESSAGES_MAX
     }
 
     /// Takes a message out.
@@ -185,6 +189,11 @@ impl Network {
 
     /// The latest due time among the messages from one endpoint to another.
     pub fn last_due_ms(&self, from: Endpoint, to: Endpoint) -> Option<u64> {
+        // A message that does not fit needs no time, and a flood of them must not cost a search each.
+        if self.is_full(to) {
+            return None;
+        }
+        stdx::meter::add(self.in_flight.len() as u64 / 16);
         self.in_flight()
             .filter(|envelope| envelope.from == from && envelope.to == to)
             .map(|envelope| envelope.due_ms)

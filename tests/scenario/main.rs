@@ -1,6 +1,7 @@
 //! Scenarios, links, timelines, and the world that they drive.
 
 mod assignments;
+mod bounds;
 #[path = "../common/mod.rs"]
 mod common;
 mod course;

@@ -43,6 +43,8 @@ const PARTS: &[Part] = &[
         exports: &[
             "benchmarkActions",
             "explorer_story",
+            "playground_beginLink",
+            "playground_beginRewriting",
             "playground_bounds",
             "playground_changed",
             "playground_described",
@@ -66,6 +68,7 @@ const PARTS: &[Part] = &[
             "playground_program",
             "playground_query",
             "playground_replayWith",
+            "playground_rewrite",
             "playground_rewritten",
             "playground_searchStart",
             "playground_searchText",

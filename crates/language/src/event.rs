@@ -240,7 +240,8 @@ impl Program {
             );
             return Err(Problem { spot: function.spot, text });
         }
-        Ok(Done { node, effects: run.effects, applied: run.applied, missed: run.missed })
+        let effects = std::mem::take(&mut run.effects);
+        Ok(Done { node, effects, applied: run.applied, missed: run.missed })
     }
 
     /// True if the program says that a node will never need a message. If asking fails the message counts as
@@ -251,7 +252,7 @@ impl Program {
         message: &Message,
         surroundings: Surroundings<'a>,
     ) -> bool {
-        self.messages[usize::from(message.kind)].obsolete.is_some() && {
+        self.messages[usize::from(message.kind)].obsolete.is_some() && stdx::meter::left() > 0 && {
             let mut run = Run::new(self, surroundings);
             run.my = run.heap.load(node);
             self.ask_obsolete(&mut run, message).unwrap_or(false)
@@ -335,6 +336,9 @@ impl Program {
     /// A value of a node as the program would print it.
     pub fn printed(&self, node: &Node, field: usize) -> String {
         let mut random = |least, _| least;
+        if stdx::meter::left() == 0 {
+            return "…".to_owned();
+        }
         let mut run = Run::new(self, Surroundings::outside(&mut random));
         let roots = run.heap.load(node);
         let printed = roots.get(field).map(|value| run.print(value, Spot::default()));

@@ -23,6 +23,7 @@
 mod event;
 mod lies;
 mod parse;
+mod print;
 mod problem;
 mod program;
 mod resolve;
@@ -37,7 +38,7 @@ pub use problem::{Problem, Spot, Suggestion, perhaps};
 pub use program::{
     Handler, MessageKind, NAMES_MAX, NodeField, Program, SHOWN, SOURCE_BYTES_MAX, VERSION,
 };
-pub use run::STEPS_MAX;
+pub use run::{STEPS_MAX, WORK_MAX};
 pub use value::{Graph, Object, Value};
 
 /// The functions that the language has.

@@ -13,6 +13,8 @@ use stdx::worded;
 
 /// The deepest nesting of blocks and expressions: beyond it a hostile text would exhaust the stack.
 const DEPTH_MAX: u32 = 50;
+/// The longest chain of operators, fields, indices and `for`s. Each link makes the tree one level deeper.
+const CHAIN_MAX: u32 = 500;
 
 /// A line outside the functions.
 pub(crate) enum Line {
@@ -59,6 +61,7 @@ pub(crate) fn parse(source: &str, fields: &mut Vec<Arc<str>>) -> Checked<Vec<Lin
         fields,
         loops: 0,
         depth: 0,
+        chain: 0,
         is_in_function: false,
     };
     let mut lines = Vec::new();
@@ -79,6 +82,8 @@ struct Parser<'a> {
     fields: &'a mut Vec<Arc<str>>,
     loops: u32,
     depth: u32,
+    /// The longest chain that was read since the present one began, with the chains in its operands.
+    chain: u32,
     is_in_function: bool,
 }
 
@@ -170,6 +175,23 @@ impl Parser<'_> {
         let read = read(self);
         self.depth -= 1;
         read
+    }
+
+    /// Counts one more link of the present chain.
+    fn link(&mut self, spot: Spot) -> Checked<()> {
+        self.chain += 1;
+        if self.chain > CHAIN_MAX {
+            let text =
+                worded!("more than {0} operations in a row: split the expression", CHAIN_MAX);
+            return problem(spot, text);
+        }
+        Ok(())
+    }
+
+    /// Ends a chain. `outer` is what was counted before it began.
+    fn end_chain(&mut self, outer: u32, chain: Expression) -> Checked<Expression> {
+        self.chain = self.chain.max(outer);
+        Ok(chain)
     }
 
     // ---- lines

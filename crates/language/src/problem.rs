@@ -53,10 +53,12 @@ impl Suggestion<'_> {
 
 /// Looks for the name that was perhaps meant.
 pub fn perhaps<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Suggestion<'a> {
+    /// Comparing two names takes the product of their lengths.
+    const BYTES_MAX: usize = 100;
     let most = if name.len() < 4 { 1 } else { 2 };
     let near = known
         .into_iter()
-        .filter(|other| *other != name)
+        .filter(|other| *other != name && other.len().max(name.len()) <= BYTES_MAX)
         .map(|other| (distance(name, other), other));
     Suggestion(near.filter(|(distance, _)| *distance <= most).min().map(|(_, other)| other))
 }

@@ -132,6 +132,8 @@ impl Program {
     /// # Errors
     /// The first thing that is wrong with it.
     pub fn read(source: &str) -> Result<Self, Problem> {
+        // All constants together have the limit of one function.
+        let _meter = stdx::meter::Meter::start(crate::WORK_MAX);
         read(source).map_err(|problem| *problem)
     }
 

@@ -2,19 +2,27 @@
 //! at the same place everywhere, and no text can hang or swell whoever runs it.
 
 mod call;
+mod chain;
 mod cursor;
 mod method;
 
 use crate::event::{Effect, Surroundings};
 use crate::problem::{Checked, Spot, problem};
-use crate::program::{ABSENT, NODE, Program};
+use crate::program::{NODE, Program};
 use crate::tree::{Expression, Field, Function, Name, Operator, Place, Statement, Target};
 use crate::value::{Graph, Heap, Object, Value};
 
 /// The most steps of one event.
 pub const STEPS_MAX: i64 = 100_000;
+/// The most units of work of one function. Work counts what steps leave out: operators, long texts, copies and
+/// messages. A [`stdx::meter::Meter`] around several functions gives them one limit together.
+pub const WORK_MAX: u64 = 5_000_000;
+/// The units of work of a step.
+const STEP_WORK: u64 = 2;
 /// The most calls and brackets in one another.
 const DEPTH_MAX: u32 = 150;
+/// The most blocks, loops and targets in one another, through all calls.
+const NESTING_MAX: u32 = 600;
 
 /// An event being run.
 pub(crate) struct Run<'a> {
@@ -32,7 +40,15 @@ pub(crate) struct Run<'a> {
     variables: Vec<Option<Value>>,
     first: usize,
     left: i64,
+    work_max: u64,
     depth: u32,
+    nesting: u32,
+}
+
+impl Drop for Run<'_> {
+    fn drop(&mut self) {
+        stdx::meter::add(self.heap.work());
+    }
 }
 
 /// The control flow after a statement.
@@ -57,7 +73,9 @@ impl<'a> Run<'a> {
             variables: Vec::new(),
             first: 0,
             left: STEPS_MAX,
+            work_max: WORK_MAX.min(stdx::meter::left()),
             depth: 0,
+            nesting: 0,
         }
     }
 
@@ -96,6 +114,7 @@ impl<'a> Run<'a> {
         let first = std::mem::replace(&mut self.first, self.variables.len());
         self.variables.extend(inputs.into_iter().map(Some));
         self.variables.resize(self.first + usize::from(function.variables), None);
+        self.heap.charge(u64::from(function.variables) / 4);
         let flow = self.block(&function.body);
         self.variables.truncate(self.first);
         self.first = first;
@@ -110,8 +129,28 @@ impl<'a> Run<'a> {
         self.left -= steps as i64;
         match self.left < 0 {
             true => problem(spot, format!("this takes more than {STEPS_MAX} steps for one event")),
+            false => self.work(STEP_WORK * steps as u64, spot),
+        }
+    }
+
+    /// Counts units of work, and fails if there are too many by now.
+    pub fn work(&self, work: u64, spot: Spot) -> Checked<()> {
+        self.heap.charge(work);
+        match self.heap.work() > self.work_max {
+            true => problem(spot, format!("this takes more than {WORK_MAX} units of work at once")),
             false => Ok(()),
         }
+    }
+
+    /// Bounds the stack where no call or bracket does: each call may open many blocks.
+    fn inside<T>(&mut self, run: impl FnOnce(&mut Self) -> Checked<T>) -> Checked<T> {
+        if self.nesting == NESTING_MAX {
+            return problem(Spot::default(), "too many calls in one another");
+        }
+        self.nesting += 1;
+        let result = run(self);
+        self.nesting -= 1;
+        result
     }
 
     fn deeper<T>(&mut self, spot: Spot, run: impl FnOnce(&mut Self) -> Checked<T>) -> Checked<T> {
@@ -127,13 +166,15 @@ impl<'a> Run<'a> {
     // ---- statements
 
     fn block(&mut self, block: &[Statement]) -> Checked<Flow> {
-        for statement in block {
-            match self.statement(statement)? {
-                Flow::Next => {}
-                flow => return Ok(flow),
+        self.inside(|run| {
+            for statement in block {
+                match run.statement(statement)? {
+                    Flow::Next => {}
+                    flow => return Ok(flow),
+                }
             }
-        }
-        Ok(Flow::Next)
+            Ok(Flow::Next)
+        })
     }
 
     fn statement(&mut self, statement: &Statement) -> Checked<Flow> {
@@ -201,7 +242,7 @@ impl<'a> Run<'a> {
                     );
                 }
                 for (target, value) in all.iter().zip(values) {
-                    self.assign(target, value, spot)?;
+                    self.inside(|run| run.assign(target, value, spot))?;
                 }
             }
         }
@@ -349,7 +390,7 @@ impl<'a> Run<'a> {
     }
 
     pub fn value(&mut self, expression: &Expression) -> Checked<Value> {
-        match expression {
+        let value = match expression {
             Expression::Constant(value) => Ok(value.clone()),
             Expression::Name(name) => self.variable(name),
             Expression::Own(field) => match self.my.is_empty() {
@@ -365,31 +406,15 @@ impl<'a> Run<'a> {
                     "there is no “me” here: look at the nodes that are given",
                 ),
             },
-            _ => self.deeper(expression.spot(), |run| run.composed(expression)),
-        }
+            _ => self.deeper(expression.spot(), |run| run.chain(expression)),
+        }?;
+        self.heap.charge(value.weight());
+        Ok(value)
     }
 
+    /// An expression with operands that is no link of a chain.
     fn composed(&mut self, expression: &Expression) -> Checked<Value> {
         match expression {
-            Expression::Field(of, field) => {
-                let of = self.value(of)?;
-                self.field(&of, field)
-            }
-            Expression::Item(of, place, spot) => {
-                let of = self.value(of)?;
-                let place = self.value(place)?;
-                self.item(&of, &place, *spot)
-            }
-            Expression::Slice(of, ends, spot) => {
-                let of = self.value(of)?;
-                let mut found = [None, None];
-                for (end, found) in ends.iter().zip(&mut found) {
-                    if let Some(end) = end {
-                        *found = Some(self.value(end)?);
-                    }
-                }
-                self.slice(&of, found, *spot)
-            }
             Expression::List(all) => self.made(all, Object::List),
             Expression::Tuple(all) => self.made(all, Object::Tuple),
             Expression::Set(all, spot) => {
@@ -420,23 +445,10 @@ impl<'a> Run<'a> {
                 let value = self.value(one)?;
                 Ok(Value::Bool(!self.is_true(&value)))
             }
-            Expression::Binary(operator, one, other, spot) => {
-                let one = self.value(one)?;
-                let other = self.value(other)?;
-                self.binary(*operator, &one, &other, *spot)
-            }
             Expression::Compare(how, one, other, spot) => {
                 let one = self.value(one)?;
                 let other = self.value(other)?;
                 self.compare(*how, &one, &other, *spot).map(Value::Bool)
-            }
-            Expression::Both(one, other) => {
-                let value = self.value(one)?;
-                if self.is_true(&value) { self.value(other) } else { Ok(value) }
-            }
-            Expression::Any(one, other) => {
-                let value = self.value(one)?;
-                if self.is_true(&value) { Ok(value) } else { self.value(other) }
             }
             Expression::If(parts) => {
                 let [test, value, other] = &**parts;
@@ -444,15 +456,8 @@ impl<'a> Run<'a> {
                 if self.is_true(&test) { self.value(value) } else { self.value(other) }
             }
             Expression::Call(call) => self.called(call),
-            Expression::Method(of, method, arguments, spot) => {
-                let of = self.value(of)?;
-                let arguments = self.values(arguments)?;
-                self.method(&of, *method, arguments, *spot)
-            }
             Expression::Comprehension(comprehension) => self.comprehension(comprehension),
-            Expression::Constant(_) | Expression::Name(_) | Expression::Own(_) | Expression::Me => {
-                self.value(expression)
-            }
+            _ => self.value(expression),
         }
     }
 
@@ -460,107 +465,5 @@ impl<'a> Run<'a> {
         let all = self.values(all)?;
         self.spend(all.len(), Spot::default())?;
         Ok(self.heap.make(make(all)))
-    }
-
-    fn field(&mut self, of: &Value, field: &Field) -> Checked<Value> {
-        if let Value::Object(number) = of
-            && let Object::Record(kind, _) = self.heap.object(*number)
-        {
-            let place = self.program.places[usize::from(*kind)][usize::from(field.number)];
-            if place != ABSENT {
-                return Ok(self.heap.at(*number, usize::from(place)));
-            }
-        }
-        problem(field.spot, format!("{} has no field “{}”", self.kind(of), field.text))
-    }
-
-    /// The place of a number in a list, tuple or range; negative ones count from the end.
-    fn place(&self, number: u32, place: &Value, spot: Spot) -> Checked<usize> {
-        let len = self.heap.object(number).len() as i64;
-        let Some(place) = place.number() else {
-            return problem(
-                spot,
-                format!("expected the number of a place, found {}", self.kind(place)),
-            );
-        };
-        let counted = if place < 0 { place + len } else { place };
-        match (0..len).contains(&counted) {
-            true => Ok(counted as usize),
-            false => problem(spot, format!("there is no place {place} where there are {len}")),
-        }
-    }
-
-    fn item(&mut self, of: &Value, place: &Value, spot: Spot) -> Checked<Value> {
-        match of {
-            Value::Text(text) => {
-                let letters: Vec<char> = text.chars().collect();
-                self.spend(letters.len() / 8, spot)?;
-                let len = letters.len() as i64;
-                let found = place.number().map(|place| if place < 0 { place + len } else { place });
-                match found.and_then(|place| letters.get(usize::try_from(place).ok()?)) {
-                    Some(letter) => Ok(Value::text(&letter.to_string())),
-                    None => problem(spot, format!("there is no such letter in a text of {len}")),
-                }
-            }
-            Value::Object(number) => match self.heap.object(*number) {
-                Object::Dict(_) => match self.find(*number, place, spot)? {
-                    Some(found) => Ok(self.heap.pair(*number, found).1),
-                    None => {
-                        let key = self.print(place, spot)?;
-                        problem(spot, format!("there is no key {key} in this dictionary"))
-                    }
-                },
-                Object::List(_) | Object::Tuple(_) | Object::Range(..) => {
-                    let place = self.place(*number, place, spot)?;
-                    Ok(self.heap.at(*number, place))
-                }
-                _ => problem(spot, format!("there are no places in {}", self.kind(of))),
-            },
-            _ => problem(spot, format!("there are no places in {}", self.kind(of))),
-        }
-    }
-
-    fn slice(&mut self, of: &Value, ends: [Option<Value>; 2], spot: Spot) -> Checked<Value> {
-        let len = self.len_of(of) as i64;
-        let mut places = [0, len];
-        for (end, place) in ends.iter().zip(&mut places) {
-            match end {
-                None | Some(Value::None) => {}
-                Some(end) => match end.number() {
-                    Some(number) => {
-                        *place = (if number < 0 { number.saturating_add(len) } else { number })
-                            .clamp(0, len)
-                    }
-                    None => {
-                        return problem(
-                            spot,
-                            format!("expected the number of a place, found {}", self.kind(end)),
-                        );
-                    }
-                },
-            }
-        }
-        let [from, to] = places;
-        let places = from as usize..to.max(from) as usize;
-        self.spend(places.len(), spot)?;
-        match of {
-            Value::Text(text) => {
-                let part: String = text.chars().skip(places.start).take(places.len()).collect();
-                Ok(Value::text(&part))
-            }
-            Value::Object(number) => {
-                let number = *number;
-                let is_list = match self.heap.object(number) {
-                    Object::List(_) => true,
-                    Object::Tuple(_) => false,
-                    _ => {
-                        return problem(spot, format!("no part can be taken of {}", self.kind(of)));
-                    }
-                };
-                let all = places.map(|place| self.heap.at(number, place)).collect();
-                Ok(self.heap.make(if is_list { Object::List(all) } else { Object::Tuple(all) }))
-            }
-            _ => problem(spot, format!("no part can be taken of {}", self.kind(of))),
-        }
     }
 }

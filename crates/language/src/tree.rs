@@ -240,6 +240,20 @@ impl Expression {
         }
     }
 
+    /// The operand that is computed first, if the expression is a link of a chain such as `a + b + c`.
+    pub fn head(&self) -> Option<&Expression> {
+        match self {
+            Expression::Field(head, _)
+            | Expression::Item(head, ..)
+            | Expression::Slice(head, ..)
+            | Expression::Method(head, ..)
+            | Expression::Binary(_, head, ..)
+            | Expression::Both(head, _)
+            | Expression::Any(head, _) => Some(head),
+            _ => None,
+        }
+    }
+
     /// True if it gives an iterator in Python, which is neither a list nor compared as one.
     pub fn is_iterator(&self) -> bool {
         match self {

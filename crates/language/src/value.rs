@@ -6,6 +6,7 @@
 //! states are equal graphs, whatever was made and thrown away on the way. Graphs share objects that
 //! did not change.
 
+use std::cell::Cell;
 use std::cmp::Ordering;
 use std::sync::Arc;
 
@@ -54,7 +55,20 @@ pub struct Graph {
 impl Graph {
     /// The number of values in it.
     pub fn size(&self) -> usize {
-        self.roots.len() + self.objects.iter().map(|object| object.len()).sum::<usize>()
+        // Two long ranges would overflow 32 bits.
+        self.objects.iter().fold(self.roots.len(), |size, object| size.saturating_add(object.len()))
+    }
+
+    /// The memory that it takes, in values. Long texts and objects count as several.
+    pub fn weight(&self) -> u64 {
+        /// The memory of an object without its values.
+        const OBJECT: u64 = 3;
+        let mut weight: u64 = self.roots.iter().map(Value::weight).sum();
+        for object in &self.objects {
+            weight += OBJECT;
+            object.each(&mut |value| weight += value.weight());
+        }
+        weight
     }
 }
 
@@ -124,12 +138,25 @@ struct Held {
 #[derive(Clone, Debug, Default)]
 pub struct Heap {
     held: Vec<Held>,
+    /// The units of work of the event so far. It is kept here, because looking at values is work too.
+    work: Cell<u64>,
 }
 
 impl Heap {
+    /// Counts units of work.
+    pub fn charge(&self, work: u64) {
+        self.work.set(self.work.get() + work);
+    }
+
+    /// The units of work so far.
+    pub fn work(&self) -> u64 {
+        self.work.get()
+    }
+
     /// Puts the objects of a graph on the heap and returns its roots.
     pub fn load(&mut self, graph: &Graph) -> Vec<Value> {
         let base = self.held.len() as u32;
+        self.charge((graph.roots.len() + graph.objects.len()) as u64);
         self.held
             .extend(graph.objects.iter().map(|object| Held { base, object: Arc::clone(object) }));
         graph.roots.iter().map(|root| from_base(root, base)).collect()
@@ -185,7 +212,9 @@ impl Heap {
     pub fn graph(&self, roots: &[Value]) -> Graph {
         let mut numbers = vec![u32::MAX; self.held.len()];
         let mut reached: Vec<u32> = Vec::new();
+        self.charge(self.held.len() as u64 / 64);
         let mut reach = |value: &Value, base: u32, reached: &mut Vec<u32>| {
+            self.charge(value.weight());
             if let Value::Object(number) = value {
                 let number = number + base;
                 if numbers[number as usize] == u32::MAX {
@@ -229,6 +258,7 @@ impl Heap {
             Value::Object(number) => matches!(self.object(*number), Object::Tuple(_)).then_some(2),
             Value::None => Some(3),
         };
+        self.charge(one.weight());
         let by_rank = rank(one)?.cmp(&rank(other)?);
         if by_rank.is_ne() {
             return Some(by_rank);
@@ -258,6 +288,14 @@ impl Value {
     /// A text.
     pub fn text(text: &str) -> Self {
         Value::Text(text.into())
+    }
+
+    /// The memory that it takes and the work of looking at it: one, or more for a long text.
+    pub(crate) fn weight(&self) -> u64 {
+        match self {
+            Value::Text(text) => 1 + text.len() as u64 / 32,
+            _ => 1,
+        }
     }
 
     /// The number that it is, where it is one; truth values are 0 and 1, as in Python.

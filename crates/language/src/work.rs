@@ -1,7 +1,6 @@
-//! Python's operations on values: equality, order, arithmetic, printing.
+//! Python's operations on values: equality, order, arithmetic.
 
 use std::cmp::Ordering;
-use std::sync::Arc;
 
 use crate::problem::{Checked, Spot, problem};
 use crate::run::Run;
@@ -48,6 +47,7 @@ impl Run<'_> {
 
     /// `==`.
     pub fn equals(&mut self, one: &Value, other: &Value, spot: Spot, depth: u32) -> Checked<bool> {
+        self.work(one.weight(), spot)?;
         let (one, other) = match (one, other) {
             (Value::Object(one), Value::Object(other)) => (*one, *other),
             (Value::Text(one), Value::Text(other)) => return Ok(one == other),
@@ -98,6 +98,7 @@ impl Run<'_> {
             let (mut low, mut high) = (0, len);
             while low < high {
                 let middle = usize::midpoint(low, high);
+                self.work(0, spot)?;
                 match self.heap.order(&self.heap.at(number, middle), key, DEPTH_MAX) {
                     Some(Ordering::Less) => low = middle + 1,
                     Some(Ordering::Equal) => return Ok(Some(middle)),
@@ -106,18 +107,42 @@ impl Run<'_> {
             }
             return Ok(None);
         }
-        let is_it = |place: &usize| self.heap.order(&self.heap.at(number, *place), key, DEPTH_MAX);
-        Ok((0..len).find(|place| is_it(place) == Some(Ordering::Equal)))
+        for place in 0..len {
+            self.work(0, spot)?;
+            if self.heap.order(&self.heap.at(number, place), key, DEPTH_MAX)
+                == Some(Ordering::Equal)
+            {
+                return Ok(Some(place));
+            }
+        }
+        Ok(None)
     }
 
     /// Refuses what Python cannot hash.
     pub fn hashable(&self, key: &Value, spot: Spot) -> Checked<()> {
-        if self.heap.order(key, key, DEPTH_MAX).is_some() {
+        if self.is_hashable(key, spot, DEPTH_MAX)? {
             return Ok(());
         }
         let kind = self.kind(key);
         let instead = if kind == "a list" { ": write “tuple(…)” around it" } else { "" };
         problem(spot, format!("{kind} can be neither in a set nor a key{instead}"))
+    }
+
+    /// A tuple may hold one tuple twice at each level, so this walk counts its work. No comparison of
+    /// the key takes longer.
+    fn is_hashable(&self, key: &Value, spot: Spot, depth: u32) -> Checked<bool> {
+        self.work(key.weight(), spot)?;
+        let Value::Object(number) = key else { return Ok(true) };
+        let Object::Tuple(all) = self.heap.object(*number) else { return Ok(false) };
+        if depth == 0 {
+            return Ok(false);
+        }
+        for place in 0..all.len() {
+            if !self.is_hashable(&self.heap.at(*number, place), spot, depth - 1)? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
     }
 
     /// `<`. Sets are in order where one is part of the other; that sorts nothing, so `sorts` refuses them.
@@ -129,6 +154,7 @@ impl Run<'_> {
         depth: u32,
         sorts: bool,
     ) -> Checked<bool> {
+        self.work(one.weight(), spot)?;
         if let (Some(one), Some(other)) = (one.number(), other.number()) {
             return Ok(one < other);
         }
@@ -275,7 +301,7 @@ impl Run<'_> {
                     let number = *number;
                     let is_list = matches!(self.heap.object(number), Object::List(_));
                     let len = self.heap.object(number).len();
-                    let times = times.clamp(0, 1 << 20) as usize;
+                    let times = if len == 0 { 0 } else { times.clamp(0, 1 << 20) as usize };
                     self.spend(len.saturating_mul(times), spot)?;
                     let all = (0..times)
                         .flat_map(|_| 0..len)
@@ -365,7 +391,8 @@ impl Run<'_> {
         let all = |run: &Self, number: u32| -> Vec<Value> {
             (0..run.heap.object(number).len()).map(|place| run.heap.at(number, place)).collect()
         };
-        self.spend(self.heap.object(one).len() + self.heap.object(other).len(), spot)?;
+        let (len, other_len) = (self.heap.object(one).len(), self.heap.object(other).len());
+        self.spend(len.saturating_add(other_len), spot)?;
         let object = match (operator, self.heap.object(one), self.heap.object(other)) {
             (Operator::Add, Object::List(_), Object::List(_)) => {
                 Object::List([all(self, one), all(self, other)].concat())
@@ -439,7 +466,7 @@ impl Run<'_> {
         Ok(())
     }
 
-    fn too_long<T>(&self, spot: Spot) -> Checked<T> {
+    pub fn too_long<T>(&self, spot: Spot) -> Checked<T> {
         problem(spot, format!("a text has at most {TEXT_BYTES_MAX} bytes"))
     }
 
@@ -453,146 +480,10 @@ impl Run<'_> {
         Ok(Value::Text(parts.concat().into()))
     }
 
-    /// `"… %s …" % value`.
-    fn format(&mut self, form: &Arc<str>, values: &Value, spot: Spot) -> Checked<String> {
-        let mut given = match values {
-            Value::Object(number) if matches!(self.heap.object(*number), Object::Tuple(_)) => (0
-                ..self.heap.object(*number).len())
-                .map(|place| self.heap.at(*number, place))
-                .collect(),
-            value => vec![value.clone()],
-        }
-        .into_iter();
-        let mut text = String::new();
-        let mut letters = form.chars();
-        while let Some(letter) = letters.next() {
-            if letter != '%' {
-                text.push(letter);
-                continue;
-            }
-            let kind = letters.next();
-            if kind == Some('%') {
-                text.push('%');
-                continue;
-            }
-            let Some(value) = given.next() else {
-                return problem(spot, "there are more “%” than values for them");
-            };
-            match (kind, value.number()) {
-                (Some('s'), _) => text += &self.print(&value, spot)?,
-                (Some('d'), Some(number)) => text += &number.to_string(),
-                (Some('d'), None) => {
-                    return problem(
-                        spot,
-                        format!("“%d” takes a number, not {}", self.kind(&value)),
-                    );
-                }
-                _ => return problem(spot, "expected %s, %d or %%"),
-            }
-        }
-        match given.next() {
-            Some(_) => problem(spot, "there are more values than “%” for them"),
-            None => Ok(text),
-        }
-    }
-
-    /// A value as `str(…)` prints it.
-    pub fn print(&mut self, value: &Value, spot: Spot) -> Checked<String> {
-        match value {
-            Value::Text(text) => Ok(text.to_string()),
-            value => {
-                let mut text = String::new();
-                self.print_into(value, &mut text, spot, 0)?;
-                Ok(text)
-            }
-        }
-    }
-
-    fn print_into(
-        &mut self,
-        value: &Value,
-        text: &mut String,
-        spot: Spot,
-        depth: u32,
-    ) -> Checked<()> {
-        if text.len() > TEXT_BYTES_MAX {
-            return self.too_long(spot);
-        }
-        let number = match value {
-            Value::Object(number) => *number,
-            plain => {
-                match plain {
-                    Value::Bool(true) => *text += "True",
-                    Value::Bool(false) => *text += "False",
-                    Value::Int(number) => *text += &number.to_string(),
-                    Value::Text(words) => quote(words, text),
-                    _ => *text += "None",
-                }
-                return Ok(());
-            }
-        };
-        self.nested(depth, spot)?;
-        self.spend(1, spot)?;
-        let len = self.heap.object(number).len();
-        let (begin, end) = match self.heap.object(number) {
-            Object::List(_) => ("[".to_owned(), "]"),
-            Object::Tuple(_) => ("(".to_owned(), if len == 1 { ",)" } else { ")" }),
-            Object::Set(_) if len == 0 => ("set(".to_owned(), ")"),
-            Object::Set(_) | Object::Dict(_) => ("{".to_owned(), "}"),
-            Object::Record(kind, _) => (format!("{}(", self.record_name(*kind)), ")"),
-            Object::Range(from, to, step) => {
-                let step = if *step == 1 { String::new() } else { format!(", {step}") };
-                *text += &format!("range({from}, {to}{step})");
-                return Ok(());
-            }
-        };
-        *text += &begin;
-        let is_dict = matches!(self.heap.object(number), Object::Dict(_));
-        for place in 0..len {
-            if place > 0 {
-                *text += ", ";
-            }
-            let (key, value) = self.heap.pair(number, place);
-            self.print_into(&key, text, spot, depth + 1)?;
-            if is_dict {
-                *text += ": ";
-                self.print_into(&value, text, spot, depth + 1)?;
-            }
-        }
-        *text += end;
-        Ok(())
-    }
-
-    fn record_name(&self, kind: u16) -> Arc<str> {
-        match kind.checked_sub(1) {
-            Some(kind) => Arc::clone(&self.program.messages[usize::from(kind)].name),
-            None => "node".into(),
-        }
-    }
-
-    fn nested(&self, depth: u32, spot: Spot) -> Checked<()> {
+    pub fn nested(&self, depth: u32, spot: Spot) -> Checked<()> {
         match depth > DEPTH_MAX {
             true => problem(spot, format!("more than {DEPTH_MAX} values in one another")),
             false => Ok(()),
         }
     }
-}
-
-/// A text as it stands in a list that is printed.
-fn quote(words: &str, text: &mut String) {
-    let mark = if words.contains('\'') && !words.contains('"') { '"' } else { '\'' };
-    text.push(mark);
-    for letter in words.chars() {
-        match letter {
-            '\n' => *text += "\\n",
-            '\t' => *text += "\\t",
-            '\\' => *text += "\\\\",
-            _ if letter == mark => {
-                text.push('\\');
-                text.push(letter);
-            }
-            _ => text.push(letter),
-        }
-    }
-    text.push(mark);
 }

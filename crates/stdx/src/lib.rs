@@ -4,6 +4,8 @@ pub mod added;
 pub mod compact_sort;
 pub mod fingerprint_table;
 pub mod mermaid;
+pub mod meter;
+pub mod one_line;
 mod phrase;
 pub mod sorted_map;
 pub mod stable_hash;

@@ -1,7 +1,7 @@
 //! Sizes and costs of a session, and variants of its scenario: with another
 //! setting, or for another protocol.
 
-use super::{MetricsView, Session, SessionError, TradeoffView};
+use super::{ANSWER_WORK_MAX, MetricsView, Session, SessionError, TradeoffView};
 use crate::experiments::partition_cost::{Tradeoff, tradeoff};
 use crate::history::{Staleness, staleness};
 use crate::model::view::{Formula, Meter};
@@ -18,6 +18,7 @@ impl Session {
 
     /// Measurements over the whole cluster now.
     pub fn meters(&self) -> Vec<Meter> {
+        let _meter = stdx::meter::Meter::start(crate::world::bounds::ACTION_WORK_MAX);
         self.world().meters()
     }
 
@@ -77,7 +78,9 @@ impl Session {
         }
         let scenario = text::parse(&lines.join("\n"))
             .map_err(|error| SessionError::text(worded!("“{0}”: {1}", line, error.message)))?;
-        Timeline::open(scenario.clone())
+        // What is wrong later in a costly run shows when the text is opened, in slices.
+        Timeline::begin(scenario.clone(), None)
+            .and_then(|mut timeline| timeline.unfold(ANSWER_WORK_MAX))
             .map_err(|error| SessionError::text(worded!("“{0}”: {1}", line, error)))?;
         Ok(text::print(&scenario))
     }

@@ -6,12 +6,13 @@
 use serde::Serialize;
 
 use super::Session;
+use super::opening::SLICE_WORK;
 use crate::explore::leads;
 use crate::model::ids::NodeId;
 use crate::timeline::BranchId;
 use crate::world::World;
 
-/// The work of one call: an action counts one, and so does a look at a node.
+/// The work of one call: a cheap action counts one, and so does a look at a node.
 const PORTION: u64 = 200;
 /// Up to so many actions and nodes every step is looked at. Beyond, a step is far narrower than a pixel.
 const EXACT_ACTIONS_MAX: u64 = 3000;
@@ -69,14 +70,14 @@ impl Session {
         let nodes = u64::from(scan.world.config().nodes);
         let mut work = 0;
         while work < PORTION && scan.world.step() < until {
-            let action = timeline.action(branch, scan.world.step());
+            let (action, before) = (timeline.action(branch, scan.world.step()), scan.world.work());
             if action.is_none_or(|action| scan.world.apply(action).is_err()) {
                 break;
             }
             let step = scan.world.step();
             let stride =
                 step.div_ceil(EXACT_ACTIONS_MAX) * if nodes > EXACT_NODES_MAX { nodes } else { 1 };
-            work += 1;
+            work += 1 + (scan.world.work() - before) * PORTION / (4 * SLICE_WORK);
             if step == until || step.is_multiple_of(stride) {
                 scan.look();
                 work += nodes;

@@ -13,6 +13,7 @@ mod error;
 mod json;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod leaders;
+mod opening;
 mod prevention;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod setup;
@@ -31,9 +32,11 @@ use crate::model::view::NodeView;
 use crate::scenario::bounds::{LINK_CHARS_MAX, STEPS_MAX};
 use crate::scenario::link::{self, Link};
 use crate::scenario::{Language, Scenario, Words, print_network_of, print_workload, text};
-use crate::timeline::{BranchId, Moment, OpenError, Timeline};
+use crate::timeline::{BranchId, Moment, Timeline};
+use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::workload;
 use crate::world::{World, kind_name};
+use stdx::meter::Meter;
 use stdx::worded;
 
 /// A session.
@@ -42,57 +45,13 @@ pub struct Session {
     divergence: Option<String>,
     annotations: annotations::Annotations,
     leaders: Option<leaders::LeaderScan>,
+    opening: opening::Opening,
 }
 
 impl Session {
-    /// Opens a scenario's text.
-    ///
-    /// # Errors
-    /// The fault in the text, with line and column.
-    pub fn from_text(source: &str) -> Result<Self, SessionError> {
-        let (scenario, lines) = text::parse_with_lines(source).map_err(|error| SessionError {
-            line: Some(error.line),
-            column: Some(error.column),
-            ..SessionError::new("text", "syntax", error.message)
-        })?;
-        Timeline::open(scenario).map(Self::of).map_err(|error| {
-            let line = match &error {
-                OpenError::Step { step, .. } => lines.get(*step).copied(),
-                OpenError::Setup(_) => None,
-            };
-            let column = line.map(|_| 1);
-            SessionError { line, column, ..SessionError::new("text", "step", error.to_string()) }
-        })
-    }
-
-    /// Opens a link and replays it.
-    ///
-    /// # Errors
-    /// The fault in it; a damaged link never opens another scenario.
-    pub fn from_link(source: &str) -> Result<Self, SessionError> {
-        let Link { scenario, recorded } = link::decode(source)?;
-        let opened = match recorded {
-            Some(recorded) => Timeline::open_recorded(scenario, &recorded),
-            None => Timeline::open(scenario).map(|timeline| (timeline, None)),
-        };
-        let (timeline, divergence) =
-            opened.map_err(|error| SessionError::new("link", "step", error.to_string()))?;
-        Ok(Session { divergence, ..Self::of(timeline) })
-    }
-
-    /// Opens the readable form, such as `?protocol=raft&nodes=5`; `None` where no protocol is named.
-    ///
-    /// # Errors
-    /// The wrong parameter, and what was expected.
-    pub fn from_query(query: &str) -> Result<Option<Self>, SessionError> {
-        let Some(scenario) = link::from_query(query)? else { return Ok(None) };
-        let timeline = Timeline::open(scenario)
-            .map_err(|error| SessionError::new("link", "step", error.to_string()))?;
-        Ok(Some(Self::of(timeline)))
-    }
-
     fn of(timeline: Timeline) -> Self {
-        Session { timeline, divergence: None, annotations: Default::default(), leaders: None }
+        let (annotations, opening) = Default::default();
+        Session { timeline, divergence: None, annotations, leaders: None, opening }
     }
 
     /// The timeline.
@@ -152,7 +111,8 @@ impl Session {
                 worded!("this run has {0} steps; a link holds at most {1}", steps, STEPS_MAX);
             return Err(SessionError::new("bound", "too-long", message));
         }
-        let link = link::encode(&Link { scenario, recorded: Some(self.timeline.record(moment)) });
+        let recorded = Some(self.timeline.record_within(moment, ANSWER_WORK_MAX));
+        let link = link::encode(&Link { scenario, recorded });
         if link.len() > LINK_CHARS_MAX {
             let chars = link.len();
             let message = worded!(
@@ -233,7 +193,7 @@ impl Session {
     /// The messages in flight, nine numbers each: id, sender, receiver, kind, sent and due in
     /// milliseconds, whether it will be lost, whether it is dead, and when it was sent.
     pub fn messages(&self) -> Vec<i32> {
-        let world = self.world();
+        let (world, _meter) = (self.world(), Meter::start(ANSWER_WORK_MAX));
         let mut numbers = Vec::new();
         world.for_each_message(&mut |info| {
             numbers.extend_from_slice(&[
@@ -253,6 +213,7 @@ impl Session {
 
     /// A message in flight in words.
     pub fn label(&self, id: u32) -> Option<LabelView> {
+        let _meter = Meter::start(ANSWER_WORK_MAX);
         let (info, label) =
             (self.world().message(MessageId(id))?, self.world().message_label(MessageId(id))?);
         Some(LabelView {
@@ -265,7 +226,7 @@ impl Session {
 
     /// The nodes, with the ends of their logs; [`Session::inspect`] has all of one.
     pub fn nodes(&self) -> Vec<NodeFrame> {
-        let world = self.world();
+        let (world, _meter) = (self.world(), Meter::start(ACTION_WORK_MAX));
         let frame = |id: NodeId| {
             let (clock_ms, clock_rate) = world.clock(id);
             let timer = |info: crate::world::TimerInfo| TimerFrame {
@@ -426,6 +387,7 @@ impl Session {
         if node >= self.world().config().nodes {
             return None;
         }
+        let _meter = Meter::start(ACTION_WORK_MAX);
         let before: Option<NodeView> = index
             .checked_sub(1)
             .map(|before| self.timeline.world_at(branch, before).node_view(NodeId(node)));
@@ -447,6 +409,7 @@ impl Session {
         if self.timeline.cursor().index >= crate::scenario::bounds::ACTIONS_MAX {
             reached.push(format!("{} actions", crate::scenario::bounds::ACTIONS_MAX));
         }
+        reached.extend(self.limit());
         reached
     }
 
@@ -540,6 +503,10 @@ impl Session {
         lines
     }
 }
+
+/// The most units of work for an answer that a page waits for. Beyond it, a label shows “…”, no message counts
+/// as obsolete, and a link has no digests.
+const ANSWER_WORK_MAX: u64 = 1_000_000;
 
 /// The most log entries of each node in [`Session::nodes`].
 const FRAME_CELLS_MAX: usize = 16;

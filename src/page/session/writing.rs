@@ -14,6 +14,7 @@ use std::hint::black_box;
 
 use serde::Serialize;
 
+use super::opening::DONE;
 use super::{Session, SessionError};
 use crate::model::ids::NodeId;
 use crate::protocol::{Definition, Fault, Name, Sheet, Source};
@@ -120,27 +121,51 @@ impl Session {
     /// # Errors
     /// The fault in the text, with line and column; the run stays as it is.
     pub fn rewritten(&self, source: &str) -> Result<Session, SessionError> {
+        let mut session = self.begin_rewriting(source)?;
+        while session.rewrite(self)? < DONE {}
+        Ok(session)
+    }
+
+    /// As [`Session::rewritten`], but the result is of use only once [`Session::rewrite`] is over.
+    pub(crate) fn begin_rewriting(&self, source: &str) -> Result<Session, SessionError> {
         let definition = define(Source::Text(source, 1))?.map_err(|fault| SessionError {
             line: Some(fault.line),
             column: Some(fault.column),
             ..SessionError::text(fault.message)
         })?;
-        let old = self.timeline.export(self.branch_end());
-        let (mut scenario, mut left_out) = carried_over(&old, definition);
-        let mut timeline = Timeline::open(scenario.clone());
-        if let Err(OpenError::Step { step, text, error }) = &timeline {
-            // The steps before it are still possible when it is opened again.
-            left_out = Some(phrase!("`{0}` is impossible now: {1}.", text, error));
-            scenario.steps.truncate(*step);
-            timeline = Timeline::open(scenario);
+        let (scenario, left_out) = carried_over(&self.export(self.branch_end()), definition);
+        let mut session = Session::of(Timeline::begin(scenario, None).map_err(unopened)?);
+        session.opening.left_out = left_out;
+        Ok(session)
+    }
+
+    /// Replays one slice of a run that `before` has begun to rewrite, and returns the progress per mille.
+    pub(crate) fn rewrite(&mut self, before: &Session) -> Result<u64, SessionError> {
+        match self.slice() {
+            Ok(DONE) => {}
+            Ok(progress) => return Ok(progress),
+            Err(OpenError::Step { text, error, .. }) if self.limit().is_some() => {
+                let why = phrase!("the rest of `{0}`: {1}.", text, error);
+                self.opening.left_out = Some(why);
+                self.timeline.cut();
+            }
+            Err(OpenError::Step { step, text, error }) => {
+                // The steps before it are still possible when it is opened again.
+                self.opening.left_out = Some(phrase!("`{0}` is impossible now: {1}.", text, error));
+                let mut scenario = self.timeline.scenario().clone();
+                scenario.steps.truncate(step);
+                self.timeline = Timeline::begin(scenario, None).map_err(unopened)?;
+                return Ok(0);
+            }
+            Err(error) => return Err(unopened(error)),
         }
-        let mut timeline = timeline.map_err(|error| SessionError::text(error.to_string()))?;
-        let turn = self.turn(&timeline, left_out);
+        let turn = before.turn(&self.timeline, self.opening.left_out.take());
         if let Some((same, _)) = turn {
-            timeline.end_narration(same);
+            self.timeline.end_narration(same);
         }
-        timeline.seek(BranchId(0), self.timeline.cursor().index);
-        Ok(Session { divergence: turn.map(|(_, words)| words.english()), ..Session::of(timeline) })
+        self.timeline.seek(BranchId(0), before.timeline.cursor().index);
+        self.divergence = turn.map(|(_, words)| words.english());
+        Ok(DONE)
     }
 
     /// The first difference between another run and this one: after how many actions, and in words. `None`
@@ -175,6 +200,10 @@ impl Session {
         let turn = phrase!("From step {0} on the run goes another way: {1}.", same + 1, way);
         Some((same, left_out.map_or(turn.clone(), |why| phrase!("{0} Left out: {1}", turn, why))))
     }
+}
+
+fn unopened(error: OpenError) -> SessionError {
+    SessionError::text(error.to_string())
 }
 
 /// True if the same happened, whatever it is called by number.

@@ -257,6 +257,13 @@ impl Protocol for Written {
         Disk { state: None, ..lost.clone() }
     }
 
+    fn values_in(&self, state: &dyn std::any::Any) -> u64 {
+        let node = state.downcast_ref::<Node>().map(|node| &*node.state);
+        let disk = || state.downcast_ref::<Disk>()?.state.as_deref();
+        let message = || state.downcast_ref::<Message>().map(|message| &message.held.fields);
+        node.or_else(disk).or_else(message).map_or(0, Graph::weight)
+    }
+
     fn waits_for_disk(&self, _: &Message, _: RuleSet) -> bool {
         true
     }

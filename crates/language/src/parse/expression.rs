@@ -1,6 +1,7 @@
 //! Expressions, from the loosest operator to the tightest.
 
 use super::{Parser, is_reserved};
+use std::mem::take;
 use std::sync::Arc;
 
 use crate::problem::{Checked, Spot, problem};
@@ -57,19 +58,25 @@ impl Parser<'_> {
     }
 
     fn any(&mut self) -> Checked<Expression> {
+        let outer = take(&mut self.chain);
         let mut left = self.both()?;
         while self.has("or") {
+            let spot = self.spot();
             left = Expression::Any(Box::new(left), Box::new(self.both()?));
+            self.link(spot)?;
         }
-        Ok(left)
+        self.end_chain(outer, left)
     }
 
     fn both(&mut self) -> Checked<Expression> {
+        let outer = take(&mut self.chain);
         let mut left = self.not()?;
         while self.has("and") {
+            let spot = self.spot();
             left = Expression::Both(Box::new(left), Box::new(self.not()?));
+            self.link(spot)?;
         }
-        Ok(left)
+        self.end_chain(outer, left)
     }
 
     fn not(&mut self) -> Checked<Expression> {
@@ -120,6 +127,7 @@ impl Parser<'_> {
             &[("*", Operator::Multiply), ("//", Operator::Divide), ("%", Operator::Remainder)],
         ];
         let Some(operators) = LEVELS.get(level) else { return self.unary() };
+        let outer = take(&mut self.chain);
         let mut left = self.binary(level + 1)?;
         loop {
             let spot = self.spot();
@@ -129,12 +137,13 @@ impl Parser<'_> {
                 return match self.peek() {
                     Token::Mark("/") => problem(spot, "there are no fractions: write “//”"),
                     Token::Mark("**" | "<<" | ">>") => problem(spot, "write it with “*” or “//”"),
-                    _ => Ok(left),
+                    _ => self.end_chain(outer, left),
                 };
             };
             self.next += 1;
             let right = self.binary(level + 1)?;
             left = Expression::Binary(*operator, Box::new(left), Box::new(right), spot);
+            self.link(spot)?;
         }
     }
 
@@ -151,6 +160,7 @@ impl Parser<'_> {
         if *self.peek() == Token::Mark("+") {
             return problem(spot, "leave the “+” out");
         }
+        let outer = take(&mut self.chain);
         let mut value = self.atom()?;
         loop {
             let spot = self.spot();
@@ -161,6 +171,7 @@ impl Parser<'_> {
                 };
                 if self.words[self.next + 1].0 != Token::Mark("(") {
                     value = Expression::Field(Box::new(value), self.field()?);
+                    self.link(spot)?;
                     continue;
                 }
                 self.next += 2;
@@ -179,8 +190,9 @@ impl Parser<'_> {
             } else if *self.peek() == Token::Mark("(") {
                 return problem(spot, "only functions that have a name can be called");
             } else {
-                return Ok(value);
+                return self.end_chain(outer, value);
             }
+            self.link(spot)?;
         }
     }
 
@@ -458,6 +470,7 @@ impl Parser<'_> {
                 only.push(self.deeper(Self::any)?);
             }
             clauses.push(Clause { target, of, only, spot });
+            self.link(spot)?;
         }
     }
 }

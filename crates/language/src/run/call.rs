@@ -9,6 +9,9 @@ use crate::tree::{Builtin, Call, Callee, Expression};
 use crate::value::{Object, Value};
 use stdx::worded;
 
+/// The work of sending a message without values, in half units.
+const SEND_WORK: u64 = 8;
+
 impl Run<'_> {
     /// Refuses to act where only looking is allowed.
     pub(super) fn acting(&self, spot: Spot) -> Checked<()> {
@@ -163,7 +166,11 @@ impl Run<'_> {
             }
             Send | Broadcast => {
                 self.acting(spot)?;
+                let before = self.heap.work();
                 let message = self.message(&values[values.len() - 1], spot)?;
+                // Each copy is hashed when it is sent.
+                let copies = if builtin == Broadcast { self.surroundings.nodes } else { 1 };
+                self.work(u64::from(copies) * (SEND_WORK + self.heap.work() - before) / 2, spot)?;
                 if builtin == Broadcast {
                     self.effects.push(Effect::Broadcast { message });
                     return Ok(Value::None);

@@ -67,7 +67,7 @@ impl Run<'_> {
                 spot,
                 ..
             }) => {
-                let inner = self.cursor(&arguments[0], *spot)?;
+                let inner = self.inside(|run| run.cursor(&arguments[0], *spot))?;
                 Ok(Cursor::Enumerate(0, Box::new(inner)))
             }
             Expression::Call(Call {
@@ -76,8 +76,8 @@ impl Run<'_> {
                 spot,
                 ..
             }) => {
-                let one = self.cursor(&arguments[0], *spot)?;
-                let other = self.cursor(&arguments[1], *spot)?;
+                let one = self.inside(|run| run.cursor(&arguments[0], *spot))?;
+                let other = self.inside(|run| run.cursor(&arguments[1], *spot))?;
                 Ok(Cursor::Zip(Box::new(one), Box::new(other)))
             }
             Expression::Call(Call {
@@ -229,7 +229,7 @@ impl Run<'_> {
                     continue 'values;
                 }
             }
-            self.turns(comprehension, rest, found)?;
+            self.inside(|run| run.turns(comprehension, rest, found))?;
         }
         Ok(())
     }

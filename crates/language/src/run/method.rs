@@ -117,12 +117,16 @@ impl Run<'_> {
             (Object::Set(_), Method::Add, 1) => {
                 if self.find(number, &given[0], spot)?.is_none() {
                     self.spend(1 + len / 8, spot)?;
-                    let place = (0..len).find(|place| {
-                        let order = self.heap.order(&self.heap.at(number, *place), &given[0], 30);
-                        order == Some(std::cmp::Ordering::Greater)
-                    });
+                    let (mut place, mut high) = (0, len);
+                    while place < high {
+                        let middle = usize::midpoint(place, high);
+                        match self.heap.order(&self.heap.at(number, middle), &given[0], 30) {
+                            Some(std::cmp::Ordering::Greater) => high = middle,
+                            _ => place = middle + 1,
+                        }
+                    }
                     if let Object::Set(all) = self.heap.change(number) {
-                        all.insert(place.unwrap_or(len), given.remove(0));
+                        all.insert(place, given.remove(0));
                     }
                 }
                 Ok(Value::None)

@@ -1,0 +1,150 @@
+//! Values as texts: `str(…)` and `"…" % …`.
+
+use std::sync::Arc;
+
+use crate::problem::{Checked, Spot, problem};
+use crate::run::Run;
+use crate::value::{Object, Value};
+use crate::work::TEXT_BYTES_MAX;
+
+impl Run<'_> {
+    /// `"… %s …" % value`.
+    pub fn format(&mut self, form: &Arc<str>, values: &Value, spot: Spot) -> Checked<String> {
+        let mut given = match values {
+            Value::Object(number) if matches!(self.heap.object(*number), Object::Tuple(_)) => (0
+                ..self.heap.object(*number).len())
+                .map(|place| self.heap.at(*number, place))
+                .collect(),
+            value => vec![value.clone()],
+        }
+        .into_iter();
+        let mut text = String::new();
+        let mut letters = form.chars();
+        while let Some(letter) = letters.next() {
+            if text.len() > TEXT_BYTES_MAX {
+                return self.too_long(spot);
+            }
+            if letter != '%' {
+                text.push(letter);
+                continue;
+            }
+            let kind = letters.next();
+            if kind == Some('%') {
+                text.push('%');
+                continue;
+            }
+            let Some(value) = given.next() else {
+                return problem(spot, "there are more “%” than values for them");
+            };
+            match (kind, value.number()) {
+                (Some('s'), _) => text += &self.print(&value, spot)?,
+                (Some('d'), Some(number)) => text += &number.to_string(),
+                (Some('d'), None) => {
+                    return problem(
+                        spot,
+                        format!("“%d” takes a number, not {}", self.kind(&value)),
+                    );
+                }
+                _ => return problem(spot, "expected %s, %d or %%"),
+            }
+        }
+        match given.next() {
+            Some(_) => problem(spot, "there are more values than “%” for them"),
+            None => Ok(text),
+        }
+    }
+
+    /// A value as `str(…)` prints it.
+    pub fn print(&mut self, value: &Value, spot: Spot) -> Checked<String> {
+        match value {
+            Value::Text(text) => Ok(text.to_string()),
+            value => {
+                let mut text = String::new();
+                self.print_into(value, &mut text, spot, 0)?;
+                Ok(text)
+            }
+        }
+    }
+
+    fn print_into(
+        &mut self,
+        value: &Value,
+        text: &mut String,
+        spot: Spot,
+        depth: u32,
+    ) -> Checked<()> {
+        if text.len() > TEXT_BYTES_MAX {
+            return self.too_long(spot);
+        }
+        self.work(2 * value.weight(), spot)?;
+        let number = match value {
+            Value::Object(number) => *number,
+            plain => {
+                match plain {
+                    Value::Bool(true) => *text += "True",
+                    Value::Bool(false) => *text += "False",
+                    Value::Int(number) => *text += &number.to_string(),
+                    Value::Text(words) => quote(words, text),
+                    _ => *text += "None",
+                }
+                return Ok(());
+            }
+        };
+        self.nested(depth, spot)?;
+        self.spend(1, spot)?;
+        let len = self.heap.object(number).len();
+        let (begin, end) = match self.heap.object(number) {
+            Object::List(_) => ("[".to_owned(), "]"),
+            Object::Tuple(_) => ("(".to_owned(), if len == 1 { ",)" } else { ")" }),
+            Object::Set(_) if len == 0 => ("set(".to_owned(), ")"),
+            Object::Set(_) | Object::Dict(_) => ("{".to_owned(), "}"),
+            Object::Record(kind, _) => (format!("{}(", self.record_name(*kind)), ")"),
+            Object::Range(from, to, step) => {
+                let step = if *step == 1 { String::new() } else { format!(", {step}") };
+                *text += &format!("range({from}, {to}{step})");
+                return Ok(());
+            }
+        };
+        *text += &begin;
+        let is_dict = matches!(self.heap.object(number), Object::Dict(_));
+        for place in 0..len {
+            if place > 0 {
+                *text += ", ";
+            }
+            let (key, value) = self.heap.pair(number, place);
+            self.print_into(&key, text, spot, depth + 1)?;
+            if is_dict {
+                *text += ": ";
+                self.print_into(&value, text, spot, depth + 1)?;
+            }
+        }
+        *text += end;
+        Ok(())
+    }
+
+    fn record_name(&self, kind: u16) -> Arc<str> {
+        match kind.checked_sub(1) {
+            Some(kind) => Arc::clone(&self.program.messages[usize::from(kind)].name),
+            None => "node".into(),
+        }
+    }
+}
+
+/// A text as it stands in a list that is printed.
+fn quote(words: &str, text: &mut String) {
+    let mark = if words.contains('\'') && !words.contains('"') { '"' } else { '\'' };
+    text.push(mark);
+    for letter in words.chars() {
+        match letter {
+            '\n' => *text += "\\n",
+            '\t' => *text += "\\t",
+            '\\' => *text += "\\\\",
+            _ if letter == mark => {
+                text.push('\\');
+                text.push(letter);
+            }
+            _ => text.push(letter),
+        }
+    }
+    text.push(mark);
+}

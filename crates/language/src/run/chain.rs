@@ -1,0 +1,167 @@
+//! Chains of operators, fields, indices and methods, such as `a.b[c] + d + e`.
+
+use super::Run;
+use crate::problem::{Checked, Spot, problem};
+use crate::program::ABSENT;
+use crate::tree::{Expression, Field};
+use crate::value::{Object, Value};
+
+/// Up to so many links are computed by recursion, which needs no list.
+const SHORT_MAX: usize = 16;
+
+impl Run<'_> {
+    /// The value of an expression with operands. The length of a chain costs no stack.
+    pub(super) fn chain(&mut self, expression: &Expression) -> Checked<Value> {
+        let Some(head) = expression.head() else { return self.composed(expression) };
+        let heads = std::iter::successors(Some(head), |link| link.head());
+        let value = match heads.clone().nth(SHORT_MAX) {
+            None => self.value(head)?,
+            Some(_) => self.long_chain(heads.collect())?,
+        };
+        self.link(value, expression)
+    }
+
+    /// `links` end with the first operand.
+    fn long_chain(&mut self, mut links: Vec<&Expression>) -> Checked<Value> {
+        let Some(first) = links.pop() else { return Ok(Value::None) };
+        let mut value = self.value(first)?;
+        for link in links.into_iter().rev() {
+            self.heap.charge(value.weight());
+            value = self.link(value, link)?;
+        }
+        Ok(value)
+    }
+
+    /// The value of a link whose head has the value `of`.
+    fn link(&mut self, of: Value, link: &Expression) -> Checked<Value> {
+        match link {
+            Expression::Field(_, field) => self.field(&of, field),
+            Expression::Item(_, place, spot) => {
+                let place = self.value(place)?;
+                self.item(&of, &place, *spot)
+            }
+            Expression::Slice(_, ends, spot) => {
+                let mut found = [None, None];
+                for (end, found) in ends.iter().zip(&mut found) {
+                    if let Some(end) = end {
+                        *found = Some(self.value(end)?);
+                    }
+                }
+                self.slice(&of, found, *spot)
+            }
+            Expression::Method(_, method, arguments, spot) => {
+                let arguments = self.values(arguments)?;
+                self.method(&of, *method, arguments, *spot)
+            }
+            Expression::Binary(operator, _, other, spot) => {
+                let other = self.value(other)?;
+                self.binary(*operator, &of, &other, *spot)
+            }
+            Expression::Both(_, other) if self.is_true(&of) => self.value(other),
+            Expression::Any(_, other) if !self.is_true(&of) => self.value(other),
+            _ => Ok(of),
+        }
+    }
+
+    fn field(&mut self, of: &Value, field: &Field) -> Checked<Value> {
+        if let Value::Object(number) = of
+            && let Object::Record(kind, _) = self.heap.object(*number)
+        {
+            let place = self.program.places[usize::from(*kind)][usize::from(field.number)];
+            if place != ABSENT {
+                return Ok(self.heap.at(*number, usize::from(place)));
+            }
+        }
+        problem(field.spot, format!("{} has no field “{}”", self.kind(of), field.text))
+    }
+
+    /// The place of a number in a list, tuple or range; negative ones count from the end.
+    pub(super) fn place(&self, number: u32, place: &Value, spot: Spot) -> Checked<usize> {
+        let len = self.heap.object(number).len() as i64;
+        let Some(place) = place.number() else {
+            return problem(
+                spot,
+                format!("expected the number of a place, found {}", self.kind(place)),
+            );
+        };
+        let counted = if place < 0 { place + len } else { place };
+        match (0..len).contains(&counted) {
+            true => Ok(counted as usize),
+            false => problem(spot, format!("there is no place {place} where there are {len}")),
+        }
+    }
+
+    pub(super) fn item(&mut self, of: &Value, place: &Value, spot: Spot) -> Checked<Value> {
+        match of {
+            Value::Text(text) => {
+                let letters: Vec<char> = text.chars().collect();
+                self.spend(letters.len() / 8, spot)?;
+                let len = letters.len() as i64;
+                let found = place.number().map(|place| if place < 0 { place + len } else { place });
+                match found.and_then(|place| letters.get(usize::try_from(place).ok()?)) {
+                    Some(letter) => Ok(Value::text(&letter.to_string())),
+                    None => problem(spot, format!("there is no such letter in a text of {len}")),
+                }
+            }
+            Value::Object(number) => match self.heap.object(*number) {
+                Object::Dict(_) => match self.find(*number, place, spot)? {
+                    Some(found) => Ok(self.heap.pair(*number, found).1),
+                    None => {
+                        let key = self.print(place, spot)?;
+                        problem(spot, format!("there is no key {key} in this dictionary"))
+                    }
+                },
+                Object::List(_) | Object::Tuple(_) | Object::Range(..) => {
+                    let place = self.place(*number, place, spot)?;
+                    Ok(self.heap.at(*number, place))
+                }
+                _ => problem(spot, format!("there are no places in {}", self.kind(of))),
+            },
+            _ => problem(spot, format!("there are no places in {}", self.kind(of))),
+        }
+    }
+
+    fn slice(&mut self, of: &Value, ends: [Option<Value>; 2], spot: Spot) -> Checked<Value> {
+        let len = self.len_of(of) as i64;
+        let mut places = [0, len];
+        for (end, place) in ends.iter().zip(&mut places) {
+            match end {
+                None | Some(Value::None) => {}
+                Some(end) => match end.number() {
+                    Some(number) => {
+                        *place = (if number < 0 { number.saturating_add(len) } else { number })
+                            .clamp(0, len)
+                    }
+                    None => {
+                        return problem(
+                            spot,
+                            format!("expected the number of a place, found {}", self.kind(end)),
+                        );
+                    }
+                },
+            }
+        }
+        let [from, to] = places;
+        let places = from as usize..to.max(from) as usize;
+        self.spend(places.len(), spot)?;
+        match of {
+            Value::Text(text) => {
+                let part: String = text.chars().skip(places.start).take(places.len()).collect();
+                Ok(Value::text(&part))
+            }
+            Value::Object(number) => {
+                let number = *number;
+                let is_list = match self.heap.object(number) {
+                    Object::List(_) => true,
+                    Object::Tuple(_) => false,
+                    _ => {
+                        return problem(spot, format!("no part can be taken of {}", self.kind(of)));
+                    }
+                };
+                let all = places.map(|place| self.heap.at(number, place)).collect();
+                Ok(self.heap.make(if is_list { Object::List(all) } else { Object::Tuple(all) }))
+            }
+            _ => problem(spot, format!("no part can be taken of {}", self.kind(of))),
+        }
+    }
+}

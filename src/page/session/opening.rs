@@ -1,0 +1,166 @@
+//! Opening a run: at once, or in slices between which a page answers and the user can stop it.
+
+use super::{Session, SessionError};
+use crate::scenario::link::{self, Link, Recorded};
+use crate::scenario::{Scenario, text};
+use crate::timeline::{OpenError, Timeline};
+use stdx::Phrase;
+
+/// The units of work of one slice: a few milliseconds.
+pub(super) const SLICE_WORK: u64 = 25_000;
+/// The progress of a replay that is over, per mille.
+pub(super) const DONE: u64 = 1000;
+
+/// What a session needs until its replay is over.
+#[derive(Default)]
+pub(super) struct Opening {
+    /// The kind of its errors: `text` or `link`.
+    kind: &'static str,
+    /// The line of each step of a text.
+    lines: Vec<u32>,
+    recorded: Option<Recorded>,
+    /// Why a run with another source lacks steps of the former.
+    pub(super) left_out: Option<Phrase>,
+}
+
+impl Session {
+    /// Opens a scenario's text.
+    ///
+    /// # Errors
+    /// The fault in the text, with line and column.
+    pub fn from_text(source: &str) -> Result<Self, SessionError> {
+        Self::begin_text(source)?.replayed()
+    }
+
+    /// Opens a link and replays it.
+    ///
+    /// # Errors
+    /// The fault in it; a damaged link never opens another scenario.
+    pub fn from_link(source: &str) -> Result<Self, SessionError> {
+        let mut session = Self::begin_link(source)?.replayed()?;
+        session.compare_with_link();
+        Ok(session)
+    }
+
+    /// Opens the readable form, such as `?protocol=raft&nodes=5`; `None` where no protocol is named.
+    ///
+    /// # Errors
+    /// The wrong parameter, and what was expected.
+    pub fn from_query(query: &str) -> Result<Option<Self>, SessionError> {
+        let begin =
+            |scenario| Self::begin(scenario, Opening { kind: "link", ..Opening::default() });
+        link::from_query(query)?.map(|scenario| begin(scenario)?.replayed()).transpose()
+    }
+
+    /// Reads a text. The session is of use once [`Session::replay`] is over or stopped.
+    pub(crate) fn begin_text(source: &str) -> Result<Self, SessionError> {
+        let (scenario, lines) = text::parse_with_lines(source).map_err(|error| SessionError {
+            line: Some(error.line),
+            column: Some(error.column),
+            ..SessionError::new("text", "syntax", error.message)
+        })?;
+        Self::begin(scenario, Opening { kind: "text", lines, ..Opening::default() })
+    }
+
+    /// As [`Session::begin_text`], for a link.
+    pub(crate) fn begin_link(source: &str) -> Result<Self, SessionError> {
+        let Link { scenario, recorded } = link::decode(source)?;
+        Self::begin(scenario, Opening { kind: "link", recorded, ..Opening::default() })
+    }
+
+    fn begin(scenario: Scenario, opening: Opening) -> Result<Self, SessionError> {
+        match Timeline::begin(scenario, opening.recorded.as_ref()) {
+            Ok(timeline) => Ok(Session { opening, ..Self::of(timeline) }),
+            Err(error) => Err(SessionError::new(opening.kind, "step", error.to_string())),
+        }
+    }
+
+    fn replayed(mut self) -> Result<Self, SessionError> {
+        while self.replay()? < DONE {}
+        Ok(self)
+    }
+
+    /// Replays one slice, and returns the progress per mille. After an error with the code `bound` the run so
+    /// far can be had by [`Timeline::cut`].
+    pub(crate) fn replay(&mut self) -> Result<u64, SessionError> {
+        self.slice().map_err(|error| {
+            let line = match &error {
+                OpenError::Step { step, .. } => self.opening.lines.get(*step).copied(),
+                OpenError::Setup(_) => None,
+            };
+            let code = if self.limit().is_some() { "bound" } else { "step" };
+            let error = SessionError::new(self.opening.kind, code, error.to_string());
+            SessionError { line, column: line.map(|_| 1), ..error }
+        })
+    }
+
+    pub(super) fn slice(&mut self) -> Result<u64, OpenError> {
+        let is_done = self.timeline.unfold(SLICE_WORK)?;
+        Ok(if is_done { DONE } else { self.timeline.unfolded_permille() })
+    }
+
+    /// Finds out whether the replay differed from the run that its link was made from.
+    pub(crate) fn compare_with_link(&mut self) {
+        if let Some(recorded) = self.opening.recorded.take() {
+            self.divergence = self.timeline.noted_difference(&recorded);
+        }
+    }
+
+    /// The bound on work or memory at which the run cannot go on from the present moment, in words.
+    pub(crate) fn limit(&self) -> Option<String> {
+        self.world().within_bounds().err().map(|bound| bound.to_string())
+    }
+
+    /// As [`Timeline::run_until`], for a few slices at most: a frame must not wait for costly actions.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn play_until(&mut self, until_ms: u64) -> u64 {
+        self.timeline.run_within(until_ms, 4 * SLICE_WORK)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::presets;
+    use crate::timeline::BranchId;
+
+    /// Each event takes about 60,000 units of work.
+    const SLOW: &str = "protocol written\nnodes 2\nrun 10\ncrash n1\nrun 5\nprogram\nmemory(n = 0)\n\
+        def on_start():\n    set_timer(\"t\", 1, 1)\ndef timeout_t():\n    for i in range(12000):\n        \
+        my.n += 1\n    set_timer(\"t\", 1, 1)\n";
+
+    #[test]
+    fn a_costly_run_opens_in_slices_whose_progress_grows() {
+        let mut session = Session::begin_text(SLOW).unwrap();
+        let mut progress = vec![0];
+        while progress.last() != Some(&DONE) {
+            progress.push(session.replay().unwrap());
+        }
+        assert!(progress.len() > 25 && progress.is_sorted(), "{progress:?}");
+        assert_eq!(session.cursor().length, 26);
+        assert_eq!(session.play_until(15), 2, "playing on stops after a frame's work");
+    }
+
+    #[test]
+    fn a_stopped_replay_is_a_shorter_run_with_a_link() {
+        let mut session = Session::begin_text(SLOW).unwrap();
+        (0..19).for_each(|_| assert!(session.replay().unwrap() < DONE));
+        session.timeline.cut();
+        assert_eq!((session.cursor().index, session.cursor().length), (0, 19));
+        let Link { recorded, .. } = link::decode(&session.link(true).unwrap()).unwrap();
+        assert!(recorded.unwrap().digests.is_empty(), "they would take a replay");
+        let again = Session::from_link(&session.link(true).unwrap()).unwrap();
+        assert_eq!((again.cursor().length, again.divergence()), (19, None));
+    }
+
+    #[test]
+    fn built_in_scenarios_are_far_from_the_bounds() {
+        let written = presets::all().iter().filter(|preset| preset.id.starts_with("written/"));
+        for preset in written {
+            let Session { timeline, .. } = Session::from_text(preset.text).unwrap();
+            let end = timeline.world_at(BranchId(0), timeline.own_length());
+            println!("WORK {} {} {} {}", end.work(), end.step(), end.values(), preset.id);
+            assert!(end.used_permille() < 10, "{}: {}", preset.id, end.work());
+        }
+    }
+}

@@ -1,0 +1,80 @@
+//! The work and the memory that a run has taken, counted the same on every machine.
+//!
+//! The memory is that of a run which keeps a copy of the world at each mark. A timeline does so; a run that
+//! keeps none has the same bound, so that the page and the command line agree.
+
+use super::bounds::{RUN_VALUES_MAX, RUN_WORK_MAX};
+use super::{Payload, Refusal, World};
+
+/// The work between two marks, and so the most that a seek replays: about a frame.
+const MARK_WORK: u64 = 250_000;
+/// The work of any action, and of each message that it sends. A million actions of a built-in protocol fit
+/// into a run.
+const ACTION_WORK: u64 = 50;
+const MESSAGE_WORK: u64 = 8;
+/// The memory of a message without its content, in values.
+const MESSAGE_VALUES: u64 = 2;
+
+/// No part of a world's state: it is in no fingerprint, and no handler sees it.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Cost {
+    work: u64,
+    /// The sum of the values that the world held at each mark.
+    values: u64,
+    is_at_mark: bool,
+}
+
+impl World {
+    /// Adds the last action, whose handler and checkers have counted so much work.
+    pub(super) fn add_cost(&mut self, counted: u64) {
+        let messages = self.last.sent.len() as u64 + self.last.overflow;
+        let before = self.cost.work;
+        self.cost.work += ACTION_WORK + MESSAGE_WORK * messages + counted;
+        self.cost.is_at_mark = self.cost.work / MARK_WORK > before / MARK_WORK;
+        if self.cost.is_at_mark {
+            self.cost.values += self.values();
+        }
+    }
+
+    /// The units of work of all actions so far.
+    pub(crate) fn work(&self) -> u64 {
+        self.cost.work
+    }
+
+    /// True if the last action passed a mark.
+    pub(crate) fn is_at_mark(&self) -> bool {
+        self.cost.is_at_mark
+    }
+
+    /// The memory of nodes, disks and messages, in values.
+    pub(crate) fn values(&self) -> u64 {
+        let of_message = |payload: &Payload| match payload {
+            Payload::Protocol(message) => MESSAGE_VALUES + self.machine.values_in(&**message),
+            _ => MESSAGE_VALUES,
+        };
+        let mut values = self.network.in_flight().map(|it| of_message(&it.payload)).sum();
+        for slot in &self.nodes {
+            for state in [&slot.node, &slot.disk].into_iter().flatten() {
+                values += self.machine.values_in(&**state);
+            }
+            values += slot.withheld.iter().map(|(_, payload)| of_message(payload)).sum::<u64>();
+        }
+        values
+    }
+
+    /// The share of the nearer bound that is used, per mille.
+    pub(crate) fn used_permille(&self) -> u64 {
+        (self.cost.work / (RUN_WORK_MAX / 1000)).max(self.cost.values / (RUN_VALUES_MAX / 1000))
+    }
+
+    /// Checks that a run may go on from here. Searches have limits of their own, and do not ask.
+    pub(crate) fn within_bounds(&self) -> Result<(), Refusal> {
+        if self.cost.work >= RUN_WORK_MAX {
+            return Err(Refusal::Bound("units of work in a run", RUN_WORK_MAX));
+        }
+        if self.cost.values >= RUN_VALUES_MAX {
+            return Err(Refusal::Bound("values in the memory of a run", RUN_VALUES_MAX));
+        }
+        Ok(())
+    }
+}
