@@ -3,8 +3,11 @@
 //! The memory is that of a run which keeps a copy of the world at each mark. A timeline does so; a run that
 //! keeps none has the same bound, so that the page and the command line agree.
 
+use std::sync::Arc;
+
 use super::bounds::{RUN_VALUES_MAX, RUN_WORK_MAX};
 use super::{Payload, Refusal, World};
+use crate::protocol::Opaque;
 
 /// The work between two marks, and so the most that a seek replays: about a frame.
 const MARK_WORK: u64 = 250_000;
@@ -48,16 +51,20 @@ impl World {
 
     /// The memory of nodes, disks and messages, in values.
     pub(crate) fn values(&self) -> u64 {
-        let of_message = |payload: &Payload| match payload {
-            Payload::Protocol(message) => MESSAGE_VALUES + self.machine.values_in(&**message),
-            _ => MESSAGE_VALUES,
-        };
-        let mut values = self.network.in_flight().map(|it| of_message(&it.payload)).sum();
-        for slot in &self.nodes {
-            for state in [&slot.node, &slot.disk].into_iter().flatten() {
-                values += self.machine.values_in(&**state);
+        let mut last: Option<&Opaque> = None;
+        let mut values = 0;
+        let withheld = self.nodes.iter().flat_map(|slot| &slot.withheld).map(|(_, it)| it);
+        for payload in self.network.in_flight().map(|it| &it.payload).chain(withheld) {
+            values += MESSAGE_VALUES;
+            // The copies of a broadcast follow each other, and share their content.
+            if let Payload::Protocol(message) = payload
+                && last.replace(message).is_none_or(|last| !Arc::ptr_eq(last, message))
+            {
+                values += self.machine.values_in(&**message);
             }
-            values += slot.withheld.iter().map(|(_, payload)| of_message(payload)).sum::<u64>();
+        }
+        for state in self.nodes.iter().flat_map(|slot| [&slot.node, &slot.disk]).flatten() {
+            values += self.machine.values_in(&**state);
         }
         values
     }

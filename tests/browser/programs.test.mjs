@@ -123,9 +123,9 @@ test("one's own programs are seen live, held, changed and judged", async (contex
   assert.match(await saved(page, button("Save the steps")), /^at \d+ invoke c1 .*4711.*\n$/);
   assert.match(await saved(page, button("Save the earlier run")), /"do":"crash"/);
   await button("Go on").click();
-  await button("End and check").click();
+  await button("End and check").press("Enter");
   await page
-    .locator("#told")
+    .locator("#told:focus")
     .getByText(/^Passed: all 3 nodes hold/)
     .waitFor();
   assert.equal(await run.ended, 0, run.lines.join("\n"));

@@ -1,5 +1,6 @@
 //! The command line, as people call it.
 
+mod bounds;
 #[path = "../common/command.rs"]
 mod command;
 mod commands;

@@ -52,7 +52,7 @@ fn an_edit_that_is_too_costly_keeps_the_run_up_to_the_bound_and_says_why() {
         "{why}"
     );
     let (cursor, timeline) = (after.cursor(), after.timeline_mut());
-    assert_eq!(cursor.length, 35);
+    assert_eq!(cursor.length, 36);
     timeline.seek(timeline.cursor().branch, cursor.length);
     assert!(!timeline.forward());
     assert_eq!(after.bounds(), ["at most 100000000 units of work in a run"]);

@@ -25,6 +25,7 @@ const translator = new Translator(
 /** Changes of the shipped election, each of which is a mistake that people make. */
 const MISTAKES = [
   ["granted = term", "granted = trem"],
+  ["granted = term", `granted = ${"1+".repeat(4000)}term`],
   ["my.leader = me", "my.leder = me"],
   ["broadcast(Heartbeat(", "broadcast(Hartbeat("],
   ["Vote(my.term, granted)", "Vote(my.term)"],

@@ -17,6 +17,8 @@ export class Playground {
 
   static fromText = (/** @type {string} */ text) => new Playground(callCore(() => Core.fromText(text)));
   static fromLink = (/** @type {string} */ link) => new Playground(callCore(() => Core.fromLink(link)));
+  static beginText = (/** @type {string} */ text) => new Playground(callCore(() => Core.beginText(text)));
+  static beginLink = (/** @type {string} */ link) => new Playground(callCore(() => Core.beginLink(link)));
   static qrModules = (/** @type {string} */ text) => callCore(() => Core.qrModules(text));
 
   /** A scenario's text with a title and a summary. @param {string} text @param {object} words */
@@ -29,8 +31,13 @@ export class Playground {
   }
 
   /** This run with another source for its protocol. @param {string} source */
-  rewritten(source) {
-    return new Playground(callCore(() => this.#core.rewritten(source)));
+  beginRewriting(source) {
+    return new Playground(callCore(() => this.#core.beginRewriting(source)));
+  }
+
+  /** @param {Playground} before */
+  rewrite(before) {
+    return this.#core.rewrite(before.#core);
   }
 
   /** Throws after a panic: the run's memory then belongs to another instance, which only the other methods check. */
@@ -47,13 +54,16 @@ export class Playground {
   expectations = this.#method("expectations");
 
   // Time
+  replay = this.#method("replay");
+  stop = this.#method("stop");
   cursor = this.#method("cursor");
   branches = this.#method("branches");
   seek = this.#method("seek");
   forward = this.#method("forward");
   next = this.#method("next");
   nextMs = this.#method("nextMs");
-  runUntil = this.#method("runUntil");
+  playUntil = this.#method("playUntil");
+  limit = this.#method("limit");
   setNow = this.#method("setNow");
   setPace = this.#method("setPace");
   act = this.#method("act");

@@ -3,6 +3,7 @@
 // which it flew.
 
 import { fetchMore } from "../core/engine.js";
+import { DONE, inSlices, replayed } from "../run/slices.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/types.js").MessageLabel} Label */
@@ -119,12 +120,20 @@ export class MessageLabels {
     if (isOver()) return;
     const began = performance.now();
     this.#drop();
-    this.#copy = app.engine.Playground.fromText(isBuiltIn ? app.run.scenarioText : app.run.playground.text());
+    const text = isBuiltIn ? app.run.scenarioText : app.run.playground.text();
+    const { playground } = await replayed(null, () => app.engine.Playground.beginText(text), isOver);
+    if (isOver()) return playground.free();
+    this.#copy = playground;
     this.#copy.translator = app.run.playground.translator;
     this.#length = this.#copy.cursor().length;
     // A built-in run may have been played on beyond its end: so it goes on by itself.
     this.#copy.seek(0, this.#length);
-    while (isBuiltIn && this.#length < app.run.frame.cursor.length && this.#copy.forward()) this.#length++;
+    const piece = () => {
+      if (this.#length >= app.run.frame.cursor.length || !playground.forward()) return DONE;
+      this.#length++;
+      return 0;
+    };
+    if (isBuiltIn) await inSlices(null, piece, isOver);
     this.#copiedAt = performance.now();
     this.#cost = this.#copiedAt - began;
   }

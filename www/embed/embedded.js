@@ -73,7 +73,7 @@ export class Embedded extends RunPage {
       release();
     }
     this.taken = false;
-    if (this.run.playground && at) this.playback.goTo(at);
+    if (this.run.playground && at) await this.playback.goTo(at);
   }
 
   /** @param {import("../core/types.js").Cursor} before */
@@ -125,6 +125,7 @@ export class Embedded extends RunPage {
   /** Gives everything back. */
   close() {
     this.closed = true;
+    this.run.cancelOpening();
     window.clearTimeout(this.#endTimer);
     this.playback.pause();
     if (this.run.playground) this.emit("closing");

@@ -9,6 +9,7 @@ import { callCoreAsync, isMoreThere } from "../core/engine.js";
 import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
 import { SITE } from "../lib/root.js";
 import { Stage } from "../stage/stage.js";
+import { createProgress } from "../ui/progress.js";
 import { createBar } from "./bar.js";
 import { Embedded } from "./embedded.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
@@ -94,6 +95,7 @@ export class Player {
     addInteraction(this.stage, app, /** @type {ShadowRoot} */ (frame.getRootNode()));
     app.on("draw", () => this.#drawn());
     createBar(this.bar, app);
+    createProgress(frame, app);
     app.on("open", () => this.#relabel());
     app.on("language", () => this.#relabel());
     app.on("play", () => this.#notify(true));
@@ -197,7 +199,7 @@ export class Player {
 
   /** @param {number} index */
   seek(index) {
-    if (this.#app.run.playground && Number.isSafeInteger(index) && index >= 0) this.#app.playback.goTo({ index });
+    if (this.#app.run.playground && Number.isSafeInteger(index) && index >= 0) void this.#app.playback.goTo({ index });
   }
 
   /** Back to the run that is shown, from the reader's own. */

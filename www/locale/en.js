@@ -141,6 +141,10 @@ export default {
   "toast.selectNode": "Select a node first: ↑ ↓ or 1–9.",
   "toast.noMessage": "No message waits for this node.",
   "toast.noTimer": "No timer of this node is running.",
+  "toast.replaying": "Replaying…",
+  "toast.stop": "Stop",
+  "toast.stopped": "The replay was stopped. The rest of the run is left out.",
+  "toast.bound": "The run ends early: {why}.",
   "toast.ownWorkKept": "Your own work was kept.",
   "toast.notKept": "The browser does not keep your work: its storage is full or closed. A link or a file holds it.",
 

@@ -1,6 +1,11 @@
 // The words of the panel that shares, and of what it saves, in English.
 
 export default {
+  "share.solution":
+    "These links and files contain the task's solution. The link for students is below the source code.",
+  "share.toStudents": "Go to the link for students",
+  "share.answer": "These links and files contain the answer in the task's gaps.",
+  "share.stopped": "the replay was stopped",
   "share.link": "Link to this run",
   "share.part": "What the link holds",
   "share.whole": "The whole run, opened at step {index} of {length}",

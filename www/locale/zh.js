@@ -138,6 +138,10 @@ export default {
   "toast.selectNode": "请先用 ↑ ↓ 或 1–9 选择一个节点。",
   "toast.noMessage": "没有等待送达此节点的消息。",
   "toast.noTimer": "此节点没有正在运行的定时器。",
+  "toast.replaying": "正在重放…",
+  "toast.stop": "停止",
+  "toast.stopped": "重放已停止，运行的其余部分已略去。",
+  "toast.bound": "运行提前结束：{why}。",
   "toast.ownWorkKept": "你自己的内容已保留。",
   "toast.notKept": "浏览器没有保留你的内容：存储空间已满，或不允许使用。可以存成链接或文件。",
 

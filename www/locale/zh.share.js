@@ -2,6 +2,10 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.share.js").default>} */
 export default {
+  "share.solution": "这些链接和文件都含有任务的解答。给学生的链接在源代码下方。",
+  "share.toStudents": "查看给学生的链接",
+  "share.answer": "这些链接和文件都含有任务空缺处的答案。",
+  "share.stopped": "重放已停止",
   "share.link": "本次运行的链接",
   "share.part": "链接包含的内容",
   "share.whole": "整个运行，打开时停在第 {index} 步（共 {length} 步）",

@@ -25,6 +25,7 @@ import { keepTheme, startTheme } from "../lib/theme.js";
  * @property {void} layout the stage has placed its nodes anew
  * @property {import("../core/quorums.js").QuorumSets | null} quorums the quorums to mark on the stage
  * @property {{text: string, kind: string, button?: ToastButton}} toast
+ * @property {{permille: number, stop: () => void} | null} progress of a long replay; null when it is over
  * @property {unknown} failure an internal error, or a file that could not be fetched
  */
 

@@ -4,6 +4,7 @@
  * @typedef {object} PanelRequest what a panel is asked to do as it opens
  * @property {string} [without] explore: the rule to switch off; empty for none
  * @property {boolean} [start] explore: begin the search at once
+ * @property {boolean} [focus] protocol: give the editor the focus
  * @property {File | FileSystemDirectoryEntry} [file] consistency: the history to check
  */
 

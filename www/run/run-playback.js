@@ -5,6 +5,7 @@ import { CODE, Code, MESSAGE } from "../core/action-rows.js";
 import { isCoreError } from "../core/errors.js";
 import { prefersReducedMotion } from "../lib/theme.js";
 import { Playback, RATE, ease } from "./playback.js";
+import { DONE, inSlices, reportCut } from "./slices.js";
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8];
 
@@ -83,7 +84,7 @@ export class RunPlayback extends Playback {
         return;
       }
       if (!run.playground.forward()) {
-        page.toast(page.t(run.byHand ? "toast.endByHand" : "toast.end"));
+        this.end();
         return;
       }
       run.refresh("step");
@@ -110,21 +111,27 @@ export class RunPlayback extends Playback {
    * Goes to a time or a step, also beyond what is recorded.
    * @param {{ms: number} | {index: number}} at
    */
-  goTo(at) {
+  async goTo(at) {
     this.pause();
-    const { playground, frame } = this.page.run;
+    const { page } = this;
+    const { playground, frame } = page.run;
+    const isLeft = () => page.run.frame !== frame || this.playing;
+    const piece = () => {
+      const { index, nowMs } = playground.cursor();
+      const goesOn = "ms" in at ? playground.playUntil(at.ms) > 0 : index < at.index && playground.forward();
+      if (goesOn) return (DONE - 1) * ("ms" in at ? nowMs / (at.ms + 1) : index / at.index);
+      // A short way is over before anybody waits for it.
+      this.jump();
+      return DONE;
+    };
     try {
       playground.seek(frame.cursor.branch, "index" in at ? at.index : 0);
-      if ("ms" in at) {
-        while (playground.runUntil(at.ms) > 0);
-      } else {
-        while (playground.cursor().index < at.index && playground.forward());
-      }
+      await inSlices(page, piece, isLeft);
     } catch (error) {
-      this.page.reportError(error);
+      page.reportError(error);
       if (!isCoreError(error)) return;
     }
-    this.jump();
+    if (!isLeft()) this.jump();
   }
 
   /** Shows the step at which the core stands, without animation. */
@@ -192,9 +199,19 @@ export class RunPlayback extends Playback {
 
   advance() {
     const { run } = this.page;
-    if (run.playground.runUntil(Math.floor(this.simMs)) === 0) return;
+    if (run.playground.playUntil(Math.floor(this.simMs)) === 0) return;
     run.refresh("play");
+    // Costly actions slow the clock.
+    this.simMs = Math.min(this.simMs, run.frame.cursor.nowMs + 1);
     this.#afterAction();
+  }
+
+  end() {
+    const { page } = this;
+    const limit = page.run.playground.limit();
+    this.pause();
+    if (limit) reportCut(page, limit);
+    else page.toast(page.t(page.run.byHand ? "toast.endByHand" : "toast.end"));
   }
 
   /** @param {number} passedMs */

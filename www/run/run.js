@@ -1,9 +1,10 @@
 // The run that a user works with: opening it, acting in it, and rebuilding it after a panic of the core.
 
-import { callCore, callCoreAsync, fetchMore, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
+import { callCore, fetchMore, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
 import { isCoreError, reasonWords, withRetry } from "../core/errors.js";
 import { attachTranslator } from "../i18n/i18n.js";
 import { Simulation } from "./simulation.js";
+import { replayed, reportCut } from "./slices.js";
 
 /** @typedef {import("../core/types.js").Action} Action */
 /** @typedef {import("../core/types.js").Playground} Playground */
@@ -24,6 +25,8 @@ export class Run extends Simulation {
   scenarioText = "";
   /** True if the user has done or written something that no built-in scenario holds. */
   isModified = false;
+  /** True if its replay was stopped, or reached a bound, before the last step. */
+  isCut = false;
   /** True if it was changed since the last recovery point. */
   isDirty = false;
   /** The last recovery point: a link, and the text for runs that no link holds. */
@@ -60,7 +63,7 @@ export class Run extends Simulation {
    */
   openText(text, options) {
     return this.#open(
-      () => this.page.engine.Playground.fromText(text),
+      () => this.page.engine.Playground.beginText(text),
       { isModified: true, ...options },
       () => this.openText(text, options),
     );
@@ -74,11 +77,11 @@ export class Run extends Simulation {
    */
   async openLink(link, options) {
     const { page } = this;
-    const make = () => page.engine.Playground.fromLink(link);
+    const make = () => page.engine.Playground.beginLink(link);
     if (!(await this.#open(make, { ...options, plays: false }, () => this.openLink(link, options)))) return false;
     const divergence = this.playground.divergence();
     if (divergence) page.toast(divergence, "bad");
-    if (this.frame.cursor.index === 0) page.playback.autoplay();
+    if (this.frame.cursor.index === 0 && !this.isCut) page.playback.autoplay();
     if (!page.playback.playing) page.playback.invite();
     return true;
   }
@@ -97,9 +100,9 @@ export class Run extends Simulation {
     const text = await scenarioText(id).catch((error) => Promise.reject(withRetry(error, retry)));
     if (ticket !== this.#ticket) return false;
     if (text === null) throw { kind: "link", code: "no-such-scenario", message: page.t("error.noScenario", { id }) };
-    const make = () => page.engine.Playground.fromText(text);
+    const make = () => page.engine.Playground.beginText(text);
     const isOpen = await this.#open(make, { scenarioId: id, text, plays: at === null }, retry);
-    if (isOpen && at !== null) page.playback.goTo({ index: at });
+    if (isOpen && at !== null) await page.playback.goTo({ index: at });
     return isOpen;
   }
 
@@ -121,9 +124,9 @@ export class Run extends Simulation {
   async #open(make, { scenarioId = null, isModified = false, replaces, text, plays = true }, retry) {
     const { page } = this;
     const ticket = ++this.#ticket;
-    let playground;
+    let playground, cut;
     try {
-      playground = await callCoreAsync(make);
+      ({ playground, cut } = await replayed(page, make, () => ticket !== this.#ticket));
       await attachTranslator(page, playground, playground.about().protocol);
     } catch (error) {
       if (ticket !== this.#ticket) return false;
@@ -139,9 +142,16 @@ export class Run extends Simulation {
     if (this.playground) page.emit("closing");
     this.setOrigin({ scenarioId, isModified });
     this.scenarioText = text ?? this.scenarioText;
+    this.isCut = cut !== null;
     this.#show(playground, { replaces });
-    if (plays) page.playback.autoplay();
+    if (cut !== null) reportCut(page, cut);
+    else if (plays) page.playback.autoplay();
     return true;
+  }
+
+  /** Abandons a run that is being opened. */
+  cancelOpening() {
+    this.#ticket++;
   }
 
   /**

@@ -5,13 +5,19 @@ import { withRetry } from "../core/errors.js";
 import { recall, recallNames, remember } from "../lib/storage.js";
 
 /**
+ * Texts that were typed and are not part of the run, by editor.
+ * @typedef {{protocol?: string, scenario?: string}} Drafts
+ */
+/**
  * The stored format; `deed` is the user's last action.
  * @typedef {{name: string, link: string, text: string, title: import("../core/types.js").Words, savedAt: number,
- *   deed?: import("./undo.js").UserAction | null}} SavedRun
+ *   deed?: import("./undo.js").UserAction | null, drafts?: Drafts}} SavedRun
  */
 
 const PREFIX = "work.";
-/** Opening another run must not cost the user the former. */
+/** Earlier versions kept a protocol's draft under a name of its own, which tabs shared. */
+const OLD_DRAFT = "text.";
+/** Opening another run must not cost the user the former. Beyond so many, only source code is kept. */
 const SAVED_MAX = 20;
 const SAVE_EVERY_MS = { playing: 4000, paused: 1200 };
 
@@ -19,10 +25,16 @@ const SAVE_EVERY_MS = { playing: 4000, paused: 1200 };
 function read(name) {
   try {
     const saved = JSON.parse(recall(name) ?? "null");
-    return typeof saved?.text === "string" ? [{ ...saved, name }] : [];
+    const drafts = { protocol: recall(OLD_DRAFT + name) ?? undefined };
+    return typeof saved?.text === "string" ? [{ drafts, ...saved, name }] : [];
   } catch {
     return [];
   }
+}
+
+/** The source code in a saved run, the latest first; empty for a built-in protocol. @param {SavedRun} saved */
+export function sourcesOf({ text, drafts }) {
+  return [drafts?.protocol, text.split(/^program\n/m)[1], drafts?.scenario].flatMap((source) => source || []);
 }
 
 /** Version 0.1.0 kept the last run and the earlier ones in two lists, which tabs overwrote. */
@@ -42,6 +54,8 @@ function migrate() {
 export class SavedRuns {
   /** The name under which the open run is saved; empty if it is not. */
   name = "";
+  /** The open run's drafts. @type {Drafts} */
+  drafts = {};
   /** The entry that this tab wrote or restored last. */
   #entry = { name: "", savedAt: 0 };
   #savedCursor = "";
@@ -56,7 +70,10 @@ export class SavedRuns {
     page.on("change", () => this.#saveSoon());
     page.on("closing", () => this.save());
     page.on("open", ({ isSame }) => {
-      if (!isSame) this.#setEntry({ name: "", savedAt: 0 });
+      if (!isSame) {
+        this.#setEntry({ name: "", savedAt: 0 });
+        this.drafts = {};
+      }
       this.#savedCursor = "";
     });
   }
@@ -74,13 +91,15 @@ export class SavedRuns {
     const { page } = this;
     try {
       // The link keeps the step; the text is for runs that no link holds.
-      await (saved.link ? page.run.openLink(saved.link) : page.run.openText(saved.text));
+      if (!(await (saved.link ? page.run.openLink(saved.link) : page.run.openText(saved.text)))) return;
     } catch (error) {
       throw withRetry(error, () => this.restore(saved));
     }
     page.run.setOrigin({ isModified: true });
     page.undo.restore(saved.deed);
-    this.#setEntry(saved);
+    // A part of a run must not replace the whole.
+    this.#setEntry(page.run.isCut ? { ...saved, savedAt: 0 } : saved);
+    this.drafts = saved.drafts ?? {};
     // Looking at it changes nothing.
     this.#savedCursor = this.#cursor();
     page.emit("restored");
@@ -98,6 +117,20 @@ export class SavedRuns {
     });
   }
 
+  /**
+   * Stores a typed text with the open run at once, before anything runs it.
+   * @param {keyof Drafts} editor
+   * @param {string} [text] none if the run has it
+   */
+  setDraft(editor, text) {
+    if (text === this.drafts[editor]) return;
+    this.drafts = { ...this.drafts, [editor]: text };
+    if (this.name) return this.#store();
+    this.page.run.markModified();
+    this.save();
+    this.page.changed();
+  }
+
   /** Makes a recovery point, and stores the run if it is the user's own. */
   save() {
     const { run } = this.page;
@@ -112,8 +145,10 @@ export class SavedRuns {
       );
       return;
     }
+    if (this.drafts.protocol && this.drafts.protocol === run.playground.program())
+      this.drafts = { ...this.drafts, protocol: undefined };
     if (run.isModified) this.#store();
-    this.page.emit("saved");
+    else this.page.emit("saved");
   }
 
   #saveSoon() {
@@ -132,23 +167,39 @@ export class SavedRuns {
   #store() {
     const { page } = this;
     const { about, recoveryLink: link, recoveryText: text } = page.run;
-    const savedAt = Date.now();
+    const { drafts } = this;
+    // The time also tells which tab wrote last, so it differs each time.
+    const savedAt = Math.max(Date.now(), this.#entry.savedAt + 1);
+    const isSame = (/** @type {SavedRun} */ saved) =>
+      link && saved.link === link && JSON.stringify(saved.drafts) === JSON.stringify(drafts);
     let { name } = this.#entry;
     // If another tab has continued this entry, it is that tab's now. The same run keeps its name.
     if (read(name)[0]?.savedAt !== this.#entry.savedAt)
-      name = this.list().find((saved) => link && saved.link === link)?.name ?? `${PREFIX}${savedAt}.${Math.random()}`;
+      name = this.list().find(isSame)?.name ?? `${PREFIX}${savedAt}.${Math.random()}`;
     const unnamed = { [page.language]: page.t("header.unnamed", { nodes: about.nodes }) };
     const title = page.words(about.title) ? about.title : unnamed;
-    const isStored = remember(name, JSON.stringify({ link, text, title, savedAt, deed: page.undo.last }));
+    const isStored = remember(name, JSON.stringify({ link, text, title, savedAt, deed: page.undo.last, drafts }));
     if (isStored) this.#setEntry({ name, savedAt });
     else this.name = "";
-    for (const old of this.list().slice(SAVED_MAX)) remember(old.name, null);
+    if (isStored) remember(OLD_DRAFT + name, null);
+    this.#forgetOld();
     if (!isStored && !this.#hasWarned)
       page.toast(page.t("toast.notKept"), "bad", {
         words: page.t("header.share"),
         run: () => page.panels?.show("share"),
       });
     this.#hasWarned = !isStored;
+    page.emit("saved");
+  }
+
+  /** Forgets the old runs, except those with source code that no later one has. */
+  #forgetOld() {
+    const kept = new Set();
+    for (const [place, saved] of this.list().entries()) {
+      const { size } = kept;
+      for (const source of sourcesOf(saved)) kept.add(source);
+      if (place >= SAVED_MAX && kept.size === size) remember(saved.name, null);
+    }
   }
 
   /** @param {{name: string, savedAt: number}} entry */

@@ -2,6 +2,7 @@
 // holds.
 
 import { fetchMore } from "../core/engine.js";
+import { replayed } from "./slices.js";
 
 /** @typedef {import("./run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/types.js").Action} Action */
@@ -132,13 +133,15 @@ export class UndoStack {
         await fetchMore();
         // The note that links add at a user's first action must not become part of the run.
         run.playground.setInterventions([]);
-        /** @type {import("../core/types.js").Playground} */
-        const playground = engine.Playground.fromLink(run.playground.link(false));
-        playground.translator = run.playground.translator;
-        run.resume(playground);
-        return;
+        const former = run.playground;
+        const begin = () => engine.Playground.beginLink(former.link(false));
+        const { playground, cut } = await replayed(this.page, begin, () => run.playground !== former);
+        playground.translator = former.translator;
+        if (cut === null && run.playground === former) return run.resume(playground);
+        playground.free();
+        if (run.playground !== former) return;
       } catch {
-        // A run that no link holds is treated like one with several branches.
+        // A run that no link holds, like a stopped replay, is treated like one with several branches.
       }
     }
     // Nothing was recorded after that step: the run continues from there on a new branch.

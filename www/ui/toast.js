@@ -1,6 +1,7 @@
 // Short messages at the edge of the page, spoken politely; they go by themselves.
 
 import { fill, h, icon } from "../lib/dom.js";
+import { createProgress } from "./progress.js";
 
 const STAYS_MS = 4200;
 const STAYS_WHEN_BAD_MS = 8000;
@@ -12,6 +13,7 @@ const SHOWN_MAX = 3;
  * @param {import("../run/page.js").Page} page
  */
 export function createToasts(host, page) {
+  createProgress(host, page);
   page.on("toast", ({ text, kind, button }) => {
     for (const other of host.children) if (other.getAttribute("data-text") === text) other.remove();
     const close = () => toast.remove();

@@ -155,11 +155,10 @@ mod tests {
 
     #[test]
     fn built_in_scenarios_are_far_from_the_bounds() {
-        let written = presets::all().iter().filter(|preset| preset.id.starts_with("written/"));
+        let written = presets::all().into_iter().filter(|preset| preset.id.starts_with("written/"));
         for preset in written {
             let Session { timeline, .. } = Session::from_text(preset.text).unwrap();
             let end = timeline.world_at(BranchId(0), timeline.own_length());
-            println!("WORK {} {} {} {}", end.work(), end.step(), end.values(), preset.id);
             assert!(end.used_permille() < 10, "{}: {}", preset.id, end.work());
         }
     }

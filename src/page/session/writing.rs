@@ -15,14 +15,14 @@ use std::hint::black_box;
 use serde::Serialize;
 
 use super::opening::DONE;
-use super::{Session, SessionError};
-use crate::model::ids::NodeId;
+use super::{ANSWER_WORK_MAX, Session, SessionError};
 use crate::protocol::{Definition, Fault, Name, Sheet, Source};
 use crate::protocols::{self, WRITTEN};
 use crate::scenario::{Pace, Scenario, Step, text};
 use crate::timeline::{BranchId, EventRecord, OpenError, Timeline};
 use crate::world::kind_name;
 use crate::world::workload::WORKLOADS;
+use stdx::meter::{self, Meter};
 use stdx::{Phrase, phrase};
 
 /// A protocol's text as it was read.
@@ -99,21 +99,25 @@ impl Session {
         let Some(cut) = config.definition.as_ref().and_then(|it| it.cut.as_deref()) else {
             return Vec::new();
         };
-        let moment = |node| {
-            // A node records once, so the moment is found by halving.
-            let (mut low, mut high) = (0, end.index + 1);
-            while low < high {
-                let middle = low.midpoint(high);
-                let view = self.timeline.world_at(end.branch, middle).node_view(NodeId(node));
-                let mut fields = view.durable.iter().chain(&view.volatile);
-                match fields.any(|field| field.name == cut && field.value != "None") {
-                    true => high = middle,
-                    false => low = middle + 1,
-                }
+        let mut world = self.timeline.world_at(end.branch, 0);
+        let mut moments = vec![0; usize::from(config.nodes)];
+        // The page waits for this, so a costly run is looked at only as far as it is cheap.
+        let _meter = Meter::start(ANSWER_WORK_MAX);
+        while world.work() < ANSWER_WORK_MAX && meter::left() > 0 && moments.contains(&0) {
+            let action = self.timeline.action(end.branch, world.step());
+            if action.is_none_or(|action| world.apply(action).is_err()) {
+                break;
             }
-            if low > end.index { 0 } else { low as u32 }
-        };
-        (0..config.nodes).map(moment).collect()
+            let Some(node) = world.last().touched.filter(|node| moments[node.index()] == 0) else {
+                continue;
+            };
+            let view = world.node_view(node);
+            let mut fields = view.durable.iter().chain(&view.volatile);
+            if fields.any(|field| field.name == cut && field.value != "None") && meter::left() > 0 {
+                moments[node.index()] = world.step() as u32;
+            }
+        }
+        moments
     }
 
     /// The present run with another text for its protocol, opened where this one stands.

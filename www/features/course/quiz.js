@@ -86,7 +86,7 @@ export class Quiz {
   /** One frame may play several actions, so the run may have to go back. @param {number} index */
   #stopAt(index) {
     this.#isSeeking = true;
-    this.app.playback.goTo({ index });
+    void this.app.playback.goTo({ index });
     this.#isSeeking = false;
   }
 

@@ -64,7 +64,17 @@ export class SourceEditor extends CodeEditor {
     if (text === this.text) return;
     super.setText(text);
     this.view.dispatch({ effects: this.#access.reconfigure(this.#limits[isHandout(text) ? "task" : "usual"]) });
+    const [gap] = isHandout(text) ? gapsIn(text) : [];
+    if (gap) {
+      // Typing replaces the `pass` of an empty gap.
+      const isEmpty = text.slice(gap.from, gap.to).trim() === "pass";
+      this.view.dispatch({ selection: { anchor: isEmpty ? gap.to - "pass".length : gap.to, head: gap.to } });
+    }
     this.#showGap();
+  }
+
+  focus() {
+    this.view.focus();
   }
 
   /** Scrolls to a task's first gap, unless the user is typing. */

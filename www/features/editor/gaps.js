@@ -8,8 +8,10 @@ const MARK = Decoration.line({ class: "cm-gap" });
 
 /** @param {string} text */
 export const isTask = (text) => /^\s*#:[ \t]*((task|checksum|reach)( |$)|(solution|answer)\s*$)/m.test(text);
+/** Names the task that a students' version belongs to. @param {string} text */
+export const checksumOf = (text) => /^#: checksum (\w+)/m.exec(text)?.[1];
 /** True for the students' version of a task. @param {string} text */
-export const isHandout = (text) => isTask(text) && /^#: checksum /m.test(text);
+export const isHandout = (text) => checksumOf(text) !== undefined;
 
 /** The ranges between the lines that mark gaps. @param {string} text */
 export function gapsIn(text) {

@@ -6,11 +6,12 @@ import { callCore } from "../../core/engine.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
 import { termTable } from "../../core/search-terms.js";
 import { h } from "../../lib/dom.js";
+import { yieldToBrowser } from "../../run/page.js";
+import { sourcesOf } from "../../run/saved-runs.js";
 import { button, buttons, heading, icon, link } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { SourceEditor } from "./code.js";
-import { draftOf, keepDraft } from "./drafts.js";
-import { isHandout, isTask } from "./gaps.js";
+import { checksumOf, isHandout, isTask } from "./gaps.js";
 import { numberField } from "./number-field.js";
 import { Rewriting } from "./rewriting.js";
 import { createTask } from "./task.js";
@@ -38,8 +39,13 @@ export function create(host, app) {
   let examples = null;
   /** The number that was tapped. @type {import("./numbers.js").Literal | null} */
   let number = null;
-  /** True while this panel opens a run. */
-  let isRewriting = false;
+  /** The saved answer to the task that was just opened anew. @type {import("../../run/saved-runs.js").SavedRun | undefined} */
+  let answer;
+  /** True if the replay with the typed text was stopped. */
+  let isStopped = false;
+  let hasTyped = false;
+  /** True if the editor gets the focus as soon as it has its text. */
+  let wantsFocus = false;
   let pause = 0,
     patience = 0;
 
@@ -58,34 +64,37 @@ export function create(host, app) {
     app.playback.pause();
     clearTimeout(pause);
     clearTimeout(patience);
-    keepDraft(app.savedRuns.name, code.text);
+    hasTyped = true;
+    rewriting.cancel();
+    rewriting.keep(code.text);
     pause = window.setTimeout(read, PAUSE_MS);
   }
 
   /** Runs what was typed, or shows its error. */
-  function read() {
+  async function read() {
     clearTimeout(pause);
     pause = 0;
     const { text } = code;
+    isStopped = false;
     if (text === running) {
       settle(null);
       return;
     }
     try {
-      const answer = callCore(() => protocolText(text));
-      if (answer.problem) {
-        const found = { ...answer.problem, message: app.say(answer.problem.message) };
-        markModified();
+      const reading = callCore(() => protocolText(text));
+      if (reading.problem) {
+        const found = { ...reading.problem, message: app.say(reading.problem.message) };
         task.follow(null);
         // An error that is shown already is updated at once; a first one may be a half-written word.
         if (problem) settle(found);
         else patience = window.setTimeout(() => settle(found), PATIENCE_MS);
         return;
       }
-      code.names = answer.names;
-      isRewriting = true;
-      divergence = rewriting.rewrite(text);
-      running = text;
+      code.names = reading.names;
+      const turn = await rewriting.rewrite(text);
+      if (turn !== null) [divergence, running] = [turn, text];
+      if (code.text !== text || running === undefined) return;
+      isStopped = turn === null;
       settle(null);
     } catch (error) {
       if (!isCoreError(error)) {
@@ -93,8 +102,6 @@ export function create(host, app) {
         return;
       }
       settle({ line: error.line ?? 1, column: error.column ?? 1, message: app.say(error.message) });
-    } finally {
-      isRewriting = false;
     }
   }
 
@@ -106,15 +113,11 @@ export function create(host, app) {
     show();
   }
 
-  /** A source that cannot run is work, too: its run is saved with it. */
-  function markModified() {
-    if (app.savedRuns.name) return;
-    app.run.markModified();
-    app.changed();
-  }
-
   function onOpen() {
-    if (isRewriting) return;
+    if (rewriting.isShowing) return;
+    rewriting.reset();
+    hasTyped = isStopped = false;
+    answer = undefined;
     clearTimeout(pause);
     clearTimeout(patience);
     problem = divergence = number = null;
@@ -135,14 +138,23 @@ export function create(host, app) {
         examples = null;
         show();
         code.names = callCore(() => protocolText(source)).names;
-        const text = draftOf(app.savedRuns.name) ?? source;
+        const text = app.savedRuns.drafts.protocol ?? source;
         code.setText(source);
         code.setText(text);
-        if (text !== source) read();
-        show();
+        answer = savedAnswer(app, text);
+        update();
+        // A draft is drawn first: it may be the reason why the tab was closed.
+        if (text !== source) void readOnceDrawn(playground);
       },
       (error) => app.fail(withRetry(error, async () => load())),
     );
+  }
+
+  /** @param {import("../../core/types.js").Playground} playground the run that the draft belongs to */
+  async function readOnceDrawn(playground) {
+    await new Promise(requestAnimationFrame);
+    await yieldToBrowser();
+    if (playground === app.run.playground) await read();
   }
 
   async function loadExamples() {
@@ -150,7 +162,21 @@ export function create(host, app) {
     show();
     const { texts } = await termTable();
     examples &&= texts;
+    update();
+  }
+
+  /** @param {import("../../run/panels.js").PanelRequest} [request] */
+  function update(request) {
     show();
+    wantsFocus ||= Boolean(request?.focus);
+    const example = /** @type {HTMLElement | null} */ (host.querySelector(".protocol-starts button"));
+    if (!wantsFocus || (running === undefined && !example)) return;
+    wantsFocus = false;
+    (example ?? code).focus();
+  }
+
+  function isUnsaved() {
+    return hasTyped && !app.savedRuns.name;
   }
 
   function show() {
@@ -171,7 +197,8 @@ export function create(host, app) {
           ${editorHost}${task.root}
           <div class="protocol-foot">
             ${number && numberField(app, number, setNumber)}
-            <p role="status" class=${problem && "bad"}>${status()}</p>
+            ${isUnsaved() && html`<p class="bad">${app.t("protocol.unsaved")}</p>`}
+            <p role="status" class=${problem ? "bad" : (isStopped || (answer && !hasTyped)) && "notice"}>${status()}</p>
             ${buttons(
               action("run", "play", playFromStart),
               action("break", "search", () => app.panels.show("explore", { without: "", start: true })),
@@ -189,6 +216,10 @@ export function create(host, app) {
     const error = problem;
     if (error)
       return html`${link(app.t("protocol.wrong", { line: error.line }), () => code.goTo(error))} ${app.t("protocol.lastRan")}`;
+    if (isStopped)
+      return html`${app.t("protocol.stopped")} ${app.t("protocol.lastRan")} ${link(app.t("protocol.again"), read)}`;
+    if (answer && !hasTyped)
+      return html`${app.t("task.saved")} ${link(app.t("task.restore"), () => app.savedRuns.restore(answer).catch((error) => app.reportError(error)))}`;
     const words = divergence || app.t(divergence === null ? "protocol.begin" : "protocol.same");
     // The violation's card waits behind the panel.
     const isViolated = app.run.frame.last.violated.length > 0;
@@ -217,17 +248,30 @@ export function create(host, app) {
   }
 
   app.on(["open", "restored"], onOpen);
-  // By then the run has a name to keep its draft under.
-  app.on(["saved", "closing"], () => {
-    if (running !== undefined) keepDraft(app.savedRuns.name, code.text === running ? null : code.text);
-  });
+  app.on("saved", show);
+  // The browser asks before a text is lost that its storage has refused.
+  addEventListener("beforeunload", (event) => isUnsaved() && event.preventDefault());
   app.on("language", () => {
     // Reading again translates the problem.
-    if (problem) read();
+    if (problem) void read();
     task.show();
   });
   load();
-  return { update: show };
+  return { update };
+}
+
+/**
+ * The latest saved answer to a task that was opened anew, from its lesson or its link.
+ * @param {App} app
+ * @param {string} shown
+ */
+function savedAnswer({ savedRuns }, shown) {
+  const checksum = checksumOf(shown);
+  if (!checksum || savedRuns.name) return undefined;
+  return savedRuns.list().find((saved) => {
+    const [source = ""] = sourcesOf(saved);
+    return checksumOf(source) === checksum && source.trim() !== shown.trim();
+  });
 }
 
 /** The sources that a user-defined protocol may start from. @param {App} app @param {import("../../core/search-terms.js").Terms["texts"]} examples */

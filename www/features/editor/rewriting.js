@@ -2,8 +2,8 @@
 // was touched: a word that is half written may make most of it impossible, and the next letter brings it back.
 
 import { MESSAGE, ROW } from "../../core/action-rows.js";
-import { callCore, callCoreAsync, fetchMore, fetchProtocol } from "../../core/engine.js";
-import { keepDraft } from "./drafts.js";
+import { callCoreAsync, fetchMore, fetchProtocol } from "../../core/engine.js";
+import { inSlices } from "../../run/slices.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Playground} Playground */
@@ -21,10 +21,17 @@ export class Rewriting {
   /** The change of the text; it stands where the run diverges. */
   #userAction = { action: { type: "text" }, branch: 0, index: Infinity };
   #rest = 0;
+  /** Counts replays: only the last one is shown. */
+  #ticket = 0;
+  /** Whether the run was the user's own before the first keystroke; null before that. @type {boolean | null} */
+  #wasModified = null;
+  /** True while the run is replaced by one with another text. */
+  isShowing = false;
 
   /** @param {App} app */
   constructor(app) {
     this.app = app;
+    app.on("act", () => (this.#wasModified = null));
   }
 
   /** Fetches all that a change needs, so that it comes at once. */
@@ -35,22 +42,46 @@ export class Rewriting {
     await callCoreAsync(() => app.run.playground.program());
   }
 
+  /** Saves a typed text, which makes the run the user's own. @param {string} text */
+  keep(text) {
+    this.#wasModified ??= this.app.run.isModified;
+    this.app.savedRuns.setDraft("protocol", text);
+  }
+
+  /** Abandons a replay that is under way. */
+  cancel() {
+    this.#ticket++;
+  }
+
+  /** Forgets the run that was open. */
+  reset() {
+    this.cancel();
+    this.#wasModified = null;
+  }
+
   /**
    * Shows the present run with that text, at the moment that is shown.
    * @param {string} text
-   * @returns {string} where it diverges, in words; empty where it does not
+   * @returns {Promise<string | null>} where it diverges, in words; empty where it does not; null if the replay was
+   *   stopped or abandoned, and the run stays
    */
-  rewrite(text) {
+  async rewrite(text) {
     const { app } = this;
+    const ticket = ++this.#ticket;
+    const present = app.run.playground;
     const { cursor } = app.run.frame;
-    const isSame = app.run.playground === this.#made.playground && momentsOf(cursor) === this.#made.moments;
+    const isSame = present === this.#made.playground && momentsOf(cursor) === this.#made.moments;
+    const before = (isSame && this.#before) || present;
+    const isObsolete = () => ticket !== this.#ticket || app.run.playground !== present;
+    const playground = before.beginRewriting(text);
+    if (!(await inSlices(app, () => playground.rewrite(before), isObsolete)) || isObsolete()) {
+      playground.free();
+      return null;
+    }
     if (!isSame) this.#begin();
     if (!isSame || cursor.index !== this.#made.index) this.#index = cursor.index;
-    const before = /** @type {Playground} */ (this.#before);
-    before.seek(0, this.#index);
-    /** @type {Playground} */
-    const playground = callCore(() => before.rewritten(text));
-    playground.translator = app.run.playground.translator;
+    playground.seek(0, this.#index);
+    playground.translator = present.translator;
     this.#show(playground);
     const shown = app.run.frame.cursor;
     this.#made = { playground, moments: momentsOf(shown), index: shown.index };
@@ -69,11 +100,9 @@ export class Rewriting {
   /** Keeps the present run, which the next texts are tried on, and which is come back to. */
   #begin() {
     const { app } = this;
-    const { playground, scenarioId, isModified } = app.run;
-    this.close();
-    this.#before = callCore(() => app.engine.Playground.fromText(playground.text()));
+    const { scenarioId, isModified } = app.run;
     // It stays as it is, with all its branches, for whoever takes the change back.
-    app.run.retain();
+    const playground = (this.#before = app.run.retain());
     const { last } = app.undo;
     const back = app.undo.clear();
     app.undo.restore(last);
@@ -81,14 +110,15 @@ export class Rewriting {
     app.undo.push(
       () => {
         // The typed text is taken back with it.
-        keepDraft(app.savedRuns.name, null);
+        app.savedRuns.setDraft("protocol");
         app.run.resume(playground);
         app.run.setOrigin({ scenarioId });
         back();
       },
-      isModified,
+      this.#wasModified ?? isModified,
       this.#userAction,
     );
+    this.#wasModified = true;
   }
 
   /** @param {Playground} playground */
@@ -98,16 +128,15 @@ export class Rewriting {
     app.run.setOrigin({ scenarioId: null });
     app.run.markModified();
     // Its link is made, and put into the address, after it has been drawn.
-    app.run.resume(playground, false);
+    this.isShowing = true;
+    try {
+      app.run.resume(playground, false);
+    } finally {
+      this.isShowing = false;
+    }
     // The first change is saved at once.
     app.run.markModified(!app.savedRuns.name);
     app.run.reselect(selection);
-  }
-
-  close() {
-    clearTimeout(this.#rest);
-    this.#before?.free();
-    this.#before = null;
   }
 }
 
@@ -117,7 +146,7 @@ export class Rewriting {
  * @param {Playground} other
  */
 function turnOf(one, other) {
-  const [before, after] = [one, other].map((run) => run.diagram(0, 0, run.cursor().length));
+  const [before, after] = [one, other].map((run) => run.diagram(run.cursor().branch, 0, run.cursor().length));
   let at = 0;
   // The columns before a message's id say what an action is.
   while (at < before.length && (at % ROW >= MESSAGE || before[at] === after[at])) at++;

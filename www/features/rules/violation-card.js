@@ -61,7 +61,7 @@ export function createCard(host, app) {
   /** @param {import("../../locale/keys.js").Key} key @param {string} look @param {() => void} onclick @param {string} [iconName] */
   const action = (key, look, onclick, iconName) =>
     button([iconName && icon(iconName), app.t(key)], onclick, { look: iconName ? `${look} with-icon` : look });
-  const open = (/** @type {string} */ panel) => () => app.panels.show(panel);
+  const open = (/** @type {string} */ panel) => () => app.panels.show(panel, { focus: true });
 
   /** @param {Violation} violation */
   function showViolation(violation) {

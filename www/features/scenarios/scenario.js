@@ -15,7 +15,13 @@ export function create(host, app) {
   let error = null;
   let isApplying = false;
   const editorHost = h("div", { class: "editor" });
-  const editor = new CodeEditor(editorHost, show, keymap.of([{ key: "Mod-Enter", run: () => Boolean(apply()) }]));
+  const editor = new CodeEditor(editorHost, keep, keymap.of([{ key: "Mod-Enter", run: () => Boolean(apply()) }]));
+
+  /** Saves what was typed with the open run: it may hold source code. */
+  function keep() {
+    app.savedRuns.setDraft("scenario", editor.text === base ? undefined : editor.text);
+    show();
+  }
 
   /** @param {string} text @param {boolean} [canUndo] */
   function reset(text, canUndo) {
@@ -30,7 +36,8 @@ export function create(host, app) {
   function onOpen() {
     if (isApplying) return;
     const text = app.run.scenarioId === null ? app.run.playground.text() : app.run.scenarioText;
-    if (editor.text === base) return reset(text);
+    const draft = app.savedRuns.drafts.scenario;
+    if (editor.text === base) reset(draft ?? text);
     base = text;
     show();
   }
@@ -39,10 +46,12 @@ export function create(host, app) {
     const { text } = editor;
     isApplying = true;
     try {
-      await app.run.openText(text);
-      base = text;
-      error = null;
-      app.toast(app.t("scenario.applied"));
+      if (await app.run.openText(text)) {
+        base = text;
+        error = null;
+        if (app.run.isCut) app.savedRuns.setDraft("scenario", text);
+        else app.toast(app.t("scenario.applied"));
+      }
     } catch (thrown) {
       const { message = String(thrown), line, column } = Object(thrown);
       error = { message, at: line ? { line, column: column ?? 1 } : null };
@@ -57,7 +66,13 @@ export function create(host, app) {
   function load() {
     const isChanged = editor.text !== base;
     reset(app.run.playground.text(), isChanged);
+    keep();
     if (isChanged) editor.view.focus();
+  }
+
+  function revert() {
+    reset(base);
+    keep();
   }
 
   function show() {
@@ -67,7 +82,7 @@ export function create(host, app) {
       <div class="panel scenario">
         ${buttons(
           button(app.t("scenario.apply"), apply, { look: "strong", title: app.t("scenario.applyHint") }),
-          html`<button type="button" class="edge" ?disabled=${!isChanged} @click=${() => reset(base)}>${app.t("scenario.revert")}</button>`,
+          html`<button type="button" class="edge" ?disabled=${!isChanged} @click=${revert}>${app.t("scenario.revert")}</button>`,
           button(app.t("scenario.load"), load, { title: app.t("scenario.loadHint") }),
         )}
         <p class="quiet" role="status">${app.t(isChanged ? "scenario.changed" : "scenario.unchanged")}</p>
@@ -81,7 +96,9 @@ export function create(host, app) {
     render(view, host);
   }
 
-  app.on("open", onOpen);
+  app.on(["open", "restored"], onOpen);
+  // The applied text is saved as the next run.
+  app.on("closing", () => isApplying && app.savedRuns.setDraft("scenario"));
   onOpen();
   return {
     update() {

@@ -1,7 +1,7 @@
 // Makes of the page's present run what can be saved: pictures of its moment, a film, JSON.
 
 import { h } from "../../lib/dom.js";
-import { callCoreAsync } from "../../core/engine.js";
+import { replayed } from "../../run/slices.js";
 import { Playground } from "../../core/playground.js";
 import { coloursOfPage } from "./colours.js";
 import { drawPicture, momentOf, momentWords, sentenceOf, titleOf } from "./picture.js";
@@ -116,13 +116,17 @@ async function copyOf(app) {
   let make;
   try {
     const link = playground.link(true);
-    make = () => Playground.fromLink(link);
+    make = () => Playground.beginLink(link);
   } catch {
     // Longer than a link may be.
     const text = playground.text();
-    make = () => Playground.fromText(text);
+    make = () => Playground.beginText(text);
   }
-  const copy = await callCoreAsync(make);
+  const { playground: copy, cut } = await replayed(app, make);
+  if (cut !== null) {
+    copy.free();
+    throw new Error(cut || app.t("share.stopped"));
+  }
   copy.seek(0, index);
   return copy;
 }

@@ -28,6 +28,9 @@ const COST_FACTOR = 10;
 const PROGRESS_EVERY_MS = 200;
 const THEMES = /** @type {const} */ (["light", "dark"]);
 const SVG_TYPE = "image/svg+xml";
+/** A task's gap with the teacher's lines, and one that a student has filled. */
+const SOLUTION = /^\s*#:\s*solution\b/m;
+const ANSWER = /^ *#: *answer *\n(?!\s*(pass\s*)?#: *end)/m;
 
 /** @param {string} svg */
 const dataAddress = (svg) => `data:${SVG_TYPE},${encodeURIComponent(svg)}`;
@@ -68,6 +71,7 @@ export function create(host, app) {
     const view = html`
       <div class="panel share">
         ${heading(app.t("share.link"))}
+        ${taskNote()}
         ${url ? [field("link", app.t("share.link"), url), lengthNote(url.length)] : html`<p class="warn">${problem}</p>`}
         ${isLinked && (named && url.length > FITS_QR ? qrSection(named, true) : qrSection(url, false))}
         ${isLinked && heading(app.t("share.embed"), app.t("share.embedHint"))}
@@ -83,6 +87,16 @@ export function create(host, app) {
   }
 
   // ---- links
+
+  /** Says so if links and files give away the lines that students are to write. */
+  function taskNote() {
+    const source = app.run.playground.program() ?? "";
+    if (SOLUTION.test(source))
+      return html`
+        <p class="warn">${app.t("share.solution")}</p>
+        ${buttons(button(app.t("share.toStudents"), () => app.panels.show("protocol")))}`;
+    return ANSWER.test(source) && html`<p class="warn">${app.t("share.answer")}</p>`;
+  }
 
   function extentChoice() {
     const [index, length] = [app.run.frame.cursor.index, app.run.frame.cursor.length].map(number);

@@ -34,7 +34,7 @@ export class Column extends Simulation {
    */
   runTo(ms) {
     let applied = 0;
-    for (let more = 1; more > 0; applied += more) more = this.playground.runUntil(ms);
+    for (let more = 1; more > 0; applied += more) more = this.playground.playUntil(ms);
     return applied;
   }
 

@@ -5,7 +5,7 @@ import { isCoreError, reasonWords, withRetry } from "../../core/errors.js";
 import { fieldsOf } from "../../core/fields.js";
 import { attachTranslator } from "../../i18n/i18n.js";
 import { Page } from "../../run/page.js";
-import { PairPlayback } from "./playback.js";
+import { PairPlayback, playAhead } from "./playback.js";
 import { Column } from "./column.js";
 import { faultsOf } from "./faults.js";
 import { withDraft } from "./load.js";
@@ -18,6 +18,7 @@ import { readyText } from "./partners.js";
  * @typedef {import("../../core/types.js").Action} Action
  * @typedef {import("./pair.js").Settings} Settings
  * @typedef {{make: () => import("../../core/types.js").Playground, right: string | null, settings?: Settings, atMs?: number | null,
+ *   check?: (left: import("../../core/types.js").Playground) => void,
  *   ready?: import("./ready.js").Ready | null, cut?: number | null, whole?: boolean}} Request what to open: the
  *   left run, the right protocol (null: whichever fits) and its settings, the moment; with `whole`
  *   nothing changes unless both can be opened
@@ -59,13 +60,12 @@ export class Comparison extends Page {
    * @param {Request} request
    */
   async open(request) {
-    const { make, right, settings = {}, atMs = null, ready = null, cut = null, whole = false } = request;
+    const { make, check, right, settings = {}, atMs = null, ready = null, cut = null, whole = false } = request;
     const turn = ++this.#turn;
-    const { left, partner, transferred, problem } = await makePair(
-      this.engine,
-      { make, right, settings, whole },
-      (key) => this.t(key),
-    ).catch((error) => Promise.reject(withRetry(error, () => this.open(request))));
+    const { left, partner, transferred, problem } = await makePair(this, { make, check, right, settings, whole }).catch(
+      (error) => Promise.reject(withRetry(error, () => this.open(request))),
+    );
+    const moment = await playAhead(this, [left, partner ?? []].flat(), atMs ?? left.cursor().nowMs);
     await Promise.all(
       [left, partner].map(
         (playground) => playground && attachTranslator(this, playground, playground.about().protocol),
@@ -77,7 +77,6 @@ export class Comparison extends Page {
       return;
     }
     const divergence = left.divergence();
-    const moment = atMs ?? left.cursor().nowMs;
     this.playback.pause();
     this.columns[0].adopt(left);
     this.columns[1].adopt(partner);
@@ -93,7 +92,7 @@ export class Comparison extends Page {
   /** @param {import("./ready.js").Ready} ready */
   openReady(ready) {
     return this.open({
-      make: () => this.engine.Playground.fromText(readyText(ready)),
+      make: () => this.engine.Playground.beginText(readyText(ready)),
       right: ready.right,
       settings: ready.set,
       atMs: ready.fromMs,
@@ -129,9 +128,9 @@ export class Comparison extends Page {
     // With one side missing there is no pair to lose.
     const whole = this.runs().length === this.columns.length;
     try {
-      const text = await withDraft(() => Playground.fromText(present), write);
+      const text = await withDraft(this, () => Playground.beginText(present), write);
       await this.open({
-        make: () => Playground.fromText(text),
+        make: () => Playground.beginText(text),
         right,
         settings,
         atMs: this.playback.wholeMs,
@@ -183,7 +182,7 @@ export class Comparison extends Page {
     const { protocol, nodes, seed, network } = about;
     const [clients, busyWorkload] = [Math.max(1, about.clients), about.workloads[0]?.id ?? []];
     const text = playground.newRun(fieldsOf({ protocol, nodes, clients, seed, network, busyWorkload }));
-    return this.open({ make: () => this.engine.Playground.fromText(text), right: null, atMs: 0, whole: true }).then(
+    return this.open({ make: () => this.engine.Playground.beginText(text), right: null, atMs: 0, whole: true }).then(
       () => this.playback.play(),
       (error) => this.reportError(error),
     );

@@ -5,6 +5,7 @@ import { callCoreAsync, fetchMore, scenarioList, start as startCore } from "../.
 import { engine } from "../../core/playground.js";
 import { addWords, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.compare.js";
+import { replayed, reportCut } from "../../run/slices.js";
 
 /** @typedef {{id: string, title: string}} ProtocolEntry */
 
@@ -33,14 +34,26 @@ export function protocols() {
 }
 
 /**
+ * Opens a run in slices, and says so if it ends early.
+ * @param {import("../../run/page.js").Page} page
+ * @param {() => import("../../core/types.js").Playground} begin
+ */
+export async function opened(page, begin) {
+  const { playground, cut } = await replayed(page, begin);
+  if (cut !== null) reportCut(page, cut);
+  return playground;
+}
+
+/**
  * Runs `use` with a playground that is given back afterwards.
  * @template T
- * @param {() => any} make
+ * @param {import("../../run/page.js").Page} page
+ * @param {() => import("../../core/types.js").Playground} begin
  * @param {(draft: any) => T} use
  * @returns {Promise<T>}
  */
-export async function withDraft(make, use) {
-  const draft = await callCoreAsync(make);
+export async function withDraft(page, begin, use) {
+  const draft = await opened(page, begin);
   try {
     return await callCoreAsync(() => use(draft));
   } finally {

@@ -2,10 +2,11 @@
 
 import { isCoreError } from "../../core/errors.js";
 import { callCoreAsync } from "../../core/engine.js";
+import { opened } from "./load.js";
 import { orderedPartners } from "./partners.js";
 
 /**
- * @typedef {import("../../core/errors.js").Engine} Engine
+ * @typedef {import("./comparison.js").Comparison} Page
  * @typedef {import("../../core/types.js").CoreError} CoreError
  * @typedef {Record<string, string>} Settings
  * @typedef {{left: import("../../core/types.js").Playground, partner: import("../../core/types.js").Playground | null, transferred: Settings, problem: CoreError | null}} Pair `transferred`
@@ -13,27 +14,26 @@ import { orderedPartners } from "./partners.js";
  */
 
 /**
- * @param {Engine} engine
- * @param {{make: () => import("../../core/types.js").Playground, right: string | null, settings: Settings, whole: boolean}} request as in
- *   `Comparison.open`
- * @param {import("../../locale/keys.js").Translate} t
+ * @param {Page} page
+ * @param {Pick<import("./comparison.js").Request, "make" | "check"> & {right: string | null, settings: Settings, whole: boolean}} request
  * @returns {Promise<Pair>}
  */
-export async function makePair(engine, { make, right, settings, whole }, t) {
-  const left = await callCoreAsync(make);
+export async function makePair(page, { make, check, right, settings, whole }) {
+  const left = await opened(page, make);
   try {
-    if (left.about().pace === "at-random") throw refused("no-common-clock", t("compare.random"));
+    check?.(left);
+    if (left.about().pace === "at-random") throw refused("no-common-clock", page.t("compare.random"));
     /** @type {unknown} */
     let problem = null;
     for (const id of right ? [right] : orderedPartners(left.about().protocol)) {
       try {
-        return { left, ...(await transfer(engine, left, id, settings)), problem: null };
+        return { left, ...(await transfer(page, left, id, settings)), problem: null };
       } catch (error) {
         if (!isCoreError(error)) throw error;
         problem ??= error;
       }
     }
-    problem ??= refused("no-partner", t("compare.noPartner"));
+    problem ??= refused("no-partner", page.t("compare.noPartner"));
     if (whole) throw problem;
     return { left, partner: null, transferred: {}, problem: /** @type {CoreError} */ (problem) };
   } catch (error) {
@@ -52,14 +52,14 @@ function refused(code, message) {
 }
 
 /**
- * @param {Engine} engine
+ * @param {Page} page
  * @param {import("../../core/types.js").Playground} left
  * @param {string} id
  * @param {Settings} settings
  */
-async function transfer({ Playground }, left, id, settings) {
+async function transfer(page, left, id, settings) {
   let text = await callCoreAsync(() => left.forComparison(id));
-  let partner = await callCoreAsync(() => Playground.fromText(text));
+  let partner = await opened(page, () => page.engine.Playground.beginText(text));
   const transferred = settingsOf(partner);
   for (const [name, value] of Object.entries(settings)) {
     if (transferred[name] === value) continue;
@@ -68,7 +68,7 @@ async function transfer({ Playground }, left, id, settings) {
     } finally {
       partner.free();
     }
-    partner = await callCoreAsync(() => Playground.fromText(text));
+    partner = await opened(page, () => page.engine.Playground.beginText(text));
   }
   return { partner, transferred };
 }

@@ -27,7 +27,8 @@ export function readAddress(page) {
     );
     const atMs = wholeNumber(page, query, "at");
     return {
-      make: () => checkMoment(page, page.engine.Playground.fromLink(link), atMs),
+      make: () => page.engine.Playground.beginLink(link),
+      check: (left) => checkMoment(page, left, atMs),
       right: query.get("with"),
       settings,
       atMs,
@@ -52,8 +53,7 @@ export function readAddress(page) {
 function checkMoment(page, playground, atMs) {
   const { branch, length } = playground.cursor();
   const last = length > 0 ? playground.diagram(branch, length - 1, length)[AT_MS] : 0;
-  if (atMs === null || atMs <= last + BEYOND_MS) return playground;
-  playground.free();
+  if (atMs === null || atMs <= last + BEYOND_MS) return;
   throw wrong(page.t("compare.tooLate", { at: atMs, end: last }));
 }
 

@@ -10,7 +10,12 @@ export function createEditButton(app) {
   const words = h("span", { class: "wide-only" });
   const button = h(
     "button",
-    { type: "button", class: "plain with-icon to-text", hidden: true, onclick: () => app.panels.show("protocol") },
+    {
+      type: "button",
+      class: "plain with-icon to-text",
+      hidden: true,
+      onclick: () => app.panels.show("protocol", { focus: true }),
+    },
     icon("command", 14),
     words,
   );

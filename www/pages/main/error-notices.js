@@ -31,9 +31,12 @@ export function errorNotices(app) {
       /** @type {() => unknown} */
       let resume = () => (link ? run.openLink(link) : run.openText(text));
       try {
-        const recovered = run.recover();
-        resume = () => run.resume(recovered);
-        link = recovered.link(true);
+        // The first run may have failed while it was opened.
+        if (run.frame) {
+          const recovered = run.recover();
+          resume = () => run.resume(recovered);
+          link = recovered.link(true);
+        }
       } catch (again) {
         // It panics again on the way: the recovery point must do.
         console.error(again);

@@ -36,7 +36,7 @@ export function openOverflowMenu(app, button, onError) {
     { label: app.t("more.nodes"), icon: "inbox", run: () => app.panels.show("inspector") },
     { label: app.t("tabs.settings"), icon: "timer", run: () => app.panels.show("settings") },
     { label: app.t("more.text"), icon: "command", run: () => app.panels.show("scenario") },
-    { label: app.t("more.protocol"), icon: "pen", run: () => app.panels.show("protocol") },
+    { label: app.t("more.protocol"), icon: "pen", run: () => app.panels.show("protocol", { focus: true }) },
     { label: app.t("more.quiz"), icon: "help", run: () => void openQuiz(app) },
     { label: app.t("bar.speed"), icon: "step-forward", run: () => openSpeedMenu(app, button) },
     { heading: app.t("more.page") },

@@ -79,14 +79,16 @@ export function followAddress(app, overlays, onError) {
   const { run, playback } = app;
   /** The address that was last opened or written. */
   let known = "";
-  let isNavigating = false;
+  /** The number of addresses that are being opened. */
+  let navigations = 0;
   let timer = 0;
 
   const write = (isNew = false) => {
     clearTimeout(timer);
-    timer = 0;
+    // The former run must not replace an address whose replay takes a while.
+    timer = navigations ? window.setTimeout(write, FOLLOWS_MS) : 0;
     // The last action has no link yet; `saved` follows when it has.
-    if (!run.frame || run.isDirty) return;
+    if (timer || !run.frame || run.isDirty) return;
     /** @type {State} */
     const state = { work: run.isModified ? app.savedRuns.name : "", plays: playback.playing };
     try {
@@ -97,9 +99,11 @@ export function followAddress(app, overlays, onError) {
     }
   };
   // The run that is left keeps its last step.
-  app.on("closing", () => isNavigating || write());
+  app.on("closing", () => navigations || write());
   // An address that was navigated to is right already.
-  app.on("open", ({ isSame, replaces }) => isNavigating || write(!isSame && !replaces));
+  app.on("open", ({ isSame, replaces }) => navigations || write(!isSame && !replaces));
+  // A reload must find this tab's entry, also right after it has parted from another tab's.
+  app.on("saved", () => app.savedRuns.name && app.savedRuns.name !== history.state?.work && write());
   app.on(["change", "play", "saved"], () => {
     timer ||= window.setTimeout(write, playback.playing ? FOLLOWS_PLAYING_MS : FOLLOWS_MS);
   });
@@ -109,9 +113,9 @@ export function followAddress(app, overlays, onError) {
     clearTimeout(timer);
     timer = 0;
     known = location.href;
-    isNavigating = true;
+    navigations++;
     await openFromAddress(app, overlays).catch((error) => (isCoreError(error) ? onError(error) : app.fail(error)));
-    isNavigating = false;
+    navigations--;
     // The link of a task is about its source.
     if (/\n#: (task|checksum) /.test(run.recoveryText)) app.panels.show("protocol");
   };

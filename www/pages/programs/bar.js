@@ -22,6 +22,14 @@ export function createBar(host, run) {
     show();
   }
 
+  /** The button goes with the run, so the focus moves to where the verdict appears. */
+  function end() {
+    const told = /** @type {HTMLElement} */ (document.getElementById("told"));
+    told.tabIndex = -1;
+    told.focus();
+    return run.order({ do: "end" });
+  }
+
   /** @param {import("../../locale/keys.js").Key} key @param {() => unknown} onclick @param {string} [iconName] */
   const command = (key, onclick, iconName, look = "edge") =>
     button([iconName && icon(iconName, 15), run.t(key)], onclick, { look: `${look} with-icon` });
@@ -68,7 +76,7 @@ export function createBar(host, run) {
         ${recording.steps && command("programs.steps", () => saveText("steps.txt", run.recording.steps), "download")}
         ${command("programs.save", () => saveText("run.jsonl", run.recording.text), "download")}
         ${button([icon("download", 15), "Mermaid"], () => saveMermaid(run), { look: "edge with-icon", title: run.t("programs.mermaidHint") })}
-        ${isLive && command("programs.end", () => run.order({ do: "end" }))}
+        ${isLive && command("programs.end", end)}
       </div>`;
     render(view, host);
   }

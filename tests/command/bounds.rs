@@ -1,0 +1,16 @@
+//! A run that costs too much ends with the line of its step.
+
+use crate::command::ends;
+
+/// Long texts count as much work and take little time.
+const COSTLY: &str = "protocol written\nrun 1\nrun 10000\nprogram\ndef on_start():\n set_timer('t', 1)\n\
+                      def timeout_t():\n set_timer('t', 1)\n t = 'a' * 10000\n for i in range(9000): t\n";
+const BOUND: &str = "run 10000: at most 100000000 units of work in a run (after action 36)";
+
+#[test]
+fn run_and_check_name_the_line_at_which_a_bound_is_reached() {
+    let printed = ends(1, &["run", "-"], Some(COSTLY));
+    assert!(printed.ends_with(&format!("= FAILED {BOUND}, in line 3\n")), "{printed}");
+    let printed = ends(1, &["check", "-"], Some(&format!("```consensus\n{COSTLY}```\n")));
+    assert!(printed.contains(&format!("-:4: {BOUND}")), "{printed}");
+}

@@ -1,0 +1,70 @@
+// Long replays, in slices between which the page answers, shows progress and offers to stop.
+
+import { callCoreAsync } from "../core/engine.js";
+import { isCoreError } from "../core/errors.js";
+import { yieldToBrowser } from "./page.js";
+
+/** @typedef {import("./page.js").Page} Page */
+/** @typedef {import("../core/types.js").Playground} Playground */
+
+/** The progress of work that is over, per mille. */
+export const DONE = 1000;
+const SLICE_MS = 20;
+/** Shorter work would only make the progress bar flicker. */
+const QUIET_MS = 250;
+
+/**
+ * Repeats a piece of work until it is over. The first slice is done before this returns.
+ * @param {Page | null} page null to show nothing
+ * @param {() => number} piece returns the progress, per mille
+ * @param {() => boolean} [isObsolete] true once nobody waits for the result
+ * @returns {Promise<boolean>} false if it was stopped or became obsolete
+ */
+export async function inSlices(page, piece, isObsolete) {
+  const startMs = performance.now();
+  let isStopped = false;
+  const stop = () => (isStopped = true);
+  try {
+    do {
+      const endMs = performance.now() + SLICE_MS;
+      let permille;
+      do if ((permille = piece()) >= DONE) return true;
+      while (performance.now() < endMs);
+      if (endMs > startMs + QUIET_MS) page?.emit("progress", { permille, stop });
+      await yieldToBrowser();
+    } while (!isStopped && !isObsolete?.());
+    return false;
+  } finally {
+    page?.emit("progress", null);
+  }
+}
+
+/**
+ * Opens a run. If it is stopped or reaches a bound, it keeps its actions so far, and so its source.
+ * @param {Page | null} page
+ * @param {() => Playground} begin
+ * @param {() => boolean} [isObsolete]
+ * @returns {Promise<{playground: Playground, cut: string | null}>} `cut` is null for a whole run, empty for a stopped
+ *   one, and otherwise names the bound
+ */
+export async function replayed(page, begin, isObsolete) {
+  const playground = await callCoreAsync(begin);
+  let cut = "";
+  try {
+    if (await inSlices(page, playground.replay, isObsolete)) return { playground, cut: null };
+  } catch (error) {
+    if (!isCoreError(error)) throw error;
+    if (error.code !== "bound") {
+      playground.free();
+      throw error;
+    }
+    cut = error.message;
+  }
+  playground.stop();
+  return { playground, cut };
+}
+
+/** Says why a run is shorter than its scenario. @param {Page} page @param {string} cut */
+export function reportCut(page, cut) {
+  page.toast(cut ? page.t("toast.bound", { why: page.say(cut) }) : page.t("toast.stopped"), "bad");
+}
