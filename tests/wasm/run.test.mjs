@@ -107,7 +107,7 @@ test("a run is rebuilt up to the step that was shown", async () => {
   await run.openText(TIMED);
   run.act(CRASH);
   run.saveRecoveryPoint();
-  playback.goTo({ index: 30 });
+  await playback.goTo({ index: 30 });
   const rebuilt = run.recover();
   assert.equal(rebuilt.cursor().index, 30);
   assert.equal(rebuilt.fingerprint(), run.playground.fingerprint());
@@ -188,7 +188,7 @@ test("only the user's own runs are saved, and they come back at their step", asy
   savedRuns.save();
   assert.deepEqual(savedRuns.list(), []);
   run.act(CRASH);
-  playback.goTo({ index: 12 });
+  await playback.goTo({ index: 12 });
   const fingerprint = run.playground.fingerprint();
   // Opening another run saves this one.
   await run.openScenario(VIOLATING, 0);

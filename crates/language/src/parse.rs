@@ -182,7 +182,7 @@ impl Parser<'_> {
         self.chain += 1;
         if self.chain > CHAIN_MAX {
             let text =
-                worded!("more than {0} operations in a row: split the expression", CHAIN_MAX);
+                worded!("a chain of more than {0} operators: split the expression", CHAIN_MAX);
             return problem(spot, text);
         }
         Ok(())

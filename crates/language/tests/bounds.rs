@@ -36,9 +36,9 @@ fn a_chain_is_computed_up_to_its_bound_and_refused_when_read_beyond() {
     ] {
         let chain = |links| value(&format!("{first}{}{last}", link.repeat(links)));
         assert_eq!(chain(499).as_deref(), Ok(computed), "{link}");
-        assert_fails(chain(4000), "read: more than 500 operations in a row");
+        assert_fails(chain(4000), "read: a chain of more than 500 operators");
     }
-    assert_fails(value(&format!("a{}", ".x".repeat(4000))), "read: more than 500 operations");
+    assert_fails(value(&format!("a{}", ".x".repeat(4000))), "read: a chain of more than 500");
     assert_fails(value(&format!("{}1", "1 if 0 else ".repeat(4000))), "read: more than 50 things");
     assert_eq!(value(&format!("1{} or 1 // 0", " or 1 // 0".repeat(100))).as_deref(), Ok("1"));
 }
@@ -46,7 +46,7 @@ fn a_chain_is_computed_up_to_its_bound_and_refused_when_read_beyond() {
 #[test]
 fn chains_in_chains_add_up_and_chains_side_by_side_do_not() {
     let links = "+1".repeat(400);
-    assert_fails(value(&format!("((0{links}){links}){links}")), "read: more than 500 operations");
+    assert_fails(value(&format!("((0{links}){links}){links}")), "read: a chain of more than 500");
     assert_eq!(value(&format!("(0{links})+(0{links})")).as_deref(), Ok("800"));
     let arms = "    elif 0:\n        pass\n".repeat(2500);
     let source =
