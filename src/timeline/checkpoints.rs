@@ -37,7 +37,7 @@ impl Checkpoints {
         }
         self.marks += usize::from(world.is_at_mark());
         self.worlds.insert(index, world.clone());
-        if self.worlds.len() > CHECKPOINTS_MAX + self.marks {
+        if self.worlds.len() > CHECKPOINTS_MAX.max(self.marks + CHECKPOINTS_MAX / 4) {
             self.spacing *= 2;
             self.worlds
                 .retain(|index, world| index.is_multiple_of(self.spacing) || world.is_at_mark());

@@ -61,8 +61,9 @@ fn an_edit_that_is_too_costly_keeps_the_run_up_to_the_bound_and_says_why() {
 #[test]
 fn no_text_of_a_program_begins_a_line_of_the_transcript() {
     let source = "protocol written\nrun 50\nprogram\nFORGED = 'a\\n= all held'\ndisk(a = 0, b = '')\n\
-                  def on_start():\n set_timer('t', 1)\ndef timeout_t():\n my.b = FORGED\n broadcast(M(FORGED))\n\
-                  def on_M(sender, x):\n pass\ndef always_ok(nodes):\n return nodes[0].b\n";
+                  def on_start():\n set_timer('t', 1)\ndef timeout_t():\n my.b = FORGED\n \
+                  broadcast(M(FORGED))\ndef on_M(sender, x):\n pass\n\
+                  def always_ok(nodes):\n return nodes[0].b\n";
     let lines = transcript::report(&text::parse(source).unwrap()).lines;
     for part in
         ["VIOLATED ok: a\\u000a= all held", "| b a\\u000a= all held", "sends M a\\u000a= all held"]

@@ -14,8 +14,8 @@ use crate::value::{Graph, Heap, Object, Value};
 
 /// The most steps of one event.
 pub const STEPS_MAX: i64 = 100_000;
-/// The most units of work of one function. Work counts what steps leave out: operators, long texts, copies and
-/// messages. A [`stdx::meter::Meter`] around several functions gives them one limit together.
+/// The most units of work of one function. Work counts what steps leave out: operators, long texts, copies
+/// and messages. A [`stdx::meter::Meter`] around several functions gives them one limit together.
 pub const WORK_MAX: u64 = 5_000_000;
 /// The units of work of a step.
 const STEP_WORK: u64 = 2;

@@ -504,8 +504,8 @@ impl Session {
     }
 }
 
-/// The most units of work for an answer that a page waits for. Beyond it, a label shows “…”, no message counts
-/// as obsolete, and a link has no digests.
+/// The most units of work for an answer that a page waits for. Beyond it, a label shows “…”, no message
+/// counts as obsolete, and a link has no digests.
 const ANSWER_WORK_MAX: u64 = 1_000_000;
 
 /// The most log entries of each node in [`Session::nodes`].

@@ -7,7 +7,7 @@ import { pageAddress } from "../../lib/root.js";
 import { canCopyPictures, copyPng, copyText, saveFile } from "../../lib/save.js";
 import { throttle } from "../../lib/throttle.js";
 import english from "../../locale/en.share.js";
-import { button, buttons, heading, icon, quiet } from "../../ui/components.js";
+import { button, buttons, heading, icon, link as linkButton, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { makers } from "./exports.js";
 import { elementMarkup, frameMarkup, markdownLink, markdownPicture } from "./markup.js";
@@ -92,9 +92,7 @@ export function create(host, app) {
   function taskNote() {
     const source = app.run.playground.program() ?? "";
     if (SOLUTION.test(source))
-      return html`
-        <p class="warn">${app.t("share.solution")}</p>
-        ${buttons(button(app.t("share.toStudents"), () => app.panels.show("protocol")))}`;
+      return html`<p class="warn">${app.t("share.solution")} ${linkButton(app.t("share.toStudents"), () => app.panels.show("protocol"))}</p>`;
     return ANSWER.test(source) && html`<p class="warn">${app.t("share.answer")}</p>`;
   }
 
