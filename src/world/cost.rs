@@ -1,7 +1,7 @@
 //! The work and the memory that a run has taken, counted the same on every machine.
 //!
-//! The memory is that of a run which keeps a copy of the world at each mark. A timeline does so; a run that
-//! keeps none has the same bound, so that the page and the command line agree.
+//! The memory is that of a run which keeps a copy of the world at each mark. The timeline of a user-defined
+//! protocol does so; a run that keeps none has the same bound, so that the page and the command line agree.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ const MESSAGE_VALUES: u64 = 2;
 #[derive(Clone, Copy, Default)]
 pub(super) struct Cost {
     work: u64,
-    /// The sum of the values that the world held at each mark.
+    /// The sum of the values and operations that the world held at each mark.
     values: u64,
     is_at_mark: bool,
 }
@@ -35,7 +35,7 @@ impl World {
         self.cost.work += ACTION_WORK + MESSAGE_WORK * messages + counted;
         self.cost.is_at_mark = self.cost.work / MARK_WORK > before / MARK_WORK;
         if self.cost.is_at_mark {
-            self.cost.values += self.values();
+            self.cost.values += self.values() + self.history.records().len() as u64;
         }
     }
 
