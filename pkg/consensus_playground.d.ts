@@ -199,6 +199,24 @@ export type Card = {
 };
 
 /**
+ * One limit of a verdict.
+ */
+export type Caveat = {
+    /**
+     * A stable word for programs; `docs/exploring.md` lists them.
+     */
+    kind: string,
+    /**
+     * A sentence.
+     */
+    text: string,
+    /**
+     * True if something declared was not checked, so that finding nothing is no pass.
+     */
+    inconclusive: boolean,
+};
+
+/**
  * Something that a learner is to bring about.
  */
 export type Challenge = {
@@ -1315,6 +1333,10 @@ export type SearchForm = {
      */
     isTimely: boolean,
     /**
+     * True if the protocol's other declared properties are not checked.
+     */
+    isOnly: boolean,
+    /**
      * The length of a wait, in milliseconds.
      */
     waitMs: string,
@@ -2149,7 +2171,7 @@ export type VerdictView = {
      */
     state: string,
     /**
-     * Why it does not hold, or why that is not known.
+     * Why it does not hold, or why that is not known; where it holds, what was not checked.
      */
     why: string,
     /**
@@ -2196,6 +2218,10 @@ export class Explorer {
      * Expands up to so many states; how far it is then, in a word.
      */
     advance(states: number): string;
+    /**
+     * What the found run assumes; without one, what was not checked.
+     */
+    caveats(): Caveat[];
     /**
      * A search from where the steps of a scenario end, for what the request's lines say.
      */
@@ -2274,6 +2300,18 @@ export class Playground {
      * True if nothing is recorded ahead.
      */
     atEnd(): boolean;
+    /**
+     * As `beginText`, for a link.
+     */
+    static beginLink(link: string): Playground;
+    /**
+     * As `rewritten`, without the replay: call `rewrite` on the result until it is over.
+     */
+    beginRewriting(source: string): Playground;
+    /**
+     * As `fromText`, without the replay: call `replay` until it is over, or `stop`.
+     */
+    static beginText(text: string): Playground;
     /**
      * The bounds that were reached, in words.
      */
@@ -2395,6 +2433,10 @@ export class Playground {
      */
     lies(node: number): string | undefined;
     /**
+     * The bound on work or memory at which the run cannot go on from the present moment, in words.
+     */
+    limit(): string | undefined;
+    /**
      * A link to the present branch, or only up to this moment.
      */
     link(whole: boolean): string;
@@ -2452,6 +2494,10 @@ export class Playground {
      */
     operations(branch: number): OperationView[];
     /**
+     * As `runUntil`, but it stops early when it has done the work of a frame.
+     */
+    playUntil(ms: number): number;
+    /**
      * The rules with which the same run keeps an invariant that it has broken.
      */
     preventions(invariant: string): PreventionView[];
@@ -2480,6 +2526,14 @@ export class Playground {
      * Plays the run again with a rule on from a moment on, as a branch, and goes to its beginning.
      */
     replayWith(rule: string, from: number): void;
+    /**
+     * Replays for a few milliseconds. Returns the progress per mille: 1000 when it is over.
+     */
+    replay(): number;
+    /**
+     * As `replay`, for the result of `before.beginRewriting`.
+     */
+    rewrite(before: Playground): number;
     /**
      * This run with another text for its protocol; `divergence` of what is returned says where it goes
      * another way.
@@ -2554,6 +2608,10 @@ export class Playground {
      * The status of each node at a moment: 0 up, 1 paused, 2 crashed.
      */
     statuses(branch: number, index: number): Uint8Array;
+    /**
+     * Ends a replay that is not over, or has thrown the code `bound`. The run keeps its actions so far.
+     */
+    stop(): void;
     /**
      * The present branch as text.
      */
@@ -2739,6 +2797,7 @@ export interface InitOutput {
     readonly coreExports: () => any;
     readonly courseChapter: (a: number, b: number) => [number, number, number];
     readonly explorer_advance: (a: number, b: number) => [number, number];
+    readonly explorer_caveats: (a: number) => [number, number, number];
     readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly explorer_grade: (a: number, b: number) => [number, number, number];
     readonly explorer_isRandomised: (a: number) => number;
@@ -2760,6 +2819,9 @@ export interface InitOutput {
     readonly playground_act: (a: number, b: any) => [number, number];
     readonly playground_after: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
     readonly playground_atEnd: (a: number) => number;
+    readonly playground_beginLink: (a: number, b: number) => [number, number, number];
+    readonly playground_beginRewriting: (a: number, b: number, c: number) => [number, number, number];
+    readonly playground_beginText: (a: number, b: number) => [number, number, number];
     readonly playground_bounds: (a: number) => [number, number, number];
     readonly playground_branches: (a: number) => [number, number, number];
     readonly playground_can: (a: number, b: any) => [number, number, number];
@@ -2790,6 +2852,7 @@ export interface InitOutput {
     readonly playground_last: (a: number) => [number, number, number];
     readonly playground_leaderSpans: (a: number, b: number) => [number, number, number];
     readonly playground_lies: (a: number, b: number) => [number, number, number, number];
+    readonly playground_limit: (a: number) => [number, number];
     readonly playground_link: (a: number, b: number) => [number, number, number, number];
     readonly playground_mermaid: (a: number, b: number, c: number) => [number, number];
     readonly playground_mermaidNotes: (a: number) => [number, number, number];
@@ -2804,13 +2867,16 @@ export interface InitOutput {
     readonly playground_note: (a: number) => [number, number, number];
     readonly playground_notes: (a: number) => [number, number, number];
     readonly playground_operations: (a: number, b: number) => [number, number, number];
+    readonly playground_playUntil: (a: number, b: number) => number;
     readonly playground_preventions: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_program: (a: number) => [number, number];
     readonly playground_qrModules: (a: number, b: number) => [number, number];
     readonly playground_query: (a: number) => [number, number];
     readonly playground_quiz: (a: number) => [number, number, number];
     readonly playground_reached: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly playground_replay: (a: number) => [number, number, number];
     readonly playground_replayWith: (a: number, b: number, c: number, d: number) => [number, number];
+    readonly playground_rewrite: (a: number, b: number) => [number, number, number];
     readonly playground_rewritten: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_rules: (a: number) => [number, number, number];
     readonly playground_runUntil: (a: number, b: number) => number;
@@ -2829,6 +2895,7 @@ export interface InitOutput {
     readonly playground_sheet: (a: number) => [number, number, number];
     readonly playground_snapshotCut: (a: number) => [number, number];
     readonly playground_statuses: (a: number, b: number, c: number) => [number, number];
+    readonly playground_stop: (a: number) => void;
     readonly playground_text: (a: number) => [number, number];
     readonly playground_tradeoff: (a: number, b: number) => [number, number, number];
     readonly playground_transcript: (a: number, b: number, c: number) => [number, number];

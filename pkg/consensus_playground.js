@@ -48,6 +48,22 @@ export class Explorer {
         }
     }
     /**
+     * What the found run assumes; without one, what was not checked.
+     * @returns {Caveat[]}
+     */
+    caveats() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.explorer_caveats(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * A search from where the steps of a scenario end, for what the request's lines say.
      * @param {string} text
      * @param {string} request
@@ -401,6 +417,57 @@ export class Playground {
         __wbg_call_guard();
         ret = wasm.playground_atEnd(this.__wbg_ptr);
         return ret !== 0;
+    }
+    /**
+     * As `beginText`, for a link.
+     * @param {string} link
+     * @returns {Playground}
+     */
+    static beginLink(link) {
+        const ptr0 = passStringToWasm0(link, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_beginLink(ptr0, len0);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return Playground.__wrap(ret[0]);
+    }
+    /**
+     * As `rewritten`, without the replay: call `rewrite` on the result until it is over.
+     * @param {string} source
+     * @returns {Playground}
+     */
+    beginRewriting(source) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const ptr0 = passStringToWasm0(source, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_beginRewriting(this.__wbg_ptr, ptr0, len0);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return Playground.__wrap(ret[0]);
+    }
+    /**
+     * As `fromText`, without the replay: call `replay` until it is over, or `stop`.
+     * @param {string} text
+     * @returns {Playground}
+     */
+    static beginText(text) {
+        const ptr0 = passStringToWasm0(text, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_beginText(ptr0, len0);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return Playground.__wrap(ret[0]);
     }
     /**
      * The bounds that were reached, in words.
@@ -988,6 +1055,24 @@ export class Playground {
         return v1;
     }
     /**
+     * The bound on work or memory at which the run cannot go on from the present moment, in words.
+     * @returns {string | undefined}
+     */
+    limit() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_limit(this.__wbg_ptr);
+        let v1;
+        if (ret[0] !== 0) {
+            v1 = getStringFromWasm0(ret[0], ret[1]);
+            wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+        }
+        return v1;
+    }
+    /**
      * A link to the present branch, or only up to this moment.
      * @param {boolean} whole
      * @returns {string}
@@ -1245,6 +1330,20 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * As `runUntil`, but it stops early when it has done the work of a frame.
+     * @param {number} ms
+     * @returns {number}
+     */
+    playUntil(ms) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_playUntil(this.__wbg_ptr, ms);
+        return ret;
+    }
+    /**
      * The rules with which the same run keeps an invariant that it has broken.
      * @param {string} invariant
      * @returns {PreventionView[]}
@@ -1373,6 +1472,43 @@ export class Playground {
         if (ret[1]) {
             throw takeFromExternrefTable0(ret[0]);
         }
+    }
+    /**
+     * Replays for a few milliseconds. Returns the progress per mille: 1000 when it is over.
+     * @returns {number}
+     */
+    replay() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_replay(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return ret[0] >>> 0;
+    }
+    /**
+     * As `replay`, for the result of `before.beginRewriting`.
+     * @param {Playground} before
+     * @returns {number}
+     */
+    rewrite(before) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        _assertClass(before, Playground);
+        if ((before).__wbg_inst !== undefined && (before).__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_rewrite(this.__wbg_ptr, before.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return ret[0] >>> 0;
     }
     /**
      * This run with another text for its protocol; `divergence` of what is returned says where it goes
@@ -1698,6 +1834,16 @@ export class Playground {
         var v1 = getArrayU8FromWasm0(ret[0], ret[1]).slice();
         wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
         return v1;
+    }
+    /**
+     * Ends a replay that is not over, or has thrown the code `bound`. The run keeps its actions so far.
+     */
+    stop() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        __wbg_call_guard();
+        wasm.playground_stop(this.__wbg_ptr);
     }
     /**
      * The present branch as text.
@@ -2481,6 +2627,12 @@ function addToExternrefTable0(obj) {
     const idx = wasm.__externref_table_alloc();
     wasm.__wbindgen_externrefs.set(idx, obj);
     return idx;
+}
+
+function _assertClass(instance, klass) {
+    if (!(instance instanceof klass)) {
+        throw new Error(`expected instance of ${klass.name}`);
+    }
 }
 
 function getArrayI32FromWasm0(ptr, len) {

@@ -74,8 +74,9 @@ impl<'a, P: Protocol> Cluster<'a, P> {
     }
 
     /// False if nobody will read why the property at this place is false; a reason may be costly.
+    /// Only the first 64 properties get one.
     pub(crate) fn needs_reason(&self, place: usize) -> bool {
-        self.state.unexplained >> place.min(63) & 1 == 0
+        place < 64 && self.state.unexplained >> place & 1 == 0
     }
 
     /// The requests that took effect in the last action.

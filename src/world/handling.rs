@@ -234,7 +234,7 @@ impl World {
         executions: &[Execution],
         replies: &[(ClientId, Reply)],
     ) {
-        let known = self.violations.iter().filter(|violation| violation.invariant < 63);
+        let known = self.violations.iter().filter(|violation| violation.invariant < 64);
         let unexplained = known.fold(0, |bits, violation| bits | 1 << violation.invariant);
         let (step, at_ms, violations) = (self.step, self.now_ms, &mut self.violations);
         let mut report = |invariant: u8, said: Phrase| {

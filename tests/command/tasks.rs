@@ -89,7 +89,7 @@ fn a_class_gets_a_record_for_each_answer_and_requirement() {
     assert_eq!(verdicts, [["passed"; 3], empty, changed, changed, unreadable, unreadable].concat());
     let second = &records[4];
     assert_eq!((&second["name"], &second["line"]), (&"=1+1".into(), &2.into()));
-    assert_eq!(second["requirement"], "always converged");
+    assert_eq!(second["requirement"], "always liveness");
     let table = ends(1, &[&arguments[..], &["--csv"]].concat(), None);
     assert_eq!(table.lines().count(), records.len() + 1);
     assert!(table.contains(",2,\"'=1+1\",") && table.contains(",3,\"'007\","), "{table}");

@@ -131,11 +131,11 @@ fn the_built_in_tasks_refuse_empty_wrong_and_hard_coded_answers() {
     };
     let (count, known) = ("my.others[sender]", "my.others.get(sender, 0)");
     for (task, answer, requirement) in [
-        (0, "pass".to_owned(), "always converged"),
-        (0, format!("if count == {known} + 1: {count} = count"), "always converged"),
-        (0, format!("if count > {known}: {count} = {known} + 1"), "always converged"),
-        (0, format!("if count == sender + 1: {count} = count"), "always converged"),
-        (0, "my.others[9] = max(count, my.others.get(9, 0))".to_owned(), "always converged"),
+        (0, "pass".to_owned(), "always liveness"),
+        (0, format!("if count == {known} + 1: {count} = count"), "always liveness"),
+        (0, format!("if count > {known}: {count} = {known} + 1"), "always liveness"),
+        (0, format!("if count == sender + 1: {count} = count"), "always liveness"),
+        (0, "my.others[9] = max(count, my.others.get(9, 0))".to_owned(), "always liveness"),
         (1, "send(sender, Vote(term))".to_owned(), "always invariants"),
         (1, "pass".to_owned(), "reach leader n1 and n1 term 1"),
         (1, vote("sender == (0 if term == 1 else 2)"), "reach leader n2 and n2 term 1"),

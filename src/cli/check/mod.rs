@@ -302,10 +302,16 @@ fn complaints(line: usize, claim: &Claim) -> Vec<Complaint> {
         },
         Claim::Link(found) => match link::decode(found) {
             Ok(Link { scenario, recorded }) => {
-                let mut found = failures(&scenario, |_| line);
-                if let (Some(recorded), Ok(timeline)) = (&recorded, Timeline::open(scenario)) {
+                let (report, end) = transcript::report_with_end(&scenario);
+                let complaint = |message| Complaint { line, message, is_bad: false };
+                let mut found: Vec<Complaint> =
+                    report.failures.into_iter().map(complaint).collect();
+                // A run that ended early would take as long again, and differ anyway.
+                if let (Some(recorded), None) = (&recorded, end)
+                    && let Ok(timeline) = Timeline::open(scenario)
+                {
                     let differs = timeline.divergence(recorded).into_iter();
-                    found.extend(differs.map(|message| Complaint { line, message, is_bad: false }));
+                    found.extend(differs.map(complaint));
                 }
                 found
             }

@@ -14,6 +14,8 @@ use stdx::{Phrase, phrase};
 
 /// The most nodes that a sentence names.
 const NAMED_MAX: usize = 4;
+/// The most work spent on finding those nodes, for one property.
+const BLAME_WORK_MAX: u64 = 500_000;
 
 /// The running honest nodes, and the numbers around them: nothing is promised of liars.
 pub(super) struct Checked<'a> {
@@ -62,8 +64,13 @@ impl<'a> Checked<'a> {
         }
         let fields = code.program.fields_read_by(property);
         let holds = |states: &[&language::Node]| self.broken(code, property, states).is_none();
-        let blamed =
+        // The inquiry must not use up the work that other invariants of the action need.
+        let meter = stdx::meter::Meter::start(BLAME_WORK_MAX);
+        let mut blamed =
             Inquiry { program: &code.program, nodes: &states, holds: &holds }.blamed(&fields);
+        if meter.stop() >= BLAME_WORK_MAX {
+            blamed.clear();
+        }
         let has_culprit = !blamed.is_empty() || states.len() == 1;
         let blamed = if blamed.is_empty() { (0..states.len()).collect() } else { blamed };
         let facts =
