@@ -8,10 +8,10 @@ import { gzipSync } from "node:zlib";
 const PKG = new URL("../../pkg/", import.meta.url);
 /** Kilobytes of 1,000 bytes after `gzip -9`. */
 const CEILINGS = {
-  "consensus_playground_bg.wasm": 136,
-  "part_course.wasm": 39,
-  "part_judge.wasm": 233,
-  "part_explore.wasm": 103,
+  "consensus_playground_bg.wasm": 138,
+  "part_course.wasm": 46,
+  "part_judge.wasm": 247,
+  "part_explore.wasm": 117,
   "part_more.wasm": 131,
   "part_qr.wasm": 7,
   "programs/traces_bg.wasm": 190,

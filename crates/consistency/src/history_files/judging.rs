@@ -177,7 +177,7 @@ impl Judging {
     /// with blanks between them, and empty all. `object` may go on with a line for each option of `history`.
     /// A test with a rule of its own is judged by that alone, as the model `rule`; the option `guarantee` as
     /// `level`; a history without a result that could be wrong as `idle`. JSON lines without options are
-    /// taken for a run that is still going on, and judged as far as they go.
+    /// taken for a run that is still going on: until it has such a result, each model is undecided.
     ///
     /// # Errors
     /// The fault in the options or the text, with its line.
@@ -202,10 +202,10 @@ impl Judging {
         let file = HistoryFile::read(text, &options.reading, BYTES_MAX)
             .map_err(|error| (Some(error.line), error.to_string()))?;
         let is_run = object.is_none() && file.recorded.format == Format::Jsonl;
-        let question = Question::of(&file, &options).filter(|_| !is_run);
+        let question = Question::of(&file, &options);
         let remarks = if is_run { Vec::new() } else { file.remarks() };
-        // Models that were asked for by name keep their names, whatever the answer.
-        let is_named = !wanted.is_empty() && matches!(question, Some(Question::Idle));
+        // Models that were asked for by name keep their names, whatever the answer; so do those of a run.
+        let is_named = (is_run || !wanted.is_empty()) && matches!(question, Some(Question::Idle));
         if question.is_some() && !is_named {
             models.truncate(1);
         }
