@@ -6,7 +6,7 @@
 mod numbers;
 mod plain;
 
-use crate::history::promise::judge_promise;
+use crate::history::promise::{is_telling, judge_promise};
 use crate::model::action::ActionKind;
 use crate::model::caveat::Caveat;
 use crate::model::ids::{ClientId, NodeId, NodeSet, RuleId, RuleSet};
@@ -68,7 +68,8 @@ pub struct Sweep<'a> {
     scenario: &'a Scenario,
     without: &'a [RuleId],
     coverage: Coverage,
-    judged: u64,
+    /// True if a judged history had a result that other operations could have made wrong.
+    has_telling_history: bool,
     /// Why a history was not judged.
     unjudged: Option<&'static str>,
     has_run: bool,
@@ -78,7 +79,14 @@ impl<'a> Sweep<'a> {
     /// No seed yet, of a scenario's protocol with these rules switched off.
     pub fn new(scenario: &'a Scenario, without: &'a [RuleId]) -> Self {
         let coverage = Coverage::default();
-        Sweep { scenario, without, coverage, judged: 0, unjudged: None, has_run: false }
+        Sweep {
+            scenario,
+            without,
+            coverage,
+            has_telling_history: false,
+            unjudged: None,
+            has_run: false,
+        }
     }
 
     /// Runs one seed.
@@ -86,8 +94,7 @@ impl<'a> Sweep<'a> {
     /// # Errors
     /// As [`sweep_seed`].
     pub fn run(&mut self, seed: u64) -> Result<SweepRun, String> {
-        let run = run_seed(self.scenario, seed, self.without, &mut self.coverage)?;
-        self.judged += u64::from(run.judged);
+        let run = run_seed(self, seed)?;
         self.unjudged = self.unjudged.or(run.unjudged.first().copied());
         self.has_run = true;
         Ok(run)
@@ -101,8 +108,14 @@ impl<'a> Sweep<'a> {
         self.without.iter().for_each(|rule| off.insert(*rule));
         let mut caveats = self.coverage.caveats(self.scenario.sheet(), config, off);
         let promises = config.source().is_some_and(|source| source.promised().is_some());
-        if let Some(why) = self.unjudged.filter(|_| promises && self.judged == 0) {
-            caveats.push(Caveat::gap("no-evidence", format!("No history was checked: {why}.")));
+        if promises && !self.has_telling_history {
+            let text =
+                "No read returned in a history that was checked, so consistency was not tested.";
+            caveats.push(Caveat::gap("no-evidence", text.to_owned()));
+        }
+        if let Some(why) = self.unjudged {
+            caveats
+                .push(Caveat::note("unjudged", format!("Some histories were not checked: {why}.")));
         }
         if !self.has_run {
             caveats.push(Caveat::gap("no-evidence", "No seed was run.".to_owned()));
@@ -111,12 +124,8 @@ impl<'a> Sweep<'a> {
     }
 }
 
-fn run_seed(
-    scenario: &Scenario,
-    seed: u64,
-    without: &[RuleId],
-    coverage: &mut Coverage,
-) -> Result<SweepRun, String> {
+fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
+    let (scenario, without) = (sweep.scenario, sweep.without);
     let mut run = SweepRun {
         seed,
         actions: 0,
@@ -135,10 +144,12 @@ fn run_seed(
             plain::slow_down(&mut scenario.config, &mut chaos);
         }
         let mut timeline = Timeline::open(scenario).map_err(|error| error.to_string())?;
+        let judged_before = run.judged;
         let failure = play(&mut timeline, &mut chaos)
             .or_else(|| plain::read_in_the_end(&mut timeline))
             .or_else(|| broken_promise(&timeline, &mut run));
-        coverage.add(timeline.world().coverage());
+        sweep.coverage.add(timeline.world().coverage());
+        sweep.has_telling_history |= run.judged > judged_before && is_telling(timeline.world());
         let records = timeline.world().history().records();
         run.answered += records.iter().filter(|record| record.completion.is_some()).count();
         let index = timeline.cursor().index;

@@ -2,6 +2,7 @@
 //! promise itself is [`crate::protocol::Protocol::promises`], and the page's sentence begins with its name.
 
 use crate::history::judge_run;
+use crate::model::operation::{Operation, Outcome};
 use crate::world::World;
 use consistency::{Model, Verdict};
 
@@ -22,4 +23,22 @@ pub fn judge_promise(world: &World) -> Result<(Model, Verdict), &'static str> {
         }
         verdict => Ok((promised, verdict)),
     }
+}
+
+/// True if a run's history can tell a replicated object from one that is not: it has two operations, and one
+/// has a result that depends on others.
+pub(crate) fn is_telling(world: &World) -> bool {
+    use Operation::{Append, Delete, Enqueue, Put};
+    let records = world.history().records();
+    let mut results = records
+        .iter()
+        .filter_map(|record| Some((&record.operation, &record.completion.as_ref()?.outcome)));
+    let is_blind = |result| {
+        matches!(
+            result,
+            (_, &Outcome::Aborted)
+                | (&(Put { .. } | Append { .. } | Delete { .. } | Enqueue { .. }), _)
+        )
+    };
+    records.len() > 1 && results.any(|result| !is_blind(result))
 }

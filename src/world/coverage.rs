@@ -173,6 +173,14 @@ impl Config {
             let text = worded!("Nothing calls these functions: {0}.", declared.uncalled.join(", "));
             caveats.push(Caveat::note("uncalled", text));
         }
+        let mut directives =
+            source.source().lines().filter_map(|line| line.trim_start().strip_prefix("#:"));
+        if directives.clone().next().is_some() {
+            let text = "Lines that begin with #: were ignored; they apply when a task is graded."
+                .to_owned();
+            let has_property = directives.any(|line| line.trim_start().starts_with("always "));
+            caveats.push(Caveat { kind: "directives", text, inconclusive: has_property });
+        }
         // The last invariant is `no-failure`, which every source has.
         if source.sheet.invariants.len() == 1 {
             let text = "The source code has no invariant, except that no handler may fail.";

@@ -211,7 +211,10 @@ fn a_property_that_nothing_could_have_violated_is_no_pass() {
         .replace("reply(client, True)", "pass")
         .replace("reply(client, my.d.get(key))", "pass");
     let result = source(3, "explore", &silent, "--budget operations=1");
-    assert_eq!(caveat(&result, "no-evidence"), "No operation returned, so no history was checked.");
+    assert_eq!(
+        caveat(&result, "no-evidence"),
+        "No read returned in a history of several operations, so consistency was not tested."
+    );
     for property in ["converged", "answered", "liveness", "causal"] {
         let result = design(3, "same_draw", &format!("--budget timers=1 --property {property}"));
         assert_ne!(caveat(&result, "no-evidence"), "", "{property}");
@@ -231,4 +234,52 @@ fn a_result_states_the_limits_of_the_method() {
     assert!(caveat(&late, "timer-order").contains("(300 ms) fires before “resign”"));
     let race = design(1, "s3_lease", "--without if-match --budget commands=2");
     assert_eq!(race["caveats"], object!([]));
+}
+
+#[test]
+fn a_property_that_returns_a_collection_or_nothing_is_told_so() {
+    let start =
+        "memory(n = 0)\ndef command_go(node):\n    my.n += 1\ndef always_small(nodes):\n    ";
+    for (body, words, length) in [
+        ("return [a.n < 2 for a in nodes]", "a collection that contains False", 2),
+        (
+            "return (all(a.n < 2 for a in nodes), \"too big\")",
+            "a collection that contains False",
+            2,
+        ),
+        ("return {a.id: a.n < 2 for a in nodes}", "a collection that contains False", 2),
+        ("pass", "line 4 returned None", 0),
+    ] {
+        let found = source(1, "explore", &format!("{start}{body}\n"), "");
+        assert!(why(&found).contains(words) && found["length"] == length, "{found}");
+    }
+    source(0, "explore", &format!("{start}return [a for a in nodes if a.n < 9]\n"), "");
+}
+
+#[test]
+fn a_promise_is_not_kept_by_writes_alone() {
+    let promise = std::fs::read_to_string(path("promise")).unwrap();
+    let unread = promise.replace("def client_get", "def clinet_get");
+    for (command, text, options) in [
+        ("explore", &unread, "--budget operations=2"),
+        ("sweep", &unread, "--seeds 1"),
+        ("explore", &promise, "--budget operations=1"),
+    ] {
+        assert!(
+            caveat(&source(3, command, text, options), "no-evidence")
+                .starts_with("No read returned")
+        );
+    }
+}
+
+#[test]
+fn a_task_with_a_misnamed_property_passes_nobody_and_a_search_says_that_it_ignores_tasks() {
+    let task = "#: task Set n once.\n#: nodes 1\n#: reach n1 n 1\nmemory(n = 0)\ndef command_go(node):\n    \
+                #: solution\n    my.n = 1\n    #: end\n\
+                def alwyas_one(nodes):\n    return all(a.n <= 1 for a in nodes)\n";
+    let file = Scratch::new("task.py", task.as_bytes());
+    assert!(ends(3, &["check", file.path()], None).contains("Nothing calls or reads alwyas_one"));
+    let right = task.replace("alwyas", "always");
+    assert_ne!(caveat(&source(0, "explore", &right, ""), "directives"), "");
+    source(3, "explore", &format!("#: always converged\n{right}"), "");
 }

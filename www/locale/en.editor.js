@@ -28,7 +28,7 @@ export default {
   "task.waiting": "The code is checked as soon as it can run.",
   "task.met": "Passed. Your link shows this result to others.",
   "task.failed": "Not passed yet.",
-  "task.undecided": "No verdict: a search did not finish.",
+  "task.undecided": "No verdict: a search did not finish, or had nothing to check.",
   "task.ready": "Your solution passes. Give students this link; all other links contain the solution.",
   "task.trivial":
     "This task passes with empty gaps. Add a goal, such as “#: reach leader n1” or “#: reach reply A ok”.",

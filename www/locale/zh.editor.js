@@ -29,7 +29,7 @@ export default {
   "task.waiting": "代码一旦能运行就会接受检查。",
   "task.met": "已通过。别人打开你的链接也会看到这个结果。",
   "task.failed": "尚未通过。",
-  "task.undecided": "无法判定：有一项搜索没有完成。",
+  "task.undecided": "无法判定：有一项搜索没有完成，或没有可检查的内容。",
   "task.ready": "你的解答已通过。请把这个链接发给学生；其他链接都含有解答。",
   "task.trivial": "这个任务留着空缺也能通过。请添加目标，例如“#: reach leader n1”或“#: reach reply A ok”。",
   "task.mistake": "第 {line} 行：{why}",

@@ -159,6 +159,14 @@ fn what_is_left_out_is_named_also_on_the_page() {
 }
 
 #[test]
+fn each_model_of_a_run_is_undecided_while_it_has_only_writes() {
+    let run = r#"{"client":1,"call":0,"return":1,"do":"write","value":"1"}"#;
+    let mut judging = Judging::open(run, None, None, "", Limits::default()).unwrap();
+    assert!(judging.facts().models.contains(&"causal"));
+    assert_eq!(judging.advance(1_000).verdict.unwrap().state, "not-applicable");
+}
+
+#[test]
 fn a_model_that_the_page_asks_for_by_name_needs_evidence_too() {
     let mut judging =
         Judging::open(&edn("0 write 1"), None, None, "causal", Limits::default()).unwrap();

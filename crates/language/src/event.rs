@@ -286,6 +286,18 @@ impl Program {
             // A text says what is wrong; an empty one says that nothing is.
             Value::Text(text) if text.is_empty() => Verdict::Holds,
             Value::Text(text) => Verdict::Broken(text.to_string()),
+            // Python takes these for true, but they are a forgotten `all`, or a verdict with its reason.
+            Value::Object(number) if contains_false(run.heap.object(*number)) => {
+                Verdict::Broken(worded!(
+                    "The function on line {0} returned a collection that contains False; expected True, \
+                     False or a reason.",
+                    property.line
+                ))
+            }
+            Value::None => Verdict::Broken(worded!(
+                "The function on line {0} returned None; a property that holds returns True.",
+                property.line
+            )),
             value if run.is_true(value) => Verdict::Holds,
             _ => Verdict::Broken(property.about.as_deref().unwrap_or(&property.name).to_owned()),
         })
@@ -343,6 +355,15 @@ impl Program {
         let roots = run.heap.load(node);
         let printed = roots.get(field).map(|value| run.print(value, Spot::default()));
         printed.and_then(Result::ok).unwrap_or_else(|| "…".to_owned())
+    }
+}
+
+fn contains_false(object: &Object) -> bool {
+    let is_false = |value: &Value| matches!(value, Value::Bool(false));
+    match object {
+        Object::List(all) | Object::Tuple(all) | Object::Set(all) => all.iter().any(is_false),
+        Object::Dict(all) => all.iter().any(|(_, value)| is_false(value)),
+        Object::Record(..) | Object::Range(..) => false,
     }
 }
 

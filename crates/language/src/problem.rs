@@ -32,7 +32,10 @@ pub(crate) fn problem<T>(spot: Spot, text: impl Into<String>) -> Checked<T> {
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.spot.line, self.spot.column, self.text)
+        match self.spot.line {
+            0 => f.write_str(&self.text),
+            line => write!(f, "line {line}, column {}: {}", self.spot.column, self.text),
+        }
     }
 }
 

@@ -240,15 +240,16 @@ fn search(source: &str, tries_empty_gaps: bool) -> Result<(), TextError> {
     }));
     let grade = |index: usize| {
         let grade = match task.requirements.get(index) {
-            Some(requirement) => assignment::grade(&task, requirement).map(Some),
-            None => Ok(assignment::grade_handout(&task)),
+            Some(requirement) => assignment::grade_with_doubt(&task, requirement).map(Some),
+            None => Ok(assignment::grade_handout(&task).map(|grade| (grade, None))),
         };
         let (verdict, reason) = match grade {
-            Ok(Some(Grade::Met)) => (Verdict::Passed, String::new()),
-            Ok(Some(Grade::Failed(why))) => (Verdict::Failed, why),
-            Ok(Some(Grade::Undecided)) => {
-                (Verdict::Undecided, "the search reached a limit".to_owned())
-            }
+            Ok(Some((Grade::Met, _))) => (Verdict::Passed, String::new()),
+            Ok(Some((Grade::Failed(why), _))) => (Verdict::Failed, why),
+            Ok(Some((Grade::Undecided, doubt))) => (
+                Verdict::Undecided,
+                doubt.unwrap_or_else(|| "the search reached a limit".to_owned()),
+            ),
             Ok(None) => return,
             Err(error) => return unreadable(error),
         };

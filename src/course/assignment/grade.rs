@@ -15,11 +15,19 @@ pub enum Grade {
 }
 
 impl Grade {
+    /// Why finding nothing would be no pass. A misnamed property is a requirement that nothing checks.
+    pub(super) fn missing_evidence(search: &dyn Exploration) -> Option<String> {
+        let is_reason = |kind| ["misnamed", "no-evidence", "undecided"].contains(&kind);
+        search
+            .caveats()
+            .into_iter()
+            .find(|it| it.inconclusive && is_reason(it.kind))
+            .map(|it| it.text)
+    }
+
     /// The grade that a finished search gives to a goal, or to a property that must always hold.
     pub(crate) fn of(search: &dyn Exploration, is_goal: bool) -> Self {
-        let caveats = search.caveats();
-        let lacks_evidence =
-            caveats.iter().any(|it| ["no-evidence", "undecided"].contains(&it.kind));
+        let lacks_evidence = Self::missing_evidence(search).is_some();
         let search = search.view();
         let is_found = search.progress == Progress::Found.word();
         let is_exhausted = search.progress == Progress::Exhausted.word();

@@ -12,7 +12,7 @@ mod review;
 pub use grade::Grade;
 pub use markup::is_task;
 #[cfg(not(target_arch = "wasm32"))]
-pub use review::{grade, grade_handout, review};
+pub use review::{grade, grade_handout, grade_with_doubt, review};
 
 use serde::Serialize;
 

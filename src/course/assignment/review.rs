@@ -11,18 +11,34 @@ use crate::scenario::{TextError, text};
 /// # Errors
 /// A goal, a property or an option that the explorer does not know.
 pub fn grade(task: &Assignment, requirement: &Requirement) -> Result<Grade, TextError> {
+    grade_with_doubt(task, requirement).map(|(grade, _)| grade)
+}
+
+/// As [`grade`]; if the requirement is undecided although its search was complete, also why.
+///
+/// # Errors
+/// As [`grade`].
+pub fn grade_with_doubt(
+    task: &Assignment,
+    requirement: &Requirement,
+) -> Result<(Grade, Option<String>), TextError> {
     let mut search = explore::open(&text::parse(&task.scenario)?, &task.request(requirement))
         .or_else(|why| error(requirement.line, why))?;
-    search.advance(u64::MAX);
-    Ok(Grade::of(&*search, requirement.is_goal))
+    let is_complete = search.advance(u64::MAX) == explore::Progress::Exhausted;
+    let doubt = is_complete.then(|| Grade::missing_evidence(&*search)).flatten();
+    Ok((Grade::of(&*search, requirement.is_goal), doubt))
 }
 
 /// The grade of a teacher's text for what it asks of students: it is met if empty gaps fail. `None` for a
 /// student's text.
 pub fn grade_handout(task: &Assignment) -> Option<Grade> {
     let graded = |handout: &str| {
-        let (empty, mut found) =
-            (read(handout)?, Grade::Failed("it passes; add a line “#: reach”".to_owned()));
+        let (empty, mut found) = (
+            read(handout)?,
+            Grade::Failed(
+                "it passes; add a line “#: reach” or “#: always” that it does not meet".to_owned(),
+            ),
+        );
         for requirement in &empty.requirements {
             match grade(&empty, requirement)? {
                 Grade::Met => {}

@@ -3,8 +3,8 @@
 //!
 //! One option a line, its value behind it: `budget timers=3,crashes=1`, `allow put x 1`,
 //! `allow command n1 add-server n4`, `silent election`, `ask-leaders`, `drop-stale`, `wait 1000`,
-//! `goal leaders 2`, `property linearizable`, `only`, `no equal`, `reduce symmetry`, `search deepening`, `seed 7`,
-//! `depth 20`, `states 100000`. What is not said is as [`Plan::usual`], [`Way`] and [`Limits`] have it.
+//! `goal leaders 2`, `property linearizable`, `only`, `no equal`, `reduce symmetry`, `search deepening`,
+//! `seed 7`, `depth 20`, `states 100000`. What is not said is as [`Request::usual`] has it.
 //! `offer`, `timely` and `no dead` are the released names of `allow`, `drop-stale` and `no obsolete`.
 //!
 //! What is allowed happens once. It is either an operation, which some client may call, or an action as a

@@ -61,8 +61,8 @@ fn without_evidence(origin: &World, properties: Properties, evidence: &Evidence)
     let asks_answers = properties.answered || properties.unrepaired;
     let reasons = [
         (
-            properties.has_models() && evidence.judged() == 0,
-            "No operation returned, so no history was checked.",
+            properties.has_models() && (evidence.judged() == 0 || !evidence.has_telling_history),
+            "No read returned in a history of several operations, so consistency was not tested.",
         ),
         (asks_answers && !evidence.outlook.has_waited, "No client ever waited for an answer."),
         (

@@ -12,6 +12,8 @@ pub struct Evidence {
     /// A bit for each operation or other action on offer that has happened in some run.
     pub(in crate::explore) offers: u32,
     pub(in crate::explore) outlook: Outlook,
+    /// True if a judged history had a result that other operations could have made wrong.
+    pub(in crate::explore) has_telling_history: bool,
     /// The hash of each judged history in ascending order, with the reason if it stayed undecided.
     pub(in crate::explore) histories: Vec<(u64, Option<String>)>,
 }
@@ -21,6 +23,7 @@ impl Evidence {
     pub fn add(&mut self, other: Evidence) {
         self.coverage.add(other.coverage);
         self.offers |= other.offers;
+        self.has_telling_history |= other.has_telling_history;
         self.outlook.add(other.outlook);
         self.histories.extend(other.histories);
         self.histories.sort_unstable();

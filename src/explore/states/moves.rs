@@ -48,7 +48,10 @@ impl Move {
 
     /// A bit for each operation or other action on offer that it is.
     pub(super) fn offers(&self, plan: &Plan) -> u32 {
-        let called = |offer: &Operation| matches!(self, Move::Call { offer: own, .. } if plan.offers[usize::from(*own)] == *offer);
+        let called = |offer: &Operation| match self {
+            Move::Call { offer: own, .. } => plan.offers[usize::from(*own)] == *offer,
+            _ => false,
+        };
         let done = |act: &ActionKind| matches!(self, Move::Act(own) if own == act);
         let all = plan.offers.iter().map(called).chain(plan.acts.iter().map(done));
         all.rev().fold(0, |bits, is_it| bits << 1 | u32::from(is_it))

@@ -26,6 +26,7 @@ use crate::explore::request::Judged;
 use crate::explore::request::liveness;
 use crate::explore::request::{Goal, Plan};
 use crate::explore::search::{Finding, Pruned, Space, Visit};
+use crate::history::promise::is_telling;
 use crate::model::action::Action;
 use crate::model::budget::Budget;
 use crate::model::ids::Endpoint;
@@ -149,6 +150,9 @@ impl Worlds {
         let violated = self.violated(world.violations());
         if violated.is_some() {
             return violated;
+        }
+        if properties.has_models() && is_telling(world) {
+            locked(&self.bases.evidence).has_telling_history = true;
         }
         let judged = self.judged.finding(world, properties, self.origin.step());
         if judged.is_some() || !properties.look_ahead() {

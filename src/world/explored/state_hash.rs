@@ -2,9 +2,9 @@
 //! flight apart from all else.
 //!
 //! **What a state is.** Nodes with their disks, running timers and what they withhold; clocks; cuts;
-//! rules; random draws so far; clients with their open operations; what the checkers remember and have found; and messages
-//! in flight as a multiset, which a search keeps itself. Left out are message ids, the number of
-//! actions, due times and the history, on which nothing that can happen depends: a search lets any
+//! rules; random draws so far; clients with their open operations; what the checkers remember and have
+//! found; and messages in flight as a multiset, which a search keeps itself. Left out are message ids, the
+//! number of actions, due times and the history, on which nothing that can happen depends: a search lets any
 //! message arrive and any timer fire.
 
 use std::hash::{Hash, Hasher};

@@ -142,7 +142,7 @@ export class Search {
 
   /** What the found run assumes; without one, what the largest finished search did not check. */
   get caveats() {
-    const finished = this.covered().at(-1) ?? this.levels.findLast(({ caveats }) => caveats.length > 0);
+    const finished = this.covered().at(-1) ?? this.levels.filter(({ caveats }) => caveats.length > 0).at(-1);
     return (this.found ?? finished)?.caveats ?? [];
   }
 

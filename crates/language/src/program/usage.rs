@@ -58,7 +58,10 @@ impl Program {
         for (number, function) in (0..).zip(&self.functions) {
             if !is_called[usize::from(number)] {
                 let reads_nodes = || !self.fields_of(&self.reached([number])).is_empty();
-                let is_property = matches!(&function.inputs[..], [input] if *input.text == *"nodes" || reads_nodes());
+                let is_property = match &function.inputs[..] {
+                    [input] => *input.text == *"nodes" || reads_nodes(),
+                    _ => false,
+                };
                 uncalled.push((Arc::clone(&function.name), is_property));
             }
         }
