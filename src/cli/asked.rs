@@ -73,8 +73,8 @@ pub(super) struct ExploreArguments {
     /// condition, such as "n1 committed 1".
     #[arg(long)]
     goal: Vec<String>,
-    /// A property to check beside all that the protocol declares (invariants, and in source code eventually_
-    /// and promises): answered (every client gets an answer after all faults are repaired),
+    /// A property to check beside all that the protocol declares (invariants, and in source code liveness
+    /// and its guarantee): answered (every client gets an answer after all faults are repaired),
     /// answered-unrepaired (the same without repairs), converged (all replicas agree after all faults are
     /// repaired), or a consistency model, such as linearizable.
     #[arg(long)]

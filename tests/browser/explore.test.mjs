@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { idle, until } from "./idle.mjs";
 import { act, openText, pause, state } from "./internals.mjs";
 import {
+  STILL,
   assertWorkersDoIt,
   browser,
   open,
@@ -52,6 +53,24 @@ async function budget(page, numbers) {
 const SMALL = "protocol raft\nnodes 3\nclients 1\n";
 /** A space that takes minutes. */
 const LARGE = "protocol raft\nnodes 5\nclients 2\n";
+
+test("a search of source code checks its guarantee, and says what it did not check", async () => {
+  const store =
+    'promises = "linearizable"\nmemory(d = {})\ndef client_get(client, key):\n    reply(client, my.d.get(key))\n';
+  const put = "def client_put(client, key, value):\n    my.d[key] = value\n    reply(client, True)\n";
+  const { page, calm } = await exploring(`protocol written\nnodes 2\nprogram\n${store}${put}`, STILL);
+  await budget(page, { operations: 1, crashes: 0 });
+  await panel(page).locator("button[type=submit]").click();
+  await result(page, /^No verdict/);
+  assert.match(await panel(page).locator(".explore-caveats").innerText(), /no invariant/);
+  assert.match(await panel(page).locator(".explore-caveats .warn").innerText(), /^No read returned/);
+  await budget(page, { operations: 2 });
+  await panel(page).locator("button[type=submit]").click();
+  await result(page, /^Found/);
+  assert.match(await panel(page).locator(".explore-found").innerText(), /not “linearizable”/);
+  calm();
+  await page.close();
+});
 
 test("a rule is switched off, the run that breaks it is found, played, and linked", async () => {
   const { page, calm } = await exploring(SMALL);
@@ -302,7 +321,7 @@ test("what is found in one scenario stays its own when another is opened meanwhi
   });
   await result(page, /^Found/);
   const words = await panel(page).locator(".explore-progress").innerText();
-  assert.match(words, /Raft · Counted alone · after step 0 · looking for: a violated invariant/);
+  assert.match(words, /Raft · Counted alone · after step 0 · looking for: a violation of an invariant/);
   assert.match(words, /Violated: durable committed\. What is committed is on the disks of a majority\./);
   // It does not take the place of what was opened, until it is asked to.
   await page.clock.runFor(300);

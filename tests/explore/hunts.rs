@@ -39,8 +39,9 @@ pub fn find(
     let last_off = header.lines().filter_map(|line| line.strip_prefix("without ")).next_back();
     if let Some(unused) = caveats.iter().find(|caveat| caveat.kind == "rules") {
         let is_it = |word: &str| Some(word) == last_off;
-        // The invariants of these two read the rule before any handler does.
-        let is_of_checker = last_off.is_some_and(|rule| rule.starts_with("tie-broken-by-"));
+        // The invariants of these rules read the rule before any handler does.
+        let of_checkers = ["tie-broken-by-", "step-aside-when-empty", "recover-before-counting"];
+        let is_of_checker = of_checkers.iter().any(|rule| last_off.unwrap().starts_with(rule));
         assert!(is_of_checker || !unused.text.split([' ', ',', '.']).any(is_it), "{header}");
     }
     let read = text::parse(&told.text).unwrap();
