@@ -118,6 +118,6 @@ test("a history is judged when the judge can be had", async () => {
   await panel.getByText("The check broke off: no connection").waitFor();
   on();
   await panel.getByRole("button", { name: "Check again" }).click();
-  await panel.getByText(/Satisfies/).waitFor();
+  await panel.locator('[aria-label*="does not apply"]').first().waitFor();
   await close();
 });

@@ -62,10 +62,7 @@ test("the playground that a pasted frame opens works: clients, lessons, verdicts
     .waitFor();
 
   await showPanel(popup, "consistency");
-  await popup
-    .locator("#panel-consistency .verdict-line")
-    .getByText(/Satisfies/)
-    .waitFor();
+  await popup.locator('#panel-consistency [aria-label*="does not apply"]').first().waitFor();
   assert.ok(popup.workers().length > 0, "beside the page");
 
   await showPanel(popup, "rules");

@@ -283,3 +283,25 @@ fn a_task_with_a_misnamed_property_passes_nobody_and_a_search_says_that_it_ignor
     assert_ne!(caveat(&source(0, "explore", &right, ""), "directives"), "");
     source(3, "explore", &format!("#: always converged\n{right}"), "");
 }
+
+#[test]
+fn no_reduction_hides_a_waiting_message_a_late_or_copied_request_or_a_second_client() {
+    let head = "memory(n = 0, last = 0)\ndef always_small(nodes):\n    return all(a.n < 2 for a in nodes)\n";
+    let waiting = "def on_start():\n    broadcast(Noise())\n    broadcast(Hit())\n\
+                   def on_Noise(sender):\n    pass\ndef on_Hit(sender):\n    my.n = 2\n";
+    let get = |body: &str| format!("def client_get(client, key):\n    {body}\n");
+    for (header, handlers, budget) in [
+        ("network ordered", waiting.to_owned(), "timers=0"),
+        ("", get("my.n += 1"), "operations=1,duplicates=1"),
+        (
+            "",
+            get("my.n, my.last = 2 * (client[1] < my.last), client[1]"),
+            "operations=2,give-ups=1",
+        ),
+        ("clients 2", get("my.n = 2 * client[0]"), "operations=1"),
+    ] {
+        let text = format!("protocol written\n{header}\nprogram\n{head}{handlers}");
+        let output = ends(1, &["explore", "-", "--budget", budget], Some(&text));
+        assert!(output.contains("\nviolated small: "), "{output}");
+    }
+}

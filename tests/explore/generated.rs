@@ -132,12 +132,10 @@ fn reductions_keep_the_verdict_on_messages_and_timers() {
         let mut dice = Dice(seed);
         let program = dice.protocol();
         let network = dice.pick(&["", "network ordered\n"]);
-        let without =
-            if program.contains("rule(") && dice.one_in(2) { "without forget\n" } else { "" };
         let faults =
             ["", "crashes=1", "drops=1", "duplicates=1", "cuts=1", "waits=1", "holds=1", "jumps=1"];
         let (fault, other) = (dice.pick(&faults), dice.pick(&["", "", "crashes=1", "drops=2"]));
-        let source = format!("protocol written\nnodes 2\n{network}{without}program\n{program}");
+        let source = format!("protocol written\nnodes 2\n{network}program\n{program}");
         let request = format!("budget timers=1,commands=1,{fault},{other}\nwait 20");
         compare(&mut dice, &source, &request, &["invariants", "liveness"])
     };

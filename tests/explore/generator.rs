@@ -64,7 +64,7 @@ impl Dice {
         }
         if self.one_in(3) {
             // The disk's counter never falls.
-            let obsolete = self.pick(&["my.d > 0", "my.d > 0 and rule(\"forget\")"]);
+            let obsolete = self.pick(&["my.d > 0", "my.d > 1"]);
             text += &format!("def obsolete_{}():\n    return {obsolete}\n", self.pick(&KINDS));
         }
         let invariant =

@@ -14,7 +14,7 @@ fn is_of_name(byte: u8) -> bool {
 pub fn names(code: &str, field: &str) -> bool {
     let name = ["my.", field].concat();
     code.match_indices(&name)
-        .any(|(at, _)| !code.bytes().nth(at + name.len()).is_some_and(is_of_name))
+        .any(|(at, _)| !code.as_bytes().get(at + name.len()).copied().is_some_and(is_of_name))
 }
 
 impl Gap {

@@ -174,7 +174,7 @@ fn requirements(markup: &Markup<'_>, declared: Properties, task_line: u32) -> Ve
     // Convergence includes the `eventually_` functions.
     let converges = declared.converged || is_said(CONVERGED);
     let declared =
-        declared.names().filter(|name| !is_said(name) && !(converges && *name == LIVENESS));
+        declared.names().filter(|name| !(is_said(name) || converges && *name == LIVENESS));
     let declared: Vec<_> =
         declared.map(|value| Directive { number: task_line, keyword: "always", value }).collect();
     let requirement = |line: &Directive<'_>| {

@@ -268,9 +268,9 @@ impl Protocol for Written {
         true
     }
 
-    fn is_dead(&self, node: &Node, message: &Message, rules: RuleSet) -> bool {
+    fn is_dead(&self, node: &Node, message: &Message, _: RuleSet) -> bool {
         let mut random = |least, _| least;
-        let surroundings = Surroundings { rules: rules.0, ..node.setup.surroundings(&mut random) };
+        let surroundings = node.setup.surroundings(&mut random);
         node.is_liar || node.code.program.is_obsolete(&node.state, &message.held, surroundings)
     }
 
