@@ -52,6 +52,8 @@ pub struct Request {
     named: Properties,
     /// True if no others are checked.
     is_only: bool,
+    /// What these made of the plan. If it differs, a program has assigned to the plan.
+    derived: (Budget, Properties),
 }
 
 impl Request {
@@ -66,6 +68,7 @@ impl Request {
             chosen: scenario.budget.unwrap_or_default(),
             named: Properties::NONE,
             is_only: false,
+            derived: (Budget::default(), Properties::NONE),
         };
         request.derive_plan(scenario);
         request
@@ -89,6 +92,7 @@ impl Request {
             (false, true) => Properties::declared(&scenario.config).union(self.named),
             _ => Properties::USUAL.union(self.named),
         };
+        self.derived = (plan.budget, plan.properties);
     }
 
     /// Reads options, one a line.
@@ -114,6 +118,12 @@ impl Request {
     /// The option, with what was expected and what was found.
     pub fn set(&mut self, scenario: &Scenario, option: &str, value: &str) -> Result<(), String> {
         let plan = &mut self.plan;
+        if plan.budget != self.derived.0 {
+            (self.budget, self.chosen) = (plan.budget, plan.budget);
+        }
+        if plan.properties != self.derived.1 {
+            (self.named, self.is_only) = (plan.properties, true);
+        }
         let option = match option {
             "offer" => "allow",
             "timely" => "drop-stale",
@@ -355,6 +365,16 @@ mod tests {
         assert_eq!(way, Way { strategy: Strategy::Swarm, seed: 7 });
         let Properties { invariants, answered, .. } = plan.properties;
         assert!(invariants && answered && plan.properties.has_models());
+    }
+
+    #[test]
+    fn what_a_program_assigns_to_the_plan_outlasts_other_options() {
+        let (mut request, budget) = (Request::usual(&raft()), Budget::parse("cuts=1").unwrap());
+        request.plan.budget = budget;
+        (request.plan.properties.invariants, request.plan.properties.answered) = (false, true);
+        request.set(&raft(), "depth", "3").unwrap();
+        assert_eq!(request.plan.budget, budget);
+        assert_eq!(request.plan.properties.names().collect::<Vec<_>>(), ["answered"]);
     }
 
     #[test]
