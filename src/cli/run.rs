@@ -30,6 +30,9 @@ pub(super) fn run(
     if let Some(history) = history {
         write_history(&scenario, history)?;
     }
+    if file.is_some_and(input::is_program) && !scenario.config.has_only_invariants() {
+        eprintln!("note: `run` checks only invariants; `explore` also checks all other properties");
+    }
     let (mut report, end) = transcript::report_with_end(&scenario);
     if let Some((step, failure)) = end {
         if let Some(line) = lines.get(step) {

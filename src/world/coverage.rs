@@ -157,6 +157,11 @@ impl Config {
         self.definition.as_ref().filter(|definition| definition.machine().is_none())
     }
 
+    /// False if source code declares `eventually_` or `promises`, which a single run does not check.
+    pub fn has_only_invariants(&self) -> bool {
+        self.source().is_none_or(|it| !it.declarations.has_liveness && it.promised().is_none())
+    }
+
     /// What no run of a protocol's source code can check; nothing for a built-in protocol.
     pub fn source_caveats(&self) -> Vec<Caveat> {
         let Some(source) = self.source() else { return Vec::new() };
@@ -184,7 +189,10 @@ impl Config {
         // The last invariant is `no-failure`, which every source has.
         if source.sheet.invariants.len() == 1 {
             let text = "The source code has no invariant, except that no handler may fail.";
-            caveats.push(Caveat::note("no-invariant", text.to_owned()));
+            let Sheet { messages, timers, operations, commands, .. } = source.sheet;
+            let handlers = messages.len() + timers.len() + operations.len() + commands.len();
+            let inconclusive = handlers == 0 && self.has_only_invariants();
+            caveats.push(Caveat { kind: "no-invariant", text: text.to_owned(), inconclusive });
         }
         caveats
     }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json as object};
 
-use crate::command::{complains, ends, json};
+use crate::command::{complains, ends, json, playground};
 use crate::scratch::Scratch;
 
 fn path(name: &str) -> String {
@@ -219,6 +219,33 @@ fn a_property_that_nothing_could_have_violated_is_no_pass() {
         let result = design(3, "same_draw", &format!("--budget timers=1 --property {property}"));
         assert_ne!(caveat(&result, "no-evidence"), "", "{property}");
     }
+}
+
+#[test]
+fn source_code_without_an_invariant_or_a_handler_is_no_pass() {
+    for text in ["", "# to do\n", "memory(x = 0)\ndef on_start():\n    my.x = 1\n"] {
+        let file = Scratch::new("nothing.py", text.as_bytes());
+        for command in ["explore", "sweep", "check"] {
+            let output = ends(3, &[command, file.path()], None);
+            assert!(output.contains("no verdict: The source code has no invariant"), "{output}");
+        }
+    }
+}
+
+#[test]
+fn check_tests_a_guarantee_and_liveness_too() {
+    assert!(ends(1, &["check", &path("promise")], None).contains("not linearizable"));
+    let counter = |goal: u8| {
+        let text = format!(
+            "disk(x = 0)\ndef on_start():\n    set_timer(\"t\", 5, 9)\ndef timeout_t():\n    my.x = 1\n\
+             def eventually_there(nodes):\n    return all(a.x == {goal} for a in nodes)\n"
+        );
+        Scratch::new("counter.py", text.as_bytes())
+    };
+    assert!(ends(0, &["check", counter(1).path()], None).contains("sweep of 20 seeds"));
+    assert!(ends(1, &["check", counter(2).path()], None).contains("no progress"));
+    let ran = playground(&["run", counter(2).path()], None);
+    assert!(String::from_utf8_lossy(&ran.stderr).contains("`run` checks only invariants"));
 }
 
 #[test]

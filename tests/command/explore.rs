@@ -280,7 +280,8 @@ fn a_verdict_on_random_choices_names_its_limit() {
     for (value, is_randomised) in [("random(8, 8)", true), ("len(\"random()\")", false)] {
         let text = format!(
             "#: task Roll.\n#: nodes 1\n#: reach n1 x 8\nmemory(x = 0)\n\
-             def on_start():\n    #: solution\n    my.x = {value}\n    #: end\n"
+             def on_start():\n    #: solution\n    my.x = {value}\n    #: end\n\
+             def always_a_side(nodes):\n    return nodes[0].x <= 8\n"
         );
         let file = Scratch::new("die.py", text.as_bytes());
         for command in ["explore", "check"] {

@@ -13,6 +13,7 @@
 
 mod class;
 mod grading;
+mod source;
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -26,16 +27,12 @@ use serde_json::json;
 
 use self::grading::{Graded, Verdict};
 use super::find::{self, Claim, Found};
-use super::{BadInput, Ending, caveats, child, input, run, say, terminal};
+use super::{BadInput, Ending, child, input, say, terminal};
 
 /// The longest document.
 const DOCUMENT_BYTES_MAX: usize = 16 << 20;
 /// The time for all searches of one task, unless another is given.
 const TIME_LIMIT: Duration = Duration::from_secs(60);
-
-/// What `check` leaves out of source code that is no task.
-const ONE_RUN: &str = "note: Only the invariants were checked, in one run without requests, commands or \
-    faults. `explore` checks all that the source code declares.";
 
 /// The arguments of `check`.
 #[derive(Args)]
@@ -46,8 +43,8 @@ pub(super) struct CheckArguments {
     /// The teacher's task. The files are then answers to it: source code, or links, one on each line.
     #[arg(long, value_name = "FILE")]
     task: Option<PathBuf>,
-    /// The time for one task or answer (default: 60; with --task ten times that of the teacher's solution,
-    /// and at least 10).
+    /// The time for one task, answer or source file (default: 60; with --task ten times that of the
+    /// teacher's solution, and at least 10).
     #[arg(long, value_name = "SECONDS", value_parser = value_parser!(u32).range(1..))]
     time_limit: Option<u32>,
     /// Print one JSON object for each failure instead of text; with --task, for each answer and requirement.
@@ -174,39 +171,38 @@ impl Report<'_> {
         }
     }
 
-    /// Lets a protocol's text run for a while: it must be one, and its invariants must hold.
+    /// Checks source code that is no task.
     fn program(&mut self, text: &str) {
         let scenario = match program::read(text) {
-            Ok(scenario) => run::for_a_while(scenario),
+            Ok(scenario) => scenario,
             Err(TextError { line, column, message }) => {
                 let message = format!("column {column}: {message}");
-                return self.complain(vec![Complaint {
-                    line: line as usize,
-                    message,
-                    is_bad: true,
-                }]);
+                return self.record(line as usize, &message, Verdict::Unreadable);
             }
         };
-        let complaints = failures(&scenario, |_| 1);
-        if !complaints.is_empty() {
-            return self.complain(complaints);
+        for (message, verdict) in source::check(&scenario, self.time_limit()) {
+            self.record(1, &message, verdict);
         }
-        self.say(1, ONE_RUN, Verdict::Passed);
-        for caveat in scenario.config.source_caveats() {
-            self.undecided += usize::from(caveat.inconclusive);
-            let verdict = if caveat.inconclusive { Verdict::Undecided } else { Verdict::Passed };
-            self.say(1, &caveats::line(&caveat), verdict);
-        }
+    }
+
+    fn time_limit(&self) -> Duration {
+        self.arguments.time_limit().unwrap_or(TIME_LIMIT)
     }
 
     fn complain(&mut self, complaints: Vec<Complaint>) {
         for Complaint { line, message, is_bad } in complaints {
-            *(if is_bad { &mut self.unreadable } else { &mut self.failed }) += 1;
-            self.say(line, &message, if is_bad { Verdict::Unreadable } else { Verdict::Failed });
+            self.record(line, &message, if is_bad { Verdict::Unreadable } else { Verdict::Failed });
         }
     }
 
-    fn say(&self, line: usize, message: &str, verdict: Verdict) {
+    /// Counts and prints a finding.
+    fn record(&mut self, line: usize, message: &str, verdict: Verdict) {
+        match verdict {
+            Verdict::Passed => {}
+            Verdict::Undecided => self.undecided += 1,
+            Verdict::Failed => self.failed += 1,
+            Verdict::Changed | Verdict::Unreadable => self.unreadable += 1,
+        }
         let (name, line) = (&self.name, line.max(1));
         if !self.arguments.json {
             say!("{name}:{line}: {message}");
@@ -220,15 +216,8 @@ impl Report<'_> {
 
     /// Grades a task. Findings are told at the line of its link, or else at its own lines.
     fn task(&mut self, source: &str, link_line: Option<usize>) {
-        let graded = Graded::of(source, true, self.arguments.time_limit().unwrap_or(TIME_LIMIT));
-        for (line, message, verdict) in graded.messages() {
-            match verdict {
-                Verdict::Passed => {}
-                Verdict::Undecided => self.undecided += 1,
-                Verdict::Failed => self.failed += 1,
-                Verdict::Changed | Verdict::Unreadable => self.unreadable += 1,
-            }
-            self.say(link_line.unwrap_or(line as usize), &message, verdict);
+        for (line, message, verdict) in Graded::of(source, true, self.time_limit()).messages() {
+            self.record(link_line.unwrap_or(line as usize), &message, verdict);
         }
     }
 
