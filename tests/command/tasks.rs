@@ -90,6 +90,18 @@ fn a_class_gets_a_record_for_each_answer_and_requirement() {
     let second = &records[4];
     assert_eq!((&second["name"], &second["line"]), (&"=1+1".into(), &2.into()));
     assert_eq!(second["requirement"], "always liveness");
+    assert_eq!(
+        records[6]["reason"],
+        "line 3 of the source code: this is not the teacher's task: expected \
+         “#: budget commands=1,duplicates=1”"
+    );
+    let reason_for = |text: String| {
+        let told = ends(1, &["check", "--task", teacher.path(), "-"], Some(&text));
+        told.lines().next().unwrap().to_owned()
+    };
+    assert!(reason_for(answered("x = = 1")).starts_with("-:1: line 11 of the source code: "));
+    let lax = reason_for(answered("x = 1\n    x = 2").replace("<= 1", "<= 2"));
+    assert!(lax.contains("line 19 of") && lax.ends_with("<= 1 for a in nodes)”"), "{lax}");
     let table = ends(1, &[&arguments[..], &["--csv"]].concat(), None);
     assert_eq!(table.lines().count(), records.len() + 1);
     assert!(table.contains(",2,\"'=1+1\",") && table.contains(",3,\"'007\","), "{table}");

@@ -98,7 +98,7 @@ fn what_is_left_of_a_task_is_still_one_and_refused() {
 }
 
 #[test]
-fn a_gap_may_read_a_readonly_field_but_not_assign_to_it() {
+fn a_gap_may_read_a_readonly_field_but_not_change_it() {
     let is_forbidden =
         |answer| matches!(assignment::outline(&answered(answer)), Err(Refusal::Forbidden(_)));
     for answer in [
@@ -109,6 +109,9 @@ fn a_gap_may_read_a_readonly_field_but_not_assign_to_it() {
         "if count >= 1: (my.total) = 1",
         "x, my.total = '#', 2",
         "my.\\\n    total = 1",
+        "my.total.append(1)",
+        "send(sender, Count(my.total[0] . pop ()))",
+        "if count and (my.total).get(1).add(2): pass",
     ] {
         assert!(is_forbidden(answer), "{answer}");
     }
@@ -117,6 +120,8 @@ fn a_gap_may_read_a_readonly_field_but_not_assign_to_it() {
         "my.others[my.own] = 1",
         "if my.total <= 1: x = 2",
         "my.totals = 'my.own = 1'",
+        "my.others[my.own].append(my.total)",
+        "x = my.total.count(1) and q.pop() + sorted(my.total).pop() + my.total.copy().pop()",
     ] {
         assert!(!is_forbidden(answer), "{answer}");
     }

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use consensus_playground::course::assignment::{self, Assignment};
+use consensus_playground::course::assignment::{self, Assignment, Refusal};
 use serde_json::json;
 
 use super::grading::{EMPTY_GAPS, Graded, Outcome, Verdict};
@@ -16,6 +16,7 @@ const TIME_FACTOR: u32 = 10;
 const TIME_MIN: Duration = Duration::from_secs(10);
 /// The most characters of a student's name.
 const NAME_MAX: usize = 100;
+const NOT_THE_TASK: &str = "this is not the teacher's task";
 const COLUMNS: &str = "file,line,name,task,requirement,verdict,reason";
 
 /// The task that all answers must be to.
@@ -88,16 +89,38 @@ impl Teacher {
     }
 
     fn grade(&self, submission: &Submission) -> Graded {
-        let source = match &submission.source {
-            Ok(source) => source,
-            Err(why) => return Graded::refused(Verdict::Unreadable, why.clone()),
+        let mut graded = match &submission.source {
+            Ok(source) => self.grade_source(source),
+            Err(why) => Graded::refused(Verdict::Unreadable, why.clone()),
         };
+        // A record's own line is that of the submission in its file.
+        if let Graded::Refused(Outcome { line: line @ 1.., reason, .. }) = &mut graded {
+            *reason = format!("line {line} of the source code: {reason}");
+        }
+        graded
+    }
+
+    fn grade_source(&self, source: &str) -> Graded {
         // The texts themselves are compared: a checksum can be forged.
         match assignment::outline(source) {
             Ok(outline) if outline == self.outline => Graded::of(source, false, self.time_limit),
+            Ok(_) | Err(Refusal::Changed(_)) => self.changed(source),
             Err(refusal) if assignment::is_task(source) => refusal.into(),
-            _ => Graded::refused(Verdict::Changed, "this is not the teacher's task".to_owned()),
+            Err(_) => Graded::refused(Verdict::Changed, NOT_THE_TASK.to_owned()),
         }
+    }
+
+    /// The refusal of a text that differs outside its gaps, with the first line that does.
+    fn changed(&self, source: &str) -> Graded {
+        let Some((line, expected)) = assignment::difference(source, &self.outline) else {
+            return Graded::refused(
+                Verdict::Changed,
+                format!("{NOT_THE_TASK}: its blank lines or its line “#: checksum” differ"),
+            );
+        };
+        let expected = expected.map_or("the end".to_owned(), |text| format!("“{}”", text.trim()));
+        let reason = format!("{NOT_THE_TASK}: expected {expected}");
+        Graded::Refused(Outcome { line, verdict: Verdict::Changed, reason })
     }
 }
 

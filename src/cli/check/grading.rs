@@ -47,7 +47,7 @@ impl Verdict {
     }
 }
 
-/// A verdict with its reason, and the line of the source code that it is about.
+/// A verdict with its reason, and the line of the source code that it is about, or 0.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Outcome {
     pub line: u32,
@@ -94,7 +94,7 @@ impl From<Refusal> for Graded {
 
 impl Graded {
     pub fn refused(verdict: Verdict, reason: String) -> Self {
-        Graded::Refused(Outcome { line: 1, verdict, reason })
+        Graded::Refused(Outcome { line: 0, verdict, reason })
     }
 
     /// Grades source code. With `tries_empty_gaps` a teacher's text must also fail without its solution.
@@ -122,7 +122,7 @@ impl Graded {
     pub fn messages(&self) -> Vec<(u32, String, Verdict)> {
         let Task { checksum, is_randomised, requirements } = match self {
             Graded::Refused(Outcome { line, verdict, reason }) => {
-                return vec![(*line, reason.clone(), *verdict)];
+                return vec![((*line).max(1), reason.clone(), *verdict)];
             }
             Graded::Searched(task) => task,
         };

@@ -1,8 +1,24 @@
-//! The code in a gap, as far as a task must know it: that it is complete, and what it assigns to.
+//! The code in a gap, as far as a task must know it: that it is complete, and what it changes.
 
-/// The assignments of a gap.
+/// The methods that change a list, a set or a dictionary, and those that return a new one.
+const CHANGING: [&str; 11] = [
+    "add",
+    "append",
+    "clear",
+    "discard",
+    "extend",
+    "insert",
+    "pop",
+    "remove",
+    "setdefault",
+    "sort",
+    "update",
+];
+const COPYING: [&str; 3] = ["copy", "split", "union"];
+
+/// The assignments of a gap, and its calls of methods that change their object.
 pub struct Gap {
-    /// The line of each, and its left side without blanks, strings, indices and arguments.
+    /// The line of each, and its left side or its object, without strings, indices and arguments.
     targets: Vec<(u32, String)>,
 }
 
@@ -22,9 +38,9 @@ impl Gap {
     pub fn read(code: &str, first_line: u32) -> Option<Gap> {
         const QUOTES: [&[u8]; 4] = [b"\"\"\"", b"'''", b"\"", b"'"];
         let (mut rest, mut quote, mut line) = (code.as_bytes(), None, first_line);
-        // For each open bracket, whether it holds an index or arguments.
-        let mut brackets: Vec<bool> = Vec::new();
-        let (mut statement, mut targets) = (Vec::new(), Vec::new());
+        // For each open bracket that holds an index or arguments, the code before it.
+        let mut brackets: Vec<Option<Vec<u8>>> = Vec::new();
+        let (mut statement, mut targets, mut is_in_name) = (Vec::new(), Vec::new(), false);
         while let Some(byte) = rest.first() {
             let mut length = 1;
             match (quote, byte) {
@@ -37,17 +53,29 @@ impl Gap {
                     length = quote.map_or(1, <[u8]>::len);
                 }
                 (None, b'(' | b'[' | b'{') => {
-                    brackets.push(statement.last().is_some_and(|last| is_of_name(*last)));
+                    let is_suffix = ends_with_name(&statement);
+                    targets.extend(changed_object(&statement).map(|object| (line, object)));
+                    brackets.push(is_suffix.then(|| std::mem::take(&mut statement)));
                 }
-                (None, b')' | b']' | b'}') => _ = brackets.pop()?,
+                (None, b')' | b']' | b'}') => statement = brackets.pop()?.unwrap_or(statement),
                 (None, b'\n' | b':') if brackets.is_empty() => statement.clear(),
                 (None, b'=' | b'!' | b'<' | b'>') if is_comparison(rest, &statement) => length = 2,
                 (None, b'=') if brackets.is_empty() => {
                     targets.push((line, String::from_utf8_lossy(&statement).into_owned()));
                 }
-                _ if byte.is_ascii_whitespace() || brackets.contains(&true) => {}
-                _ => statement.push(*byte),
+                _ if byte.is_ascii_whitespace() => {}
+                _ => {
+                    // Only two names need a blank between them.
+                    if !is_in_name
+                        && is_of_name(*byte)
+                        && statement.last().is_some_and(|last| is_of_name(*last))
+                    {
+                        statement.push(b' ');
+                    }
+                    statement.push(*byte);
+                }
             }
+            is_in_name = is_of_name(*byte);
             let (taken, after) = rest.split_at(length.min(rest.len()));
             line += taken.iter().filter(|byte| **byte == b'\n').count() as u32;
             rest = after;
@@ -55,10 +83,25 @@ impl Gap {
         (quote.is_none() && brackets.is_empty()).then_some(Gap { targets })
     }
 
-    /// The first line that assigns to a field, or to an item of it.
-    pub fn assignment_to(&self, field: &str) -> Option<u32> {
+    /// The first line that changes a field, or an item of it.
+    pub fn change_of(&self, field: &str) -> Option<u32> {
         self.targets.iter().find(|(_, target)| names(target, field)).map(|(line, _)| *line)
     }
+}
+
+/// True if a bracket after this code holds an index or arguments.
+fn ends_with_name(code: &[u8]) -> bool {
+    const KEYWORDS: [&str; 9] = ["", "and", "elif", "else", "if", "in", "not", "or", "return"];
+    let word = code.rsplit(|byte| !is_of_name(*byte)).next().unwrap_or_default();
+    KEYWORDS.iter().all(|keyword| keyword.as_bytes() != word)
+}
+
+/// The object of the method with whose name code ends, if that method changes it.
+fn changed_object(code: &[u8]) -> Option<String> {
+    let path = code.rsplit(|byte| !is_of_name(*byte) && *byte != b'.').next()?;
+    let (object, method) = std::str::from_utf8(path).ok()?.rsplit_once('.')?;
+    let is_copy = object.split('.').skip(2).any(|name| COPYING.contains(&name));
+    (CHANGING.contains(&method) && !is_copy).then(|| object.to_owned())
 }
 
 /// True if code begins with `==`, `!=`, `<=` or `>=`, and that is not the end of `<<=` or `>>=`.

@@ -16,7 +16,7 @@ pub enum Grade {
 
 impl Grade {
     /// Why finding nothing would be no pass. A misnamed property is a requirement that nothing checks.
-    pub(super) fn missing_evidence(search: &dyn Exploration) -> Option<String> {
+    fn missing_evidence(search: &dyn Exploration) -> Option<String> {
         let is_reason = |kind| ["misnamed", "no-evidence", "undecided"].contains(&kind);
         search
             .caveats()
@@ -26,18 +26,20 @@ impl Grade {
     }
 
     /// The grade that a finished search gives to a goal, or to a property that must always hold.
-    pub(crate) fn of(search: &dyn Exploration, is_goal: bool) -> Self {
-        let lacks_evidence = Self::missing_evidence(search).is_some();
-        let search = search.view();
-        let is_found = search.progress == Progress::Found.word();
-        let is_exhausted = search.progress == Progress::Exhausted.word();
-        match is_goal {
+    /// If a complete search leaves it undecided, also why.
+    pub(crate) fn of(search: &dyn Exploration, is_goal: bool) -> (Self, Option<String>) {
+        let view = search.view();
+        let is_found = view.progress == Progress::Found.word();
+        let is_exhausted = view.progress == Progress::Exhausted.word();
+        let doubt = (is_exhausted && !is_goal).then(|| Self::missing_evidence(search)).flatten();
+        let grade = match is_goal {
             true if is_found => Grade::Met,
             true if is_exhausted => Grade::Failed("no run reaches it".to_owned()),
-            false if is_found => Grade::Failed(search.why.unwrap_or_default()),
-            false if is_exhausted && !lacks_evidence => Grade::Met,
+            false if is_found => Grade::Failed(view.why.unwrap_or_default()),
+            false if is_exhausted && doubt.is_none() => Grade::Met,
             _ => Grade::Undecided,
-        }
+        };
+        (grade, doubt)
     }
 }
 

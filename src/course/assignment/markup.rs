@@ -57,6 +57,35 @@ fn indent_of(line: &str) -> &str {
     &line[..line.len() - line.trim_start().len()]
 }
 
+/// The first line outside the gaps at which a text differs from an outline, and what the outline has there.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn difference<'a>(source: &str, outline: &'a str) -> Option<(u32, Option<&'a str>)> {
+    let source = text_file::plain(source);
+    let (mut found, mut expected) = (given_lines(&source), given_lines(outline));
+    let mut last = 1;
+    loop {
+        let (here, there) = (found.next(), expected.next().map(|(_, line)| line));
+        last = here.map_or(last, |(number, _)| number);
+        match here.map(|(_, line)| line) {
+            line if line != there => return Some((last, there)),
+            None => return None,
+            Some(_) => {}
+        }
+    }
+}
+
+/// The numbered lines outside the gaps, and the last of each gap; without blank ones and the checksum.
+#[cfg(not(target_arch = "wasm32"))]
+fn given_lines(source: &str) -> impl Iterator<Item = (u32, &str)> {
+    let mut is_in_gap = false;
+    (1..).zip(source.lines().map(str::trim_end)).filter(move |(number, line)| {
+        let keyword = directive(*number, line).map(|found| found.keyword);
+        is_in_gap =
+            matches!(keyword, Some("solution" | "answer")) || is_in_gap && keyword != Some("end");
+        !is_in_gap && !line.is_empty() && keyword != Some("checksum")
+    })
+}
+
 impl<'a> Markup<'a> {
     pub fn read(source: &'a str) -> Result<Self, Refusal> {
         let (outline, checksum) = (String::new(), String::new());
@@ -103,16 +132,15 @@ impl<'a> Markup<'a> {
         Ok(Markup { outline: given.to_owned(), checksum, ..markup })
     }
 
-    /// Refuses a gap that assigns to a field which the requirements rely on.
+    /// Refuses a gap that changes a field which the requirements rely on.
     fn check_readonly(&self, given: &str, gaps: &[Gap]) -> Result<(), Refusal> {
         for line in self.all(&["readonly"]) {
             for field in line.value.split([' ', ',']).filter(|field| !field.is_empty()) {
                 if !gap::names(given, field) {
                     error(line.number, worded!("no line outside the gaps uses “my.{0}”", field))?;
                 }
-                if let Some(line) = gaps.iter().find_map(|gap| gap.assignment_to(field)) {
-                    let message =
-                        worded!("an answer may read “my.{0}”, but not assign to it", field);
+                if let Some(line) = gaps.iter().find_map(|gap| gap.change_of(field)) {
+                    let message = worded!("an answer may read “my.{0}”, but not change it", field);
                     return Err(Refusal::Forbidden(TextError { line, column: 1, message }));
                 }
             }

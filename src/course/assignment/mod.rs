@@ -10,6 +10,8 @@ mod markup;
 mod review;
 
 pub use grade::Grade;
+#[cfg(not(target_arch = "wasm32"))]
+pub use markup::difference;
 pub use markup::is_task;
 #[cfg(not(target_arch = "wasm32"))]
 pub use review::{grade, grade_handout, grade_with_doubt, review};
@@ -83,7 +85,7 @@ pub enum Refusal {
     Unreadable(TextError),
     /// It was changed outside its gaps.
     Changed(TextError),
-    /// A gap assigns to a field that the task declares `readonly`.
+    /// A gap changes a field that the task declares `readonly`.
     Forbidden(TextError),
 }
 

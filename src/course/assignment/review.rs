@@ -24,9 +24,8 @@ pub fn grade_with_doubt(
 ) -> Result<(Grade, Option<String>), TextError> {
     let mut search = explore::open(&text::parse(&task.scenario)?, &task.request(requirement))
         .or_else(|why| error(requirement.line, why))?;
-    let is_complete = search.advance(u64::MAX) == explore::Progress::Exhausted;
-    let doubt = is_complete.then(|| Grade::missing_evidence(&*search)).flatten();
-    Ok((Grade::of(&*search, requirement.is_goal), doubt))
+    search.advance(u64::MAX);
+    Ok(Grade::of(&*search, requirement.is_goal))
 }
 
 /// The grade of a teacher's text for what it asks of students: it is met if empty gaps fail. `None` for a

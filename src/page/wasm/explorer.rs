@@ -131,7 +131,7 @@ impl Explorer {
     /// What the finished search means for a task's goal, or for a property that must always hold.
     #[wasm_bindgen(unchecked_return_type = "\"met\" | \"failed\" | \"undecided\"")]
     pub fn grade(&self, is_goal: bool) -> Result<JsValue, JsValue> {
-        plain(match Grade::of(&*self.exploration, is_goal) {
+        plain(match Grade::of(&*self.exploration, is_goal).0 {
             Grade::Met => "met",
             Grade::Failed(_) => "failed",
             Grade::Undecided => "undecided",

@@ -79,10 +79,12 @@ impl<'a> Checked<'a> {
         if blamed.len() > NAMED_MAX {
             nodes.push("…".to_owned());
         }
-        let mut promise = why.split_whitespace().collect::<Vec<_>>().join(" ");
-        if !promise.ends_with('.') {
-            promise.push('.');
-        }
+        let words = why.split_whitespace().collect::<Vec<_>>().join(" ");
+        let promise = match property.about {
+            None => phrase!("“{0}” must hold.", words),
+            Some(_) if words.ends_with('.') => Phrase::Plain(words),
+            Some(_) => Phrase::Plain(words + "."),
+        };
         Some(match has_culprit {
             true => phrase!("{0} But {1}.", promise, nodes.join("; ")),
             false => phrase!(
