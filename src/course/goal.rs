@@ -38,17 +38,7 @@ pub fn reached(timeline: &Timeline, goals: &str, from: u64) -> Result<Option<u64
     Ok((!by_hand).then_some(at))
 }
 
-/// The lines of a request that looks for these goals, without the reductions that could hide them.
+/// The lines of a request that looks for these goals.
 pub(super) fn request<'a>(goals: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let mut lines = Vec::new();
-    for goal in goals.map(str::trim) {
-        lines.push(format!("goal {goal}"));
-        if goal.starts_with("reply ") {
-            lines.push("no clients".to_owned());
-        }
-        if goal.trim_start_matches("no ").starts_with("message ") {
-            lines.extend(["no dead", "no idle"].map(str::to_owned));
-        }
-    }
-    lines
+    goals.map(|goal| format!("goal {}", goal.trim())).collect()
 }

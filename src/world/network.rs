@@ -1,6 +1,7 @@
 //! Messages in flight. A network only holds them: when they arrive is the schedule's choice, and
 //! whether they do is anybody's.
 
+use super::Status;
 use std::cmp::Reverse;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -205,7 +206,17 @@ impl Network {
         self.next_id
     }
 
-    /// True if messages between these endpoints arrive. Clients are never cut off.
+    /// True if a message would be lost if it fell due now, since its receiver is down or its link is cut.
+    pub(crate) fn is_undeliverable(
+        &self,
+        envelope: &Envelope,
+        status: impl Fn(NodeId) -> Status,
+    ) -> bool {
+        envelope.to.node().map(status) == Some(Status::Down)
+            || self.is_cut(envelope.from, envelope.to)
+    }
+
+    /// True if messages between these endpoints are lost. Clients are never cut off.
     pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
         match (from, to) {
             (Endpoint::Node(from), Endpoint::Node(to)) => self.cuts[from.index()].contains(to),

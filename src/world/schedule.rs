@@ -79,14 +79,11 @@ impl World {
 
     /// The fate of a message that is due: it arrives, is lost, or waits for a paused node.
     fn fate(&self, envelope: &super::Envelope) -> Option<ActionKind> {
-        let status = envelope.to.node().map(|node| self.nodes[node.index()].status);
-        let lost = envelope.lost || self.network.is_cut(envelope.from, envelope.to);
-        match status {
-            Some(Status::Down) => Some(ActionKind::Drop(envelope.id)),
-            _ if lost => Some(ActionKind::Drop(envelope.id)),
-            Some(Status::Paused) => None,
-            Some(Status::Up) | None => Some(ActionKind::Deliver(envelope.id)),
+        if envelope.lost || self.is_undeliverable(envelope) {
+            return Some(ActionKind::Drop(envelope.id));
         }
+        let waits = envelope.to.node().is_some_and(|node| self.status(node) == Status::Paused);
+        (!waits).then_some(ActionKind::Deliver(envelope.id))
     }
 }
 

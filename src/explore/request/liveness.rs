@@ -57,7 +57,7 @@ pub(in crate::explore) fn finding(
     properties: Properties,
     outlook: &mut Outlook,
 ) -> Option<Finding> {
-    let awaits = properties.contains(LIVENESS) && !properties.converged;
+    let awaits = properties.liveness && !properties.converged;
     let asked = [
         (properties.answered, ANSWERED),
         (properties.unrepaired, UNREPAIRED),

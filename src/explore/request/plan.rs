@@ -213,6 +213,8 @@ impl Plan {
         if may_lose || of_requests.iter().any(|kind| self.budget.of(*kind) > 0) {
             self.reductions.prompt = false;
         }
+        // An obsolete message is still in flight.
+        self.reductions.dead &= !self.goal.iter().any(Goal::needs_messages);
         self
     }
 

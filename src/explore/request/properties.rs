@@ -33,7 +33,7 @@ pub struct Properties {
     /// All nodes come to hold the same data once everything has healed.
     pub converged: bool,
     /// The `eventually_` functions of source code become true; `converged` includes this.
-    liveness: bool,
+    pub(in crate::explore) liveness: bool,
     models: u32,
 }
 

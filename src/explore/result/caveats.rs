@@ -2,7 +2,7 @@
 //! no caveat is inconclusive.
 
 use super::counterexample::FoundRun;
-use crate::explore::request::{CONVERGED, LIVENESS, Plan, Properties};
+use crate::explore::request::{LIVENESS, Plan, Properties};
 use crate::explore::search::Finding;
 use crate::explore::states::{Evidence, Worlds};
 use crate::model::action::ActionKind;
@@ -66,10 +66,10 @@ fn without_evidence(origin: &World, properties: Properties, evidence: &Evidence)
         ),
         (asks_answers && !evidence.outlook.has_waited, "No client ever waited for an answer."),
         (
-            properties.contains(CONVERGED) && !has_liveness && !evidence.outlook.has_compared,
+            properties.converged && !has_liveness && !evidence.outlook.has_compared,
             "No two nodes held a copy of one key, so convergence was not tested.",
         ),
-        (properties.contains(LIVENESS) && !has_liveness, "There is no eventually_ function."),
+        (properties.liveness && !has_liveness, "There is no eventually_ function."),
     ];
     // The exit codes of such searches of built-in protocols are released.
     let caveat = if source.is_some() { Caveat::gap } else { Caveat::note };
@@ -178,7 +178,9 @@ fn overtaken_timer(
     started: &[(NodeId, TimerId)],
     fired: (NodeId, TimerId),
 ) -> Option<Caveat> {
-    let span_ms = |(node, timer): (NodeId, TimerId)| world.timer_span_ms(node, timer);
+    let span_ms = |(node, timer): (NodeId, TimerId)| {
+        world.timers(node).iter().find(|info| info.timer == timer).map_or(0, |info| info.span_ms)
+    };
     let name = |timer: TimerId| world.sheet().timers[usize::from(timer.0)].name;
     // Timers of one name differ by chance alone.
     let is_overtaken =

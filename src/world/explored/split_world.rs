@@ -164,8 +164,7 @@ impl SplitWorld {
 
     /// As [`World::is_undeliverable`].
     pub fn is_undeliverable(&self, envelope: &Envelope) -> bool {
-        envelope.to.node().is_some_and(|node| self.status(node) == Status::Down)
-            || self.rest.world.network.is_cut(envelope.from, envelope.to)
+        self.rest.world.network.is_undeliverable(envelope, |node| self.status(node))
     }
 
     /// A hash of all that decides whether a message to it is dead or late: the state of a node, or the

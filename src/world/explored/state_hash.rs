@@ -120,8 +120,7 @@ impl World {
 
     /// True if a message would be lost if it fell due now, since its receiver is down or its link is cut.
     pub(crate) fn is_undeliverable(&self, envelope: &Envelope) -> bool {
-        envelope.to.node().is_some_and(|node| self.status(node) == Status::Down)
-            || self.network.is_cut(envelope.from, envelope.to)
+        self.network.is_undeliverable(envelope, |node| self.status(node))
     }
 
     /// True if every message could arrive: every node runs and no link is cut.
@@ -148,12 +147,6 @@ impl World {
     /// True if a client waits for nothing.
     pub(crate) fn is_idle(&self, client: ClientId) -> bool {
         self.clients[client.index()].open.is_none()
-    }
-
-    /// The time for which a running timer was set, on its node's clock.
-    pub(crate) fn timer_span_ms(&self, node: NodeId, timer: TimerId) -> u64 {
-        let armed = self.nodes[node.index()].timers.iter().find(|armed| armed.timer == timer);
-        armed.map_or(0, |armed| armed.due_local_ms - armed.armed_local_ms)
     }
 
     /// The rules that are off at some node.
