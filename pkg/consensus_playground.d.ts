@@ -2409,9 +2409,14 @@ export class Playground {
      */
     inspect(node: number): Inspection | null;
     /**
-     * The present branch in the format `consensus-playground/run`, with its link if it has one.
+     * One slice of the actions of `json`, after the first `from`.
      */
-    json(link?: string | null): object;
+    jsonActions(from: number): object[];
+    /**
+     * The present branch in the format `consensus-playground/run`, with its link if it has one. A caller
+     * that collects the actions with `jsonActions` leaves them out.
+     */
+    json(link?: string | null, omits_actions?: boolean | null): object;
     /**
      * The known counterexamples of the protocol, each with its filled form.
      */
@@ -2846,7 +2851,8 @@ export interface InitOutput {
     readonly playground_history: (a: number) => [number, number, number, number];
     readonly playground_hunts: (a: number) => [number, number, number];
     readonly playground_inspect: (a: number, b: number) => [number, number, number];
-    readonly playground_json: (a: number, b: number, c: number) => [number, number, number];
+    readonly playground_json: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly playground_jsonActions: (a: number, b: number) => [number, number, number];
     readonly playground_knownCounterexamples: (a: number) => [number, number, number];
     readonly playground_label: (a: number, b: number) => [number, number, number];
     readonly playground_last: (a: number) => [number, number, number];

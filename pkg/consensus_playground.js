@@ -948,11 +948,30 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The present branch in the format `consensus-playground/run`, with its link if it has one.
+     * One slice of the actions of `json`, after the first `from`.
+     * @param {number} from
+     * @returns {object[]}
+     */
+    jsonActions(from) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_jsonActions(this.__wbg_ptr, from);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The present branch in the format `consensus-playground/run`, with its link if it has one. A caller
+     * that collects the actions with `jsonActions` leaves them out.
      * @param {string | null} [link]
+     * @param {boolean | null} [omits_actions]
      * @returns {object}
      */
-    json(link) {
+    json(link, omits_actions) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
@@ -960,7 +979,7 @@ export class Playground {
         var len0 = WASM_VECTOR_LEN;
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_json(this.__wbg_ptr, ptr0, len0);
+        ret = wasm.playground_json(this.__wbg_ptr, ptr0, len0, isLikeNone(omits_actions) ? 0xFFFFFF : omits_actions ? 1 : 0);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }

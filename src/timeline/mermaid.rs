@@ -4,7 +4,7 @@ use stdx::mermaid::Diagram;
 
 use super::{BranchId, Timeline};
 use crate::model::action::ActionKind;
-use crate::model::ids::NodeId;
+use crate::model::ids::{Endpoint, NodeId};
 use crate::world::kind_name;
 
 impl Timeline {
@@ -17,27 +17,43 @@ impl Timeline {
     ) -> Vec<String> {
         let nodes = 0..self.scenario.config.nodes;
         let mut diagram = Diagram::new(nodes.map(|node| NodeId(node).to_string()).collect());
+        // A replay may take seconds, so the records serve wherever they can.
         let mut world = self.origin.clone();
-        for action in (0..self.length(branch)).map_while(|index| self.action(branch, index)) {
-            match &action.kind {
-                ActionKind::Wait => {}
-                // The diagram only counts what it leaves out.
-                _ if diagram.is_full() => diagram.note(None, ""),
-                kind @ (ActionKind::Deliver(id) | ActionKind::Drop(id)) => {
-                    if let Some(message) = world.message(*id) {
-                        let (from, to) = (message.from.to_string(), message.to.to_string());
-                        let is_lost = matches!(kind, ActionKind::Drop(_));
-                        diagram.arrow(&from, &to, kind_name(world.sheet(), message.kind), is_lost);
-                    }
-                }
-                kind => diagram.note(None, &translate(world.describe(kind))),
-            }
-            if !diagram.is_full() && world.apply(action).is_err() {
+        for index in 0..self.length(branch) {
+            let Some((action, event)) = self.action(branch, index).zip(self.event(branch, index))
+            else {
                 break;
+            };
+            let mut kind = action.kind.clone();
+            match &mut kind {
+                ActionKind::Wait => continue,
+                // The diagram only counts what it leaves out.
+                _ if diagram.is_full() => {
+                    diagram.note(None, "");
+                    continue;
+                }
+                ActionKind::Deliver(_) | ActionKind::Drop(_) => {
+                    let name = kind_name(world.sheet(), event.kind as u8);
+                    let is_lost = matches!(action.kind, ActionKind::Drop(_));
+                    diagram.arrow(&party(event.first), &party(event.second), name, is_lost);
+                    continue;
+                }
+                ActionKind::Invoke { node, .. } => *node = Some(NodeId(event.second as u16)),
+                // These name the content of their message.
+                ActionKind::Duplicate(_) | ActionKind::Delay { .. } => {
+                    world = self.world_from(&world, branch, index);
+                }
+                _ => {}
             }
+            diagram.note(None, &translate(world.describe(&kind)));
         }
         diagram.lines()
     }
+}
+
+/// The name of a sender or a receiver in a record.
+fn party(code: i32) -> String {
+    Endpoint::from_code(code as u16).map(|endpoint| endpoint.to_string()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -58,6 +74,20 @@ mod tests {
         let rows =
             ["Note over p0,p2: #60;timer#62; n1 election", "p0->>p1: PreVote", "p0--xp2: PreVote"];
         assert_eq!(lines[4..], rows.map(|row| format!("    {row}")));
+    }
+
+    #[test]
+    fn a_note_names_the_node_and_the_message_of_its_own_moment() {
+        let run = open(
+            "protocol raft\nnodes 3\nrun 600\ninvoke A put x 1\nrun 600\ninvoke A get x\nduplicate A->*\n",
+        );
+        let (lines, branch) =
+            (run.mermaid(BranchId(0), &mut |text| text.replace('>', "")), BranchId(0));
+        for (line, index) in lines.iter().rev().zip((0..run.length(branch)).rev()).take(2) {
+            let said =
+                run.world_at(branch, index).describe(&run.action(branch, index).unwrap().kind);
+            assert!(line.ends_with(&said.replace('>', "").replace('#', "#35;")), "{line}: {said}");
+        }
     }
 
     #[test]

@@ -87,6 +87,9 @@ test("JSON calls every action what its sentence calls it", () => {
     const playground = openPlayground(id);
     const run = playground.json(playground.link(true));
     assert.equal(run.actions.length, playground.cursor().length);
+    const sliced = [];
+    while (sliced.length < run.actions.length) sliced.push(...playground.jsonActions(sliced.length));
+    assert.deepEqual({ ...playground.json(run.link, true), actions: sliced }, run);
     for (const { action, text, from, to, node, client } of run.actions) {
       assert.ok(
         text.startsWith(`${sentences[action] ?? action} `) || text === (sentences[action] ?? action),

@@ -108,7 +108,7 @@ test("a run is rebuilt up to the step that was shown", async () => {
   run.act(CRASH);
   run.saveRecoveryPoint();
   await playback.goTo({ index: 30 });
-  const rebuilt = run.recover();
+  const rebuilt = await run.recover();
   assert.equal(rebuilt.cursor().index, 30);
   assert.equal(rebuilt.fingerprint(), run.playground.fingerprint());
 });

@@ -97,6 +97,7 @@ export class Playground {
   divergence = this.#method("divergence");
   fingerprint = this.#method("fingerprint");
   json = this.#method("json");
+  jsonActions = this.#method("jsonActions");
   mermaid = this.#method("mermaid");
   mermaidNotes = this.#method("mermaidNotes");
   setTitle = this.#method("setTitle");

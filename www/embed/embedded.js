@@ -33,6 +33,7 @@ export class Embedded extends RunPage {
   #endTimer = 0;
   /** @type {number[]} */
   #failures = [];
+  #isRecovering = false;
 
   /** @param {(error: unknown) => void} onError shows that it cannot go on */
   constructor(onError) {
@@ -42,7 +43,7 @@ export class Embedded extends RunPage {
       this.said = { text, bad: kind === "bad" };
       this.changed();
     });
-    this.on("failure", (error) => this.#panicked(error));
+    this.on("failure", (error) => void this.#panicked(error));
     this.on("act", (before) => this.#noticeAct(before));
     this.on("refresh", () => {
       this.said = null;
@@ -152,8 +153,9 @@ export class Embedded extends RunPage {
    * the moment that is shown.
    * @param {unknown} error
    */
-  #panicked(error) {
-    if (this.closed) return;
+  async #panicked(error) {
+    // Until the run is rebuilt, every use of the old one fails again.
+    if (this.closed || this.#isRecovering) return;
     if (isLost(error)) return this.onError(error);
     const wasPlaying = this.playback.playing;
     this.playback.pause();
@@ -161,7 +163,10 @@ export class Embedded extends RunPage {
     this.#failures = [...this.#failures.filter((at) => now - at < FAILURES_WITHIN_MS), now];
     try {
       if (this.#failures.length > FAILURES_MAX || !this.run.frame) throw error;
-      this.run.resume(this.run.recover());
+      this.#isRecovering = true;
+      const recovered = await this.run.recover().finally(() => (this.#isRecovering = false));
+      if (this.closed) return recovered.free();
+      this.run.resume(recovered);
       if (wasPlaying) this.playback.play();
     } catch (again) {
       console.error(again);

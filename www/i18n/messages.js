@@ -64,6 +64,7 @@ export const FOR_PEOPLE = {
   leaderSpans: ["spans.role"],
   mermaidNotes: [""],
   json: ["violated.why", "actions.timer", "actions.text"],
+  jsonActions: ["timer", "text"],
 };
 
 /** Outcomes of operations that are words of the core, not values of clients. */

@@ -120,6 +120,7 @@ export default {
   "explore.covered": "Every run within these budgets was looked at, and nothing was found:",
   "explore.coveredRandomised":
     "This protocol makes random choices, and only one outcome of each was tried. With those outcomes, nothing was found within these budgets:",
+  "explore.searched": "These budgets were searched:",
   "explore.coveredNothing": "No budget was searched to its end.",
   "explore.notCovered": "Not searched to the end:",
   "explore.notCoveredDied": "Not searched to the end, because the browser ended a search, probably for lack of memory:",

@@ -47,6 +47,7 @@ export default {
   "consistency.tooLarge": "The file is larger than {mb} MB.",
   "consistency.loading": "The checker is being fetched.",
   "consistency.nothingYet": "No model has a verdict yet.",
+  "consistency.noVerdict": "No model has a verdict yet: {why}.",
   "consistency.satisfies": "Satisfies {list}.",
   "consistency.breaks": "Violates {list}.",
   "consistency.stopped": "Stopped. Models without a sign are undecided.",

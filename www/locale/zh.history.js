@@ -46,6 +46,7 @@ export default {
   "consistency.tooLarge": "文件超过 {mb} MB。",
   "consistency.loading": "正在加载检查器。",
   "consistency.nothingYet": "还没有任何模型得出结论。",
+  "consistency.noVerdict": "还没有任何模型得出结论：{why}。",
   "consistency.satisfies": "满足：{list}。",
   "consistency.breaks": "违反：{list}。",
   "consistency.stopped": "已停止。没有标记的模型结论未知。",

@@ -1,10 +1,10 @@
 // The run that a user works with: opening it, acting in it, and rebuilding it after a panic of the core.
 
-import { callCore, fetchMore, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
+import { fetchMore, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
 import { isCoreError, reasonWords, withRetry } from "../core/errors.js";
 import { attachTranslator } from "../i18n/i18n.js";
 import { Simulation } from "./simulation.js";
-import { replayed, reportCut } from "./slices.js";
+import { DONE, inSlices, replayed, reportCut } from "./slices.js";
 
 /** @typedef {import("../core/types.js").Action} Action */
 /** @typedef {import("../core/types.js").Playground} Playground */
@@ -289,19 +289,20 @@ export class Run extends Simulation {
 
   /**
    * Rebuilds the run after a panic, from the recovery point up to the step that was shown last.
-   * @returns {Playground} one of the fresh core, for `resume`
+   * @returns {Promise<Playground>} one of the fresh core, for `resume`
    */
-  recover() {
+  async recover() {
+    const { page, recoveryLink: link, recoveryText: text } = this;
     const { index } = this.frame.cursor;
-    const { Playground } = this.page.engine;
-    /** @type {Playground} */
-    const playground = callCore(() =>
-      this.recoveryLink ? Playground.fromLink(this.recoveryLink) : Playground.fromText(this.recoveryText),
+    const { Playground } = page.engine;
+    const { playground, cut } = await replayed(page, () =>
+      link ? Playground.beginLink(link) : Playground.beginText(text),
     );
     playground.translator = this.playground.translator;
     const saved = playground.cursor();
-    if (index < saved.index) playground.seek(saved.branch, index);
-    for (let at = saved.index; at < index && playground.forward(); at++);
+    playground.seek(saved.branch, index);
+    let at = playground.cursor().index;
+    if (cut === null) await inSlices(page, () => (at < index && playground.forward() ? (DONE * ++at) / index : DONE));
     return playground;
   }
 }

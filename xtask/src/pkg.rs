@@ -57,6 +57,7 @@ const PARTS: &[Part] = &[
             "playground_fromLink",
             "playground_fromQuery",
             "playground_json",
+            "playground_jsonActions",
             "playground_lies",
             "playground_link",
             "playground_mermaid",

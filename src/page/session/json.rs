@@ -49,7 +49,7 @@ struct ViolationJson {
 }
 
 #[derive(Default, Serialize)]
-struct ActionJson {
+pub(crate) struct ActionJson {
     index: u64,
     ms: u64,
     action: &'static str,
@@ -87,7 +87,7 @@ struct OperationJson {
 
 impl Session {
     /// The present branch as JSON. `link` is its link from `v1.` on, if it has one.
-    pub(crate) fn json(&self, link: Option<String>) -> RunJson {
+    pub(crate) fn json(&self, link: Option<String>, actions: Vec<ActionJson>) -> RunJson {
         let (about, cursor) = (self.about(), self.cursor());
         let clients: Vec<String> = (0..about.clients).map(|id| ClientId(id).to_string()).collect();
         let violated = self.checks().into_iter().filter_map(|check| {
@@ -121,18 +121,19 @@ impl Session {
             link,
             moment: MomentJson { index: cursor.index, ms: cursor.now_ms, fingerprint },
             violated: violated.collect(),
-            actions: self.actions_json(),
+            actions,
             operations: operations.collect(),
             clients,
             notes: self.notes(),
         }
     }
 
-    fn actions_json(&self) -> Vec<ActionJson> {
+    /// The actions of the present branch after the first `from`, until they have taken so much work.
+    pub(crate) fn actions_json(&self, from: u64, work: u64) -> Vec<ActionJson> {
         let (timeline, branch) = (&self.timeline, self.timeline.cursor().branch);
-        let mut world = timeline.world_at(branch, 0);
-        let mut actions = Vec::new();
-        for index in 0..timeline.length(branch) {
+        let mut world = timeline.world_at(branch, from.min(timeline.length(branch)));
+        let (mut actions, before) = (Vec::new(), world.work());
+        for index in from..timeline.length(branch) {
             let Some((action, event)) =
                 timeline.action(branch, index).zip(timeline.event(branch, index))
             else {
@@ -145,7 +146,7 @@ impl Session {
                 violated,
                 ..action_json(&world, &action.kind)
             });
-            if world.apply(action).is_err() {
+            if world.apply(action).is_err() || world.work() - before > work {
                 break;
             }
         }
@@ -214,8 +215,9 @@ mod tests {
     fn an_action_has_the_fields_of_its_kind_in_the_released_order() {
         let source = "protocol raft\nnodes 3\npace by-hand\ntimeout n1 election\ndrop n1->n3\n\
                       invoke A put x 1 to n2\ndeliver A->n2\nwait 5\n";
-        let run = Session::from_text(source).unwrap().json(None);
-        let written = |action| {
+        let session = Session::from_text(source).unwrap();
+        let run = session.json(None, session.actions_json(0, u64::MAX));
+        let written = |action: &ActionJson| {
             let json = serde_json::to_string(action).unwrap();
             json.split_once(",\"text\":").unwrap().0.replace('"', "")
         };
@@ -227,6 +229,11 @@ mod tests {
             "{index:5,ms:5,action:wait",
         ];
         assert_eq!(run.actions.iter().map(written).collect::<Vec<_>>(), expected);
+        for (from, line) in (0..).zip(expected) {
+            let slice = session.actions_json(from, 0);
+            assert_eq!((slice.len(), written(&slice[0])), (1, line.to_owned()));
+        }
+        assert!(session.actions_json(9, 0).is_empty());
         assert_eq!(run.operations[0].client.as_deref(), Some("A"));
     }
 }

@@ -11,6 +11,9 @@ fn moment(branch: u32, index: u32) -> Moment {
     Moment { branch: BranchId(branch), index: index.into() }
 }
 
+/// The work of one slice of an export. Each begins at a checkpoint, so a smaller one would repeat more.
+const JSON_SLICE_WORK: u64 = 100_000;
+
 #[wasm_bindgen]
 impl Playground {
     /// Replaces the title, in English and in Chinese; either may be empty. Texts and links contain it.
@@ -85,9 +88,24 @@ impl Playground {
         timeline.mermaid(timeline.cursor().branch, translate).join("\n") + "\n"
     }
 
-    /// The present branch in the format `consensus-playground/run`, with its link if it has one.
+    /// The present branch in the format `consensus-playground/run`, with its link if it has one. A caller
+    /// that collects the actions with `jsonActions` leaves them out.
     #[wasm_bindgen(unchecked_return_type = "object")]
-    pub fn json(&self, link: Option<String>) -> Result<JsValue, JsValue> {
-        plain(&self.session.json(link))
+    pub fn json(
+        &self,
+        link: Option<String>,
+        omits_actions: Option<bool>,
+    ) -> Result<JsValue, JsValue> {
+        let actions = match omits_actions {
+            Some(true) => Vec::new(),
+            _ => self.session.actions_json(0, u64::MAX),
+        };
+        plain(&self.session.json(link, actions))
+    }
+
+    /// One slice of the actions of `json`, after the first `from`.
+    #[wasm_bindgen(js_name = jsonActions, unchecked_return_type = "object[]")]
+    pub fn json_actions(&self, from: u32) -> Result<JsValue, JsValue> {
+        plain(&self.session.actions_json(from.into(), JSON_SLICE_WORK))
     }
 }

@@ -166,7 +166,8 @@ function coverage(app, search) {
   const unfinished = search.levels.filter(({ state }) => ["limited", "stopped", "died"].includes(state));
   const unlisted = unfinished.length - UNFINISHED_MAX;
   const hitsLimit = search.state === "limited" && search.levels.some(({ view }) => view?.progress === STATES_REACHED);
-  const verdict = search.isRandomised ? "explore.coveredRandomised" : "explore.covered";
+  const passed = search.isRandomised ? "explore.coveredRandomised" : "explore.covered";
+  const verdict = search.caveats.some(({ inconclusive }) => inconclusive) ? "explore.searched" : passed;
   return [
     html`<p>${app.t(covered.length > 0 ? verdict : "explore.coveredNothing")}</p>`,
     covered.length > 0 && html`<div class="explore-covered"><ul>${covered.map(item)}</ul></div>`,

@@ -173,7 +173,11 @@ export function create(host, app) {
       strongest.length > 0 && app.t("consistency.satisfies", list(strongest)),
       weakest.length > 0 && app.t("consistency.breaks", list(weakest)),
     ];
-    return line("verdict-line", "status", sentences.filter(Boolean).join(" ") || app.t("consistency.nothingYet"));
+    const reason = record.verdict(selected)?.why;
+    const none = reason
+      ? app.t("consistency.noVerdict", { why: reasonWords(app, reason) })
+      : app.t("consistency.nothingYet");
+    return line("verdict-line", "status", sentences.filter(Boolean).join(" ") || none);
   }
 
   function progress() {

@@ -1,7 +1,7 @@
 // Makes of the page's present run what can be saved: pictures of its moment, a film, JSON.
 
 import { h } from "../../lib/dom.js";
-import { replayed } from "../../run/slices.js";
+import { DONE, inSlices, replayed } from "../../run/slices.js";
 import { Playground } from "../../core/playground.js";
 import { coloursOfPage } from "./colours.js";
 import { drawPicture, momentOf, momentWords, sentenceOf, titleOf } from "./picture.js";
@@ -72,7 +72,22 @@ export function makers(app) {
     png: (theme) => makePng(SIZE.width, SIZE.height, (canvas) => drawPicture(canvas, moment(), style(theme))),
 
     /** @param {string | null} link */
-    json: (link) => `${JSON.stringify(app.run.playground.json(link), null, 1)}\n`,
+    async json(link) {
+      const { playground } = app.run;
+      const run = playground.json(link, true);
+      const { branch, length } = playground.cursor();
+      /** @type {object[]} */
+      const actions = [];
+      const piece = () => {
+        const slice = playground.jsonActions(actions.length);
+        actions.push(...slice);
+        return slice.length > 0 && actions.length < length ? (DONE * actions.length) / length : DONE;
+      };
+      const isLeft = () => app.run.playground !== playground || app.run.frame.cursor.branch !== branch;
+      if (!(await inSlices(app, piece, isLeft))) throw new Error(app.t("share.stopped"));
+      // The run may have played on meanwhile.
+      return `${JSON.stringify({ ...run, actions: actions.slice(0, length) }, null, 1)}\n`;
+    },
 
     mermaid: () => app.run.playground.mermaid(app.run.playground.mermaidNotes().join("\0")),
 

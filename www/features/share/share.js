@@ -246,7 +246,7 @@ export function create(host, app) {
 
   /** @param {string | null} link */
   function data(link) {
-    /** @param {string} name @param {string} hint @param {string} copyWords @param {string} ending @param {string} type @param {() => string} text */
+    /** @param {string} name @param {string} hint @param {string} copyWords @param {string} ending @param {string} type @param {() => string | Promise<string>} text */
     const format = (name, hint, copyWords, ending, type, text) => [
       heading(name, hint),
       buttons(copyButton(copyWords, name, text), saveButton(ending, ending, type, text)),
@@ -325,20 +325,20 @@ export function create(host, app) {
   const exportButton = (iconName, words, run, options) =>
     button([icon(iconName, 14), words], (event) => run(event).catch(reportNotMade), options);
 
-  /** @param {string} words @param {string} what is copied @param {() => string} text @param {import("../../ui/components.js").ButtonOptions} [options] */
+  /** @param {string} words @param {string} what is copied @param {() => string | Promise<string>} text @param {import("../../ui/components.js").ButtonOptions} [options] */
   function copyButton(words, what, text, options) {
     const copy = async (/** @type {Event} */ { target }) => {
       const input = /** @type {Element} */ (target).closest(".copy-field")?.querySelector("input") ?? null;
-      if (await copyText(text(), input)) app.toast(app.t("share.copiedWhat", { what }));
+      if (await copyText(await text(), input)) app.toast(app.t("share.copiedWhat", { what }));
       else app.toast(app.t("share.notCopied"), "bad");
     };
     return exportButton("copy", words, copy, options);
   }
 
-  /** @param {string} what @param {string} ending @param {string} type @param {() => string} text */
+  /** @param {string} what @param {string} ending @param {string} type @param {() => string | Promise<string>} text */
   const saveButton = (what, ending, type, text) =>
     exportButton("download", app.t("share.save", { what }), async () =>
-      save(ending, new Blob([text()], { type: `${type};charset=utf-8` })),
+      save(ending, new Blob([await text()], { type: `${type};charset=utf-8` })),
     );
 
   return { update: throttle(show, () => Math.max(app.playback.playing ? UPDATE_EVERY_MS : 0, costMs * COST_FACTOR)) };

@@ -33,7 +33,7 @@ export function errorNotices(app) {
       try {
         // The first run may have failed while it was opened.
         if (run.frame) {
-          const recovered = run.recover();
+          const recovered = await run.recover();
           resume = () => run.resume(recovered);
           link = recovered.link(true);
         }
