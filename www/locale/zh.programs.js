@@ -133,6 +133,7 @@ export default {
   "reason.trace.no-success": "没有一个 {kind} 成功（共发出 {count} 个），因此无法检查它。",
   "reason.trace.no-fault": "要求了 --nemesis {fault}，但运行中没有出现这种故障。",
   "reason.trace.alone": "没有发生分区：分区至少需要两个节点。",
+  "reason.trace.idle-partition": "没有消息跨越分区发送，因此节点从未遇到分区。",
   "reason.trace.no-loss": "要求了 --loss，但节点之间的 {count} 条消息没有一条丢失。",
   "reason.trace.excused": "因故障而没有得到答复的请求：{count} 个。",
   "reason.trace.unavailable-refused":

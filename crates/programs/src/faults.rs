@@ -29,6 +29,9 @@ impl Fault {
     }
 }
 
+/// A fault and its end, each with its time and its step.
+type Span = [(u64, String); 2];
+
 /// The steps of random faults between so many nodes, a line each. Every fault is healed before the next.
 /// Each kind happens at least once, if need be at shorter intervals.
 pub fn steps(
@@ -38,14 +41,38 @@ pub fn steps(
     interval_ms: u64,
     duration_ms: u64,
 ) -> Vec<String> {
+    lines(spans(faults, seed, nodes, interval_ms, duration_ms))
+}
+
+/// The same, but the last fault is put off so that it ends with the requests. Otherwise later requests
+/// would repair what a program has lost and never sends again.
+pub(crate) fn steps_to_the_end(
+    faults: &[Fault],
+    seed: u64,
+    nodes: u16,
+    interval_ms: u64,
+    duration_ms: u64,
+) -> Vec<String> {
+    let mut spans = spans(faults, seed, nodes, interval_ms, duration_ms);
+    if let Some([(from, _), (until, _)]) = spans.last_mut() {
+        (*from, *until) = (*from + duration_ms - *until, duration_ms);
+    }
+    lines(spans)
+}
+
+fn lines(spans: Vec<Span>) -> Vec<String> {
+    spans.into_iter().flatten().map(|(at, step)| format!("at {at} {step}")).collect()
+}
+
+fn spans(faults: &[Fault], seed: u64, nodes: u16, interval_ms: u64, duration_ms: u64) -> Vec<Span> {
     let mut drawn = Vec::new();
-    let lines = schedule(seed, nodes, interval_ms, duration_ms, |number| {
+    let spans = schedule(seed, nodes, interval_ms, duration_ms, |number| {
         let fault = *faults.get(number.checked_rem(faults.len() as u64)? as usize)?;
         drawn.push(fault);
         Some(fault)
     });
     if faults.iter().all(|fault| drawn.contains(fault)) {
-        return lines;
+        return spans;
     }
     // A fault and the time before it take less than three intervals.
     let interval_ms = interval_ms.min(duration_ms / (3 * faults.len() as u64)).max(2);
@@ -53,25 +80,25 @@ pub fn steps(
     schedule(seed, nodes, interval_ms, duration_ms, |_| in_turn.next())
 }
 
-/// The steps of the faults that `choose` gives for random numbers.
+/// The faults that `choose` gives for random numbers.
 fn schedule(
     seed: u64,
     nodes: u16,
     interval_ms: u64,
     duration_ms: u64,
     mut choose: impl FnMut(u64) -> Option<Fault>,
-) -> Vec<String> {
+) -> Vec<Span> {
     let mut draws = 0;
     let mut below = |bound: u64| {
         draws += 1;
         draw(seed, Purpose::Schedule, [draws, 0, 0]) % bound.max(1)
     };
-    let (mut lines, mut now) = (Vec::new(), 0);
+    let (mut spans, mut now) = (Vec::new(), 0);
     loop {
         now += interval_ms / 2 + below(interval_ms);
         let until = now + interval_ms / 2 + below(interval_ms);
         if until >= duration_ms {
-            return lines;
+            return spans;
         }
         let mut all: Vec<u16> = (0..nodes).collect();
         // At least one, and no more than half.
@@ -85,7 +112,7 @@ fn schedule(
             nodes.iter().map(|node| format!("n{node}")).collect::<Vec<_>>().join(" ")
         };
         let (some, others) = (names(&chosen), names(&all));
-        let Some(fault) = choose(below(u64::MAX)) else { return lines };
+        let Some(fault) = choose(below(u64::MAX)) else { return spans };
         let (fault, end) = match fault {
             Fault::Partition if others.is_empty() => continue,
             Fault::Partition => match below(4) {
@@ -96,7 +123,7 @@ fn schedule(
             Fault::Kill => (format!("crash {some}"), format!("restart {some}")),
             Fault::Pause => (format!("pause {some}"), format!("resume {some}")),
         };
-        lines.extend([format!("at {now} {fault}"), format!("at {until} {end}")]);
+        spans.push([(now, fault), (until, end)]);
         now = until;
     }
 }

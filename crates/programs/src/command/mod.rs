@@ -388,8 +388,11 @@ impl NodesArguments {
             [] if self.seeds.is_some() => &[Fault::Partition],
             faults => faults,
         };
-        let lines =
-            faults::steps(faults, settings.seed, settings.nodes, interval, settings.duration_ms);
+        let draw = match settings.workload.must_agree() {
+            true => faults::steps_to_the_end,
+            false => faults::steps,
+        };
+        let lines = draw(faults, settings.seed, settings.nodes, interval, settings.duration_ms);
         settings.steps = steps::parse(&lines.join("\n"), settings.workload, settings.nodes)
             .map_err(|error| error.to_string())?;
         Ok(())

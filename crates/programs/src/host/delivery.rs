@@ -75,6 +75,7 @@ impl Host<'_> {
         let node = self.nodes.iter().position(|node| node.name == message.dest);
         let is_down = node.is_some_and(|node| self.nodes[node].state == State::Down);
         if self.network.is_cut(&by, &message.dest) {
+            self.lost_by_cut += 1;
             self.lose(number, "cut");
             return Ok(());
         }

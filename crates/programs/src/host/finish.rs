@@ -223,6 +223,13 @@ impl Host<'_> {
                 _ => judgement.doubt(Some(alone)),
             }
         }
+        // A program may need no message there, so this is no reason for doubt.
+        if self.injected.contains(&Fault::Partition) && self.lost_by_cut == 0 {
+            judgement.notes.push(sentence!(
+                "idle-partition",
+                "No message was sent across a partition, so the nodes never met one."
+            ));
+        }
         if self.settings.loss_permille > 0 && self.lost_by_chance == 0 {
             let count = self.between;
             let kept = sentence!(

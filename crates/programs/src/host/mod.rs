@@ -123,9 +123,10 @@ struct Host<'a> {
     messages: u64,
     /// Those between nodes and services.
     between: u64,
-    /// Those that were lost, and of these the ones by chance.
+    /// Those that were lost, and of these the ones by chance and at a cut link.
     lost: u64,
     lost_by_chance: u64,
+    lost_by_cut: u64,
     /// The faults that were injected.
     injected: Vec<faults::Fault>,
     /// The reasons to stop that came up, of which a `Stop` has only the English.
@@ -270,6 +271,7 @@ impl<'a> Host<'a> {
             between: 0,
             lost: 0,
             lost_by_chance: 0,
+            lost_by_cut: 0,
             injected: Vec::new(),
             stops: Vec::new(),
             late: 0,

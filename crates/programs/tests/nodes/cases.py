@@ -71,6 +71,16 @@ def gossip(request=None):
 case("gossips", "tell")(lambda _: None)
 
 
+@case("tells-once", "add", "read", "tell")
+def tell_all(request):
+    """Sends all that it holds after each addition, and never again."""
+    body = request["body"]
+    seen.extend(set(body.get("all", [body.get("element")])) - {None, *seen})
+    node.reply(request, **({"value": seen} if body["type"] == "read" else {}))
+    for other in node.ids if body["type"] == "add" else []:
+        node.send(other, "tell", all=seen)
+
+
 @case("stale-counter", "add", "read")
 def count(request):
     def found(body):

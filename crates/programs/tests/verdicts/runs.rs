@@ -84,6 +84,21 @@ fn a_fault_happens_though_its_interval_is_as_long_as_the_run() {
 }
 
 #[test]
+fn later_requests_do_not_repair_what_the_last_fault_lost() {
+    let options = "g-set --node-count 3 --rate 100";
+    ends(Held, &case(options, "tells-once"), "all 3 nodes hold all");
+    let cut = case(&format!("{options} --nemesis partition"), "tells-once");
+    assert!(ends(Failed, &cut, "never heard of").contains("at 2000 heal"));
+}
+
+#[test]
+fn a_partition_that_no_message_met_is_named() {
+    let (options, words) = ("echo --node-count 2 --nemesis partition", "sent across a partition");
+    ends(Held, &case(options, "right each"), words);
+    assert!(!ends(Held, &case(options, "right"), "").contains(words));
+}
+
+#[test]
 fn messages_are_counted_through_the_quiet_period() {
     let printed = ends(Held, &case("broadcast --json", "gossips"), "");
     let result = &objects(&printed)[0];
