@@ -143,14 +143,15 @@ impl Clients {
                     ));
                 }
                 Some(code) if is_definite(code) => Outcome::Failed(code),
-                Some(_) => Outcome::Open,
-                None => {
+                // Maelstrom's library for Go leaves out the code 0.
+                None if !body.field("code").is_null() => {
                     return broken(sentence!(
                         "no-code",
                         "{node} answered `{asked_kind}` with an error without a code; expected a number \
                          such as 11"
                     ));
                 }
+                _ => Outcome::Open,
             }
         } else if kind.strip_suffix("_ok") == Some(asked) {
             if let Some(sentence) = self.workload.malformed(&operation.request, body) {

@@ -29,6 +29,7 @@ def answer(name, kinds, **fields):
 answer("null-messages", "read", messages=None)
 answer("never-acknowledges", "broadcast add write cas send txn generate", type="error", code=10)
 answer("never-swaps", "cas", type="error", code=22)
+answer("text-code", "write", type="error", code="11")
 answer("no-sum", "read", type="error", code=20)
 answer("empty-transaction", "txn", txn=[])
 answer("loses-all", "poll", msgs={})
@@ -114,6 +115,12 @@ def lead(request):
         node.reply(request, **central.perform(request["body"]))
     else:
         node.refuse(request, 11, "not the leader")
+
+
+@case("no-code", "write")
+def time_out(request):
+    fields = central.perform(request["body"])
+    node.reply(request, **({"type": "error"} if request["body"]["value"] % 2 else fields))
 
 
 @case("short-lines", "poll", "send", "commit_offsets", "list_committed_offsets")

@@ -29,6 +29,7 @@ fn wrong_programs_fail() {
         ("g-counter --node-count 3", "stale-counter", "but the acknowledged additions make"),
         ("txn-list-append", "empty-transaction", "of c1 with “[]”; expected the same steps"),
         ("unique-ids --node-count 2", "id-is-msg-id", "both gave the id “1”"),
+        ("lin-kv", "text-code", "expected a number such as 11"),
         ("echo", "drops-half", "and got no answer"),
         (weakest, "zero-for-missing", "c1 read 0 from key "),
         ("txn-rw-register", "keeps-nothing", "it involves the transaction of c1 at n0 at "),
@@ -68,6 +69,7 @@ fn right_programs_pass() {
     for (options, name, words) in [
         ("lin-kv --node-count 3", "leader-only", "note: n1 still refuses `read` with error 11"),
         ("lin-kv --consistency-models sequential,causal", "right", "operations are causal"),
+        ("lin-kv", "no-code", "operations are linearizable"),
         ("kafka --rate 400", "short-lines", "acknowledged messages, in order"),
         ("echo --nemesis pause,kill --rate 100", "right", "that a fault left without an answer"),
         ("echo --consistency-models causal", "right", "--consistency-models has no effect on echo"),
