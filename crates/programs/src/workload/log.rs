@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use super::shape::items;
 use super::{Datum, Judgement, Operation};
+use crate::message::Name;
 use crate::sentence::{Sentence, sentence};
 
 /// An entry of a log, as an operation was told of it.
@@ -179,6 +180,21 @@ fn disorder(found: &[Entry], known: &Known) -> Option<Sentence> {
     None
 }
 
+/// True if nodes were polled for logs that others write, and none answered: each log has its leader.
+fn has_leaders(operations: &[Operation], sent: &[Entry]) -> bool {
+    let mut takers: BTreeMap<&str, BTreeSet<&Name>> = BTreeMap::new();
+    for entry in sent {
+        takers.entry(&entry.key).or_default().insert(&entry.told.node);
+    }
+    let is_of_other = |one: &&Operation| {
+        let keys = one.request["offsets"].as_object().into_iter().flatten();
+        let mut nodes = keys.filter_map(|(key, _)| takers.get(key.as_str())).flatten();
+        one.kind() == "poll" && nodes.any(|node| **node != one.node)
+    };
+    let mut polls = operations.iter().filter(is_of_other).peekable();
+    polls.peek().is_some() && polls.all(|one| one.answer().is_none())
+}
+
 /// Finds entries that are lost, skipped, made up, in the wrong order, or not the same for everybody.
 pub(super) fn judge(operations: &[Operation]) -> Judgement {
     let sent: Vec<Entry> = acknowledged(operations).collect();
@@ -219,7 +235,8 @@ pub(super) fn judge(operations: &[Operation]) -> Judgement {
     let has_crossed =
         |entry: &Entry| known[&(&*entry.key, entry.offset)].told.node != entry.told.node;
     let has_nodes = operations.iter().any(|one| one.node != operations[0].node);
-    judgement.doubt((has_nodes && !polls.iter().flatten().any(has_crossed)).then(|| {
+    let must_share = has_nodes && !has_leaders(operations, &sent);
+    judgement.doubt((must_share && !polls.iter().flatten().any(has_crossed)).then(|| {
         sentence!(
             "own-messages",
             "no poll found a message that another node had taken, so the run does not show that they \

@@ -137,6 +137,14 @@ fn logs_that_never_meet_show_nothing() {
         ]
     };
     judged(Workload::Kafka, [both("n1"), both("n2")].concat().into(), None, "that they share logs");
+    // A node may leave a log to another, but it may not pretend that the log is empty.
+    for (answer, holds, words) in
+        [(json!(11), Some(true), "found all 2"), (json!({ "msgs": {} }), None, "share logs")]
+    {
+        let poll = json!(["n2", { "type": "poll", "offsets": { "n1": 0 } }, answer]);
+        let all = [both("n1").to_vec(), both("n2").to_vec(), vec![poll]].concat();
+        judged(Workload::Kafka, all.into(), holds, words);
+    }
 }
 
 #[test]
