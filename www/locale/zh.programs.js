@@ -166,12 +166,16 @@ export default {
     "{node} 的计数是 {value}，但已确认的累加之和是 {sum}，算上 {count} 次没有答复的累加，也只能在 {low} 到 {high} 之间取某些值。",
   "reason.trace.only-zero": "每次读取都得到 0，从不计数的计数器也会如此。",
   "reason.trace.open-additions": "结果未知的累加：{count} 次。算上它们，{low} 到 {high} 之间的和都可能正确。",
+  "reason.trace.only-nil": "没有一次读取得到过值，因此这次运行无法说明存储保留了任何值。",
   "reason.trace.consistent": "{count} 个操作满足 {model}。",
   "reason.trace.inconsistent": "不满足 {model}：{why}",
   "reason.trace.unclear": "无法判定 {count} 个操作是否满足 {model}：{why}。",
   "reason.trace.no-dependency": "没有事务读到过别的事务写入的值，因此这次运行无法说明它们的顺序。",
+  "reason.trace.own-values": "没有事务读到过在别的节点写入的值：各节点可能没有共享任何数据。",
   "reason.trace.garbage-read":
     "{client} 在 {at} 毫秒从 {node} 的键 {key} 读到 {value}，但没有谁向那里写入过 {value}；没有值的键应读到 null。",
+  "reason.trace.own-order":
+    "{client} 在 {at} 毫秒发给 {node} 的事务向键 {key} 追加 {written}，随后读到{found}；它自己的追加应按顺序位于末尾。",
   "reason.trace.own-write":
     "{client} 在 {at} 毫秒发给 {node} 的事务没有读到自己的写入：它向键 {key} 写入 {written}，随后却读到{found}。",
   "reason.trace.polled": "{count} 次拉取按顺序读到了全部 {all} 条已确认的消息。",

@@ -39,12 +39,6 @@ impl Host<'_> {
         let workload = self.settings.workload;
         if workload.has_quiet_period() {
             self.be_quiet()?;
-        } else if self.options.is_maelstrom {
-            // Maelstrom asks nothing more here, so we do only where the run has shown too little.
-            let judgement = self.judge()?;
-            if judgement.holds.is_some() {
-                return Ok(judgement);
-            }
         }
         let silence = match workload {
             Workload::Kafka => self.poll_to_the_ends().map(|()| None)?,

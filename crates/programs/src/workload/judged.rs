@@ -100,14 +100,22 @@ pub(super) fn registers(
     models: Option<&str>,
 ) -> Result<Judgement, String> {
     let history = history_of_registers(operations);
-    each_model(models.unwrap_or("linearizable"), |name| {
+    let mut all = each_model(models.unwrap_or("linearizable"), |name| {
         let Some(model) = Model::of_id(name) else {
             let names = MODELS.iter().map(|info| info.id).collect::<Vec<_>>().join(", ");
             return Err(format!("expected a consistency model ({names}), found “{name}”"));
         };
         let found = judge(&history, Object::Kv, model, Limits::default());
         Ok(judgement(found, name, history.records.len()))
-    })
+    })?;
+    let has_found = history.records.iter().any(|it| matches!(it.answer, Answer::Found(Some(_))));
+    all.doubt((!has_found).then(|| {
+        sentence!(
+            "only-nil",
+            "no read found a value, so the run does not show that the store keeps any."
+        )
+    }));
+    Ok(all)
 }
 
 /// A step of a transaction, with what it found.
@@ -170,7 +178,7 @@ pub(super) fn transactions(
     operations: &[Operation],
     models: Option<&str>,
 ) -> Result<Judgement, String> {
-    let Reads { wrong, has_dependency } = Reads::of(workload, operations);
+    let Reads { wrong, has_dependency, has_crossed } = Reads::of(workload, operations);
     if let Some(failure) = Judgement::failure(wrong) {
         return Ok(failure);
     }
@@ -205,6 +213,15 @@ pub(super) fn transactions(
         sentence!(
             "no-dependency",
             "no transaction read what another had written, so the run shows nothing about their order."
+        )
+    }));
+    let mut served = operations.iter().filter(|one| one.answer().is_some()).map(|one| &one.node);
+    let has_nodes = served.next().is_some_and(|first| served.any(|node| node != first));
+    // Weak levels allow this, and Maelstrom passes it.
+    all.notes.extend((has_nodes && !has_crossed).then(|| {
+        sentence!(
+            "own-values",
+            "No transaction read what was written at another node: the nodes may share nothing."
         )
     }));
     Ok(all)

@@ -260,7 +260,10 @@ impl Workload {
             Workload::Echo => vec![json!({ "type": "echo", "echo": "the end" })],
             Workload::UniqueIds => vec![json!({ "type": "generate" })],
             Workload::LinKv => {
-                let keys = latest(operations.iter().map(|one| &one.request["key"]));
+                // Keys that were written show most.
+                let written =
+                    operations.iter().filter(|one| one.kind() != "read" && one.answer().is_some());
+                let keys = latest(operations.iter().chain(written).map(|one| &one.request["key"]));
                 keys.into_iter().map(|key| json!({ "type": "read", "key": key })).collect()
             }
             Workload::TxnListAppend | Workload::TxnRwRegister => {

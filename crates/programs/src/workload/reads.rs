@@ -1,12 +1,12 @@
 //! The reads of transactions that are wrong at every level of isolation, and those that show something.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 
 use super::shape::items;
 use super::{Datum, Operation, Workload};
-use crate::message::shortened;
+use crate::message::{Name, shortened};
 use crate::sentence::{Sentence, sentence};
 
 /// The result of a look at each read alone.
@@ -16,6 +16,8 @@ pub(super) struct Reads {
     pub wrong: Vec<Sentence>,
     /// True if a transaction found what another wrote. Otherwise any order explains the run.
     pub has_dependency: bool,
+    /// True if a transaction found what was written at another node.
+    pub has_crossed: bool,
 }
 
 /// The key and value of a step that writes.
@@ -26,8 +28,11 @@ fn write(step: &Value) -> Option<(Datum, Datum)> {
 impl Reads {
     pub(super) fn of(workload: Workload, operations: &[Operation]) -> Self {
         let is_list = workload == Workload::TxnListAppend;
-        let steps = operations.iter().flat_map(|one| items(&one.request["txn"]));
-        let written: BTreeSet<(Datum, Datum)> = steps.filter_map(write).collect();
+        let mut written: BTreeMap<(Datum, Datum), &Name> = BTreeMap::new();
+        for one in operations {
+            let writes = items(&one.request["txn"]).iter().filter_map(write);
+            written.extend(writes.map(|write| (write, &one.node)));
+        }
         let mut reads = Reads::default();
         for one in operations {
             let Some(answer) = one.answer() else { continue };
@@ -46,7 +51,10 @@ impl Reads {
                     false => vec![Datum::of(value)],
                 };
                 reads.has_dependency |= found.len() > own.len();
-                let is_stray = |value: &&Datum| !written.contains(&(key.clone(), (*value).clone()));
+                let node_of = |value: &Datum| written.get(&(key.clone(), value.clone()));
+                reads.has_crossed |=
+                    found.iter().filter_map(node_of).any(|node| **node != one.node);
+                let is_stray = |value: &&Datum| node_of(value).is_none();
                 let missed = own.iter().find(|value| !found.contains(value)).or(own.last());
                 let wrong = match (found.iter().find(is_stray), missed) {
                     (Some(value), _) => sentence!(
@@ -55,6 +63,15 @@ impl Reads {
                          {value} there; a key without a value reads as null.",
                         value
                     ),
+                    (_, Some(written)) if !found.ends_with(own) && found.contains(written) => {
+                        sentence!(
+                            "own-order",
+                            "a transaction of {client} at {node} at {at} ms appended {written} to key {key}, \
+                             and then read {found} there; expected its own appends at the end, in their order.",
+                            written,
+                            found = shortened(&value.to_string())
+                        )
+                    }
                     (_, Some(written)) if !found.ends_with(own) && *written != Datum::NULL => {
                         sentence!(
                             "own-write",

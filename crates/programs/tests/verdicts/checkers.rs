@@ -162,6 +162,7 @@ fn a_failed_transaction_names_client_key_and_value() {
             Some(false),
             "c2 at n2 at 10 ms misses its own write: it wrote 2 to key 7",
         ),
+        (read(json!([2, 1])), Some(false), "expected its own appends at the end"),
         (read(Value::Null), Some(false), "misses its own write"),
         (read(json!(2)), Some(false), "with a list or null in each read"),
         (json!([["r", 7, [1, 2]]]), Some(false), "expected the same steps"),
@@ -184,4 +185,11 @@ fn a_store_tells_a_number_from_its_text() {
         |value: Value| json!([write, ["n1", { "type": "read", "key": 0 }, { "value": value }]]);
     judged(Workload::LinKv, read(json!(1.0)), Some(true), "are linearizable");
     judged(Workload::LinKv, read(json!("1")), Some(false), "not linearizable");
+}
+
+#[test]
+fn a_store_that_never_found_a_value_shows_nothing() {
+    let read = json!(["n1", { "type": "read", "key": 0 }, { "value": null }]);
+    let write = json!(["n1", { "type": "write", "key": 0, "value": 1 }, {}]);
+    judged(Workload::LinKv, json!([read, write]), None, "no read found a value");
 }

@@ -67,7 +67,8 @@ fn keys_and_transactions_have_the_sizes_that_are_asked_for() {
         --max-txn-length 3 --max-writes-per-key 5 --record TMP/sizes.jsonl";
     ends(Held, &test(options, "central.py"), "are strict-serializable");
     let (mut writes, mut lengths) = (BTreeMap::new(), BTreeSet::new());
-    for event in recorded("sizes.jsonl").iter().filter(|event| event["do"] == "call") {
+    let events = recorded("sizes.jsonl");
+    for event in events.iter().filter(|event| event["do"] == "call" && event["node"] == "c1") {
         let Some(steps) = event["body"]["txn"].as_array() else { continue };
         lengths.insert(steps.len());
         for step in steps.iter().filter(|step| step[0] == "append") {
@@ -77,6 +78,16 @@ fn keys_and_transactions_have_the_sizes_that_are_asked_for() {
     assert_eq!(Vec::from_iter(lengths), [1, 2, 3]);
     assert_eq!(writes.values().max(), Some(&5));
     assert!(writes.len() > 20 && writes.values().filter(|count| **count < 5).count() <= 2);
+}
+
+#[test]
+fn a_store_is_read_at_every_node_in_the_end() {
+    // The one client stays with n0, where all is right.
+    for workload in ["lin-kv", "txn-list-append"] {
+        let options =
+            format!("-w {workload} --node-count 2 --concurrency 1 --clock --time-limit 10");
+        ends(Failed, &test(&options, "central.py each"), "Analysis invalid!");
+    }
 }
 
 #[test]

@@ -101,6 +101,13 @@ fn a_partition_that_no_message_met_is_named() {
 }
 
 #[test]
+fn nodes_that_share_nothing_are_named_where_the_level_allows_it() {
+    let options = "txn-rw-register --node-count 2 --consistency-models read-committed";
+    ends(Held, &case(options, "right each"), "the nodes may share nothing");
+    assert!(!ends(Held, &case(options, "right"), "").contains("share nothing"));
+}
+
+#[test]
 fn messages_are_counted_through_the_quiet_period() {
     let printed = ends(Held, &case("broadcast --json", "gossips"), "");
     let result = &objects(&printed)[0];
