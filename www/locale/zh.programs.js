@@ -164,6 +164,7 @@ export default {
   "reason.trace.other-sum": "{node} 的计数是 {value}，但已确认的累加之和是 {sum}。",
   "reason.trace.other-sums":
     "{node} 的计数是 {value}，但已确认的累加之和是 {sum}，算上 {count} 次没有答复的累加，也只能在 {low} 到 {high} 之间取某些值。",
+  "reason.trace.made-up-sum": "{client} 在 {at} 毫秒从 {node} 读到 {value}，但各次累加只能得出 {low} 到 {high}。",
   "reason.trace.only-zero": "每次读取都得到 0，从不计数的计数器也会如此。",
   "reason.trace.open-additions": "结果未知的累加：{count} 次。算上它们，{low} 到 {high} 之间的和都可能正确。",
   "reason.trace.only-nil": "没有一次读取得到过值，因此这次运行无法说明存储保留了任何值。",

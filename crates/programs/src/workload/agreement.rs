@@ -179,10 +179,32 @@ pub(super) fn set(workload: Workload, operations: &[Operation]) -> Judgement {
 /// The sums that are followed one by one; of more, only the smallest and the largest count.
 const SUMS_MAX: usize = 10_000;
 
+fn delta(add: &Operation) -> i128 {
+    i128::from(add.request["delta"].as_i64().unwrap_or_default())
+}
+
+/// The first read that found more or less than any choice of additions makes, however stale it may be.
+fn made_up(operations: &[Operation]) -> Option<Sentence> {
+    let deltas = || operations.iter().filter(|one| one.may_count()).map(delta);
+    let low: i128 = deltas().filter(|delta| *delta < 0).sum();
+    let high: i128 = deltas().filter(|delta| *delta > 0).sum();
+    operations.iter().filter(|one| one.kind() == "read" && !one.is_final).find_map(|read| {
+        let value = read.answer()?.field("value").as_i64()?;
+        (!(low..=high).contains(&value.into())).then(|| {
+            read.named_in(sentence!(
+                "made-up-sum",
+                "{client} read {value} at {node} at {at} ms, but the additions make only {low} to {high}.",
+                value,
+                low,
+                high
+            ))
+        })
+    })
+}
+
 /// In the end every node knows the sum of all that was added.
 pub(super) fn counter(operations: &[Operation]) -> Judgement {
     let reads = last_reads(operations);
-    let delta = |one: &Operation| i128::from(one.request["delta"].as_i64().unwrap_or_default());
     let adds = || operations.iter().filter(|one| one.kind() == "add");
     let sum: i128 = adds().filter(|one| one.answer().is_some()).map(delta).sum();
     let open: Vec<i128> = adds().filter(|one| one.outcome == Outcome::Open).map(delta).collect();
@@ -227,6 +249,7 @@ pub(super) fn counter(operations: &[Operation]) -> Judgement {
         sum
     );
     let mut judgement = Judgement::of(reads.iter().filter_map(wrong).collect(), passed);
+    judgement.fail(made_up(operations));
     judgement.doubt(unread(operations, &reads));
     let mut values = operations.iter().filter_map(|one| one.answer()?.field("value").as_i64());
     judgement.doubt(values.all(|value| value == 0).then(|| {

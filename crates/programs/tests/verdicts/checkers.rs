@@ -98,6 +98,18 @@ fn a_counter_that_stays_at_zero_shows_nothing() {
 }
 
 #[test]
+fn a_counter_may_be_stale_but_makes_nothing_up() {
+    let add = |delta: i64, answer: Value| json!(["n1", { "type": "add", "delta": delta }, answer]);
+    let read = |node: &str, value: i64| json!([node, { "type": "read" }, { "value": value }]);
+    for (value, holds) in [(-2, false), (-1, true), (0, true), (3, true), (4, false)] {
+        let adds = [add(3, json!({})), add(-1, Value::Null), add(5, json!(11))];
+        let all = [&adds[..], &[read("n1", value), read("n1!", 3)]].concat();
+        let words = if holds { "know the sum" } else { "the additions make only -1 to 3" };
+        judged(Workload::PnCounter, all.into(), Some(holds), words);
+    }
+}
+
+#[test]
 fn a_log_holds_what_was_sent_once_and_in_order() {
     let send =
         |msg: u64, answer: Value| json!(["n1", { "type": "send", "key": "k", "msg": msg }, answer]);
