@@ -466,7 +466,9 @@ pub fn trace(arguments: &TraceArguments, say: &mut dyn FnMut(&str)) -> Result<En
             None => say("= there is no verdict: nothing was checked"),
         }
     }
-    Ok(verdict.map_or(Ending::Held, |event| Ending::of(event.result())))
+    // The run of a workload has a check to come, unlike a log of another program.
+    let is_unfinished = trace.header.source.is_empty() && !trace.header.workload.is_empty();
+    Ok(Ending::of(verdict.map_or((!is_unfinished).then_some(true), trace::Event::result)))
 }
 
 /// A file that a recording is written to.

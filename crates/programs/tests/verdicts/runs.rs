@@ -185,4 +185,10 @@ fn a_recording_ends_as_its_run_did() {
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/cut.jsonl");
     std::fs::write(file, &cut.as_bytes()[..cut.len() - 1]).unwrap();
     ends(Undecided, "trace TMP/cut.jsonl", "start n0\n");
+    // The same where the file ends between two lines.
+    let lines: Vec<String> = recorded("ends.jsonl")[..9].iter().map(ToString::to_string).collect();
+    std::fs::write(file, lines.join("\n")).unwrap();
+    ends(Undecided, "trace TMP/cut.jsonl", "nothing was checked");
+    std::fs::write(file, "a {\"a\":1}\nsent\nb {\"a\":1,\"b\":1}\ngot\n").unwrap();
+    ends(Held, "trace TMP/cut.jsonl", "nothing was checked");
 }
