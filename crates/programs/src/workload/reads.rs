@@ -67,7 +67,7 @@ impl Reads {
                         sentence!(
                             "own-order",
                             "a transaction of {client} at {node} at {at} ms appended {written} to key {key}, \
-                             and then read {found} there; expected its own appends at the end, in their order.",
+                             and then read {found} there; expected its own appends at the end, in order.",
                             written,
                             found = shortened(&value.to_string())
                         )
