@@ -233,6 +233,14 @@ fn source_code_without_an_invariant_or_a_handler_is_no_pass() {
 }
 
 #[test]
+fn a_goal_may_ask_for_an_obsolete_message() {
+    let text = "def command_go(node):\n    broadcast(Old())\ndef on_Old(sender):\n    pass\n\
+                def obsolete_Old():\n    return True\n";
+    let found = source(1, "explore", text, "--budget commands=1 --goal message~n1->n2~Old");
+    assert_eq!(found["length"], 1);
+}
+
+#[test]
 fn check_tests_a_guarantee_and_liveness_too() {
     assert!(ends(1, &["check", &path("promise")], None).contains("not linearizable"));
     let counter = |goal: u8| {

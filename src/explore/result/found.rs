@@ -77,3 +77,33 @@ fn follow(
     }
     Some(followed)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::explore::{Request, worlds_after};
+    use crate::model::action::ActionKind;
+    use crate::scenario::text;
+
+    #[test]
+    fn a_replay_takes_the_order_of_the_search_until_it_fails_too() {
+        let scenario = text::parse(
+            "protocol written\nnodes 3\nprogram\nmemory(first = 0)\ndef on_start():\n    if me != 0:\n        \
+             send(0, Hello())\ndef on_Hello(sender):\n    my.first = my.first or sender\n\
+             def eventually_n2_wins(nodes):\n    return nodes[0].first == 1\n",
+        )
+        .unwrap();
+        let worlds = worlds_after(&scenario, Request::usual(&scenario).plan).unwrap();
+        let mut searched = worlds.origin().clone();
+        assert!(worlds.finding_in(&searched).is_none());
+        let Some(ActionKind::Deliver(message)) =
+            searched.next_action(Schedule::ByTime).map(|it| it.kind)
+        else {
+            panic!("a message is due first");
+        };
+        searched.apply(&ActionKind::Delay { message, by_ms: 100 }.at(0)).unwrap();
+        let followed = follow(&worlds, &[], searched, true).unwrap();
+        assert_eq!(followed.len(), 1);
+        assert!(worlds.finding_in(&world_after(&worlds, &followed).unwrap()).is_some());
+    }
+}
