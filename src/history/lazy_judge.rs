@@ -11,9 +11,13 @@ use consistency::{Limits, Model, Verdict, judge};
 /// The limits of checking a run's history: it is done whenever a scenario is opened.
 const RUN_LIMITS: Limits = Limits { steps: 5_000_000, memory_bytes: 64 << 20 };
 
-type JudgeRun = fn(&World, Model) -> Result<Verdict, &'static str>;
+/// The entry points of that code.
+struct Judge {
+    verdict: fn(&World, Model) -> Result<Verdict, &'static str>,
+    lack: fn(&World) -> Option<&'static str>,
+}
 
-static JUDGE_RUN: OnceLock<JudgeRun> = OnceLock::new();
+static JUDGE: OnceLock<&Judge> = OnceLock::new();
 
 /// Judges what clients saw of a run up to the present moment.
 ///
@@ -21,9 +25,14 @@ static JUDGE_RUN: OnceLock<JudgeRun> = OnceLock::new();
 /// Why such a history cannot be judged.
 pub fn judge_run(world: &World, model: Model) -> Result<Verdict, &'static str> {
     match judge_of_runs() {
-        Some(judge_run) => judge_run(world, model),
+        Some(judge) => (judge.verdict)(world, model),
         None => Err(NO_JUDGE),
     }
+}
+
+/// Why what clients saw of a run is no evidence that a model holds, by the rule for recorded histories.
+pub(crate) fn lack_of_evidence(world: &World) -> Option<&'static str> {
+    judge_of_runs().map_or(Some(NO_JUDGE), |judge| (judge.lack)(world))
 }
 
 /// True if judging is possible.
@@ -41,16 +50,21 @@ pub fn judge_is_ready() -> Result<(), &'static str> {
 
 /// From now on it is. The only place of the page's core that knows the judge's code.
 pub fn set_judge() {
-    JUDGE_RUN.get_or_init(|| judged);
+    JUDGE.get_or_init(|| &Judge { verdict: judged, lack });
 }
 
-fn judge_of_runs() -> Option<JudgeRun> {
+fn judge_of_runs() -> Option<&'static Judge> {
     #[cfg(not(target_arch = "wasm32"))]
     set_judge();
-    JUDGE_RUN.get().copied()
+    JUDGE.get().copied()
 }
 
 fn judged(world: &World, model: Model) -> Result<Verdict, &'static str> {
     let (history, object) = from_run(world.history().records(), &world.past())?;
     Ok(judge(&history, object, model, RUN_LIMITS))
+}
+
+fn lack(world: &World) -> Option<&'static str> {
+    from_run(world.history().records(), &world.past())
+        .map_or_else(Some, |(history, _)| history.lack_of_evidence())
 }

@@ -179,6 +179,7 @@ export default {
   "reason.there are too many dependencies to look for a cycle of this kind": "依赖太多，无法查找这种环",
   "reason.the history has more than reads, writes and appends": "这段历史里不只有读取、写入和追加",
   "reason.no operation has a result that could be wrong": "没有哪个操作带有可能出错的结果",
+  "reason.no result depends on a write that is known to have happened": "没有哪个结果取决于确知已发生的写入",
   "reason.this level speaks of transactions, and the history has none": "这个级别说的是事务，而这段历史里没有",
   "reason.the file has no calls, so the real-time order is not known": "文件里没有调用，因此不知道实际时间上的先后",
   "reason.the file names no processes, so the sessions are not known": "文件没有指明进程，因此不知道各个会话",

@@ -2,6 +2,7 @@
 //! counter, the order in which writes come into sight. The rules are those of Jepsen's checkers for the
 //! tests of these names; each takes about n log n. None holds of a history that could not have broken it.
 
+use super::evidence::NO_WRITE;
 use super::record::{Answer, Command, History, Record, Step};
 use super::verdict::{Verdict, Violation};
 use super::words;
@@ -49,11 +50,15 @@ impl Invariant {
         let key = |place: &u32| &records[*place as usize].key;
         let mut places: Vec<u32> = (0..records.len() as u32).collect();
         compact_sort::by(&mut places, |one, other| key(one).cmp(key(other)));
-        let (mut verdict, mut part) = (Verdict::Holds(Vec::new()), history.clone_frame());
+        let (mut verdict, mut part) = (Verdict::NotApplicable(NO_WRITE), history.clone_frame());
         for places in places.chunk_by(|one, other| key(one) == key(other)) {
             part.records = places.iter().map(|place| records[*place as usize].clone()).collect();
             match self.of_one(&part, bounds) {
-                Verdict::Holds(_) => {}
+                holds @ Verdict::Holds(_) if verdict == Verdict::NotApplicable(NO_WRITE) => {
+                    verdict = holds
+                }
+                // One key with a write is evidence enough, as long as all were read.
+                Verdict::Holds(_) | Verdict::NotApplicable(NO_WRITE) => {}
                 Verdict::Violated(mut violation) => {
                     violation.culprits.iter_mut().for_each(|at| *at = places[*at as usize]);
                     return Verdict::Violated(violation);
@@ -181,7 +186,16 @@ fn total(history: &History, bounds: &Bounds) -> Judged {
         expected.is_some() && (is_compared || bounds.total.is_none()),
         "nobody read all accounts",
     )?;
-    earned(is_compared, "the accounts were read only once, and no total amount is given")
+    earned(is_compared, "the accounts were read only once, and no total amount is given")?;
+    let is_write = |step: &Step| matches!(step, Step::Write(..) | Step::Transfer(..));
+    let mut writers = history.records.iter().filter(
+        |record| matches!(&record.command, Command::Transaction(steps) if steps.iter().any(is_write)),
+    );
+    // A given total is an initial value, of which reads alone are evidence.
+    let is_of_initial = bounds.total.is_some() && writers.clone().next().is_none();
+    let is_moved =
+        writers.any(|record| !matches!(record.answer, Answer::Aborted | Answer::Refused));
+    earned(is_moved || is_of_initial, NO_WRITE)
 }
 
 /// Sums of amounts by moments: of those up to each of them.
@@ -224,13 +238,14 @@ fn counter(history: &History) -> Judged {
     }
     let (certain, called, ended) =
         (Sums::new(certain), called.map(Sums::new), ended.map(Sums::new));
-    let mut is_read = false;
+    let (mut is_read, mut is_added) = (false, !certain.0.is_empty());
     for (place, end, record) in returned(history) {
-        let (Command::Read, Answer::Found(found)) = (&record.command, &record.answer) else {
+        let (Command::Read, Answer::Found(value)) = (&record.command, &record.answer) else {
             continue;
         };
-        let Some(found) = whole(found.as_ref()) else { return Err(NO_NUMBER) };
+        let Some(found) = whole(value.as_ref()) else { return Err(NO_NUMBER) };
         is_read = true;
+        is_added |= found != 0;
         let sure = certain.before(record.call);
         let open =
             |side: usize| called[side].before(end).saturating_sub(ended[side].before(record.call));
@@ -240,14 +255,15 @@ fn counter(history: &History) -> Judged {
             let why = phrase!(
                 "{0} read {1}, where the counter was from {2} to {3}.",
                 who,
-                found,
+                value.as_deref().unwrap_or("nil"),
                 least,
                 most
             );
             return broken(history, vec![place], why);
         }
     }
-    earned(is_read, "nobody read the counter")
+    earned(is_read, "nobody read the counter")?;
+    earned(is_added, NO_WRITE)
 }
 
 fn unique(history: &History) -> Judged {
@@ -438,16 +454,19 @@ fn gapless(history: &History) -> Judged {
 type Group<'a> = (Vec<&'a Text>, Vec<&'a Text>, u32);
 
 fn unforked(history: &History, bounds: &Bounds) -> Judged {
-    let mut written: Vec<&Text> = Vec::new();
+    let (mut written, mut read) = (Vec::new(), Vec::new());
     let mut groups: Vec<Group<'_>> = Vec::new();
     for (place, record) in (0..).zip(&history.records) {
         let Command::Transaction(steps) = &record.command else { continue };
         let (mut keys, mut seen) = (Vec::new(), Vec::new());
         for step in steps {
             match step {
-                Step::Write(key, _) if record.answer != Answer::Aborted => written.push(key),
+                Step::Write(key, value) if record.answer != Answer::Aborted => {
+                    written.push((key, value.as_ref()))
+                }
                 Step::Read(key, Some(found)) if record.returned.is_some() => {
                     keys.push(key);
+                    read.extend(found.as_ref().map(|value| (key, value, place)));
                     seen.extend(found.as_ref().map(|_| key));
                 }
                 _ => {}
@@ -466,7 +485,7 @@ fn unforked(history: &History, bounds: &Bounds) -> Judged {
         groups.push((keys, seen, place));
     }
     compact_sort::by(&mut written, Ord::cmp);
-    if written.windows(2).any(|pair| pair[0] == pair[1]) {
+    if written.windows(2).any(|pair| pair[0].0 == pair[1].0) {
         return Err(Verdict::NotApplicable("a key was written more than once"));
     }
     compact_sort::by_number(&mut groups, |(_, seen, _)| seen.len() as u64);
@@ -490,6 +509,11 @@ fn unforked(history: &History, bounds: &Bounds) -> Judged {
             );
             return broken(history, vec![*one, *other], why);
         }
+    }
+    let is_unwritten =
+        |(key, value, _): &(&Text, &Text, u32)| written.binary_search(&(key, Some(value))).is_err();
+    if let Some((_, value, reader)) = read.into_iter().find(is_unwritten) {
+        return unwritten(history, reader, value);
     }
     earned(is_compared, "no group of written keys was read twice")
 }

@@ -8,6 +8,7 @@ mod convergence;
 mod declared;
 mod deed;
 mod direct;
+mod evidence;
 mod evident;
 mod explain;
 mod growing;

@@ -6,6 +6,8 @@ use consistency::history_files::{
 use consistency::transactions::Isolation;
 use consistency::{Bounds, Limits, Model, Verdict};
 
+const NO_WRITE: &str = "undecided: no result depends on a write";
+
 /// Operations `PROCESS FUNCTION VALUE`, one after the other, as calls and returns in EDN.
 fn edn(operations: &str) -> String {
     let events = operations.split("; ").map(|operation| {
@@ -183,6 +185,25 @@ fn a_test_is_undecided_if_it_could_not_have_failed() {
         ("linearizable", "0 write 1; 1 write 2", "undecided"),
         ("linearizable", "0 write!fail 1; 1 read!info 2", "undecided"),
         ("cas-register", "0 write 1; 1 read nil", "undecided"),
+        ("linearizable", "0 write!fail 1; 1 read nil; 1 read nil", NO_WRITE),
+        ("causal", "0 write!info 1; 1 read nil", NO_WRITE),
+        ("linearizable", "0 write!info 1; 1 read 1", "holds"),
+        ("linearizable", "1 read 1", "not: client 1 read 1"),
+        ("queue", "0 enqueue!fail 1; 1 dequeue nil; 1 dequeue nil", NO_WRITE),
+        ("set", "0 add!info 1; 1 read #{}", NO_WRITE),
+        ("mutex", "0 acquire nil", NO_WRITE),
+        ("mutex", "0 acquire nil; 1 release nil", "holds"),
+        ("read-atomic", "0 txn!fail [[:append 1 1]]; 1 txn [[:r 1 nil]]", NO_WRITE),
+        ("serializable", "0 txn [[:w 1 1]]; 1 txn [[:r 2 nil]]", NO_WRITE),
+        ("counter", "0 add!info 1; 0 read 0", NO_WRITE),
+        ("counter", "0 add!info 1; 0 read 1", "holds"),
+        ("counter", "0 add 1; 0 read nil", "not: client 0 read nil, where"),
+        ("bank", "0 transfer!fail {:from 0 :to 1 :amount 1}; 0 read {0 6}; 0 read {0 6}", NO_WRITE),
+        (
+            "long-fork",
+            "0 txn [[:w 1 1]]; 1 txn [[:r 1 1] [:r 2 nil]]; 1 txn [[:r 1 9] [:r 2 nil]]",
+            "not: client 1 read 9, which nobody",
+        ),
         ("serializable", "0 txn [[:w 1 1]]; 1 txn!fail [[:r 1 nil]]", "undecided"),
         ("bank", "0 read {0 6, 1 4}; 0 read {}", "not: client 0 found 0 in all accounts after"),
         ("bank", "0 read {0 6, 1 4}; 0 read nil", "not: client 0 found 0"),
@@ -216,6 +237,52 @@ fn a_test_is_undecided_if_it_could_not_have_failed() {
     ] {
         says(&edn(operations), name, expected);
     }
+}
+
+/// The state of a model on the page.
+fn state(text: &str, model: &str) -> &'static str {
+    let mut judging = Judging::open(text, None, None, model, Limits::default()).unwrap();
+    std::iter::repeat_with(|| judging.advance(1_000)).find_map(|now| now.verdict).unwrap().state
+}
+
+#[test]
+fn evidence_counts_wherever_it_stands_and_on_the_page() {
+    let idle = "1 read nil; ".repeat(100);
+    assert_eq!(state(&edn(&format!("{idle}0 write!fail 1")), "causal"), "not-applicable");
+    assert_eq!(state(&edn(&format!("{idle}0 write 1")), "causal"), "holds");
+    let transfer =
+        r#"{"client":1,"call":0,"return":1,"do":"transaction","steps":[["transfer","x","y",5]]"#;
+    let initial = r#"{"history":1,"initial":{"x":"5"}}"#;
+    says(&format!("{initial}\n{transfer}}}"), "", "holds");
+    says(&format!("{initial}\n{transfer},\"result\":\"unknown\"}}"), "", "undecided: no operation");
+}
+
+#[test]
+fn a_pass_on_ignored_reads_says_that_nothing_could_have_failed() {
+    let reading = Reading { nil_is_unknown: Some(true), ..Reading::default() };
+    let says_so = |operations| {
+        let file = HistoryFile::read(&edn(operations), &reading, BYTES_MAX).unwrap();
+        file.remarks()[0].starts_with("Nothing could have failed")
+    };
+    assert!(says_so("0 write 1; 1 read nil"));
+    assert!(!says_so("0 write 1; 1 read nil; 1 read 1"));
+}
+
+#[test]
+fn a_model_that_another_verdict_decides_is_not_undecided() {
+    // The answers of locks do not tell their causes, and a value written twice does not tell its writer.
+    let twice = transactions("0 [:w :x 1]; 1 [:w :x 1]; 2 [:r :x 1]; 0 [:r :x nil]");
+    for (text, model, holds) in
+        [(edn("0 lock nil; 1 unlock nil"), "causal", false), (twice, "read-committed", true)]
+    {
+        let file = read(&text, None).unwrap();
+        let answered = Checker::new(&file, Limits::default()).model(Model::of_id(model).unwrap());
+        assert_eq!(answered.verdict.holds(), Some(holds), "{model}");
+        assert_eq!(state(&text, model), if holds { "holds" } else { "violated" });
+    }
+    let store = r#"{"client":1,"call":0,"return":1,"do":"transaction","steps":[["write","x",1]]}
+{"client":2,"call":2,"return":3,"do":"cas","key":"x","expected":1,"value":2}"#;
+    says(store, "repeatable-read", "holds");
 }
 
 #[test]
@@ -323,6 +390,7 @@ fn the_text_of_plume_is_read() {
             "not: G1a: client 1 read 5 in 1, which client 0",
         ),
         ("r(1,5,1,1)\nw(1,5,2,2)", "strict-serializable", "undecided"),
+        ("r(1,0,1,1)\nr(1,0,2,2)\nw(1,1,2,-1)", "serializable", NO_WRITE),
         ("r(1,0,1,1)\nr(1,0,1)", "serializable", "line 2: expected r(KEY,"),
     ] {
         says(text, level, expected);

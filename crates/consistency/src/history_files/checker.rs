@@ -1,20 +1,18 @@
 //! The verdicts on a file, as the command line and the page give them.
 //!
 //! The checkers say whether a history satisfies a model. A file earns "holds" only if it also has the
-//! evidence: a result that could have been wrong, and the order of sessions or of real time where the model
-//! speaks of it.
+//! evidence: what `History::lack_of_evidence` asks for, and the order of sessions or of real time where the
+//! model speaks of it.
 
 use std::cell::RefCell;
 
+use crate::evidence::NO_RESULT;
 use crate::transactions::{Anomaly, Base, Finding, Isolation, Judged, Reach, Transactions};
-use crate::{
-    Answer, Command, Limits, MODELS, Model, Object, Order, Record, Step, Verdict, decide, judge,
-};
+use crate::{Command, Limits, MODELS, Model, Object, Order, Verdict, decide, judge};
 use stdx::{Phrase, phrase, worded};
 
 use super::{HistoryFile, Recorded};
 
-pub(super) const NO_EVIDENCE: &str = "no operation has a result that could be wrong";
 const NO_TRANSACTIONS: &str = "this level speaks of transactions, and the history has none";
 const NO_TIME: &str = "the file has no calls, so the real-time order is not known";
 const NO_SESSIONS: &str = "the file names no processes, so the sessions are not known";
@@ -80,22 +78,6 @@ pub struct Checker<'a> {
     searched: RefCell<Vec<(Model, bool)>>,
 }
 
-/// True if some state of the object would have made the answer to an operation wrong.
-pub(super) fn is_evidence(record: &Record) -> bool {
-    let is_told = |step: &Step| {
-        matches!(step, Step::Read(_, Some(_)) | Step::ReadList(_, Some(_)) | Step::Transfer(..))
-    };
-    match (&record.command, &record.answer) {
-        (_, Answer::Aborted) => false,
-        (Command::Transaction(steps), _) => record.returned.is_some() && steps.iter().any(is_told),
-        (_, Answer::Unknown) => false,
-        (command, Answer::Done) => {
-            matches!(command, Command::Cas(..) | Command::Lock | Command::Unlock)
-        }
-        _ => true,
-    }
-}
-
 /// The order that a model needs to know.
 fn reach_of(model: Model) -> Reach {
     match model {
@@ -105,6 +87,21 @@ fn reach_of(model: Model) -> Reach {
 }
 
 impl HistoryFile {
+    /// True if there is nothing to judge, because no operation has a result that could be wrong.
+    pub(super) fn is_idle(&self) -> bool {
+        self.lack == Some(NO_RESULT) && !self.is_excused
+    }
+
+    /// A checker's verdict, unless it is a pass without evidence.
+    pub(super) fn earned(&self, answered: Answered) -> Answered {
+        match (&answered.verdict, self.lack) {
+            (Verdict::Holds(_), Some(why)) if !self.is_excused => {
+                Verdict::NotApplicable(why).into()
+            }
+            _ => answered,
+        }
+    }
+
     /// Why the file cannot show that an order is kept, if it cannot.
     fn lacks(&self, reach: Reach) -> Option<&'static str> {
         match reach {
@@ -118,19 +115,58 @@ impl HistoryFile {
 impl<'a> Checker<'a> {
     /// Prepares the checks; each of them has the whole of the limits.
     pub fn new(file: &'a HistoryFile, limits: Limits) -> Self {
-        let transactions = match file.recorded.object {
-            Object::Bank => Transactions::new(&file.recorded.history),
-            _ => Err(NO_TRANSACTIONS),
-        };
+        let Recorded { history, object, .. } = &file.recorded;
+        let mut commands = history.records.iter().map(|record| &record.command);
+        let has_transactions =
+            *object == Object::Bank || commands.any(|one| matches!(one, Command::Transaction(_)));
+        let transactions =
+            if has_transactions { Transactions::new(history) } else { Err(NO_TRANSACTIONS) };
         Checker { file, transactions, limits, searched: RefCell::default() }
     }
 
     /// The verdict on a consistency model.
     pub fn model(&self, model: Model) -> Answered {
-        if !self.file.has_evidence {
-            return Verdict::NotApplicable(NO_EVIDENCE).into();
+        if self.file.is_idle() {
+            return Verdict::NotApplicable(NO_RESULT).into();
         }
-        self.at_once(model).unwrap_or_else(|| self.noted(model, self.search(model)).into())
+        let answered = self.at_once(model);
+        self.settled(
+            model,
+            answered.unwrap_or_else(|| self.noted(model, self.search(model)).into()),
+        )
+    }
+
+    /// The last word on a model after its own check. If that left it undecided, a stronger model may hold,
+    /// or a weaker one be violated.
+    pub(super) fn settled(&self, model: Model, answered: Answered) -> Answered {
+        let Recorded { history, object, .. } = &self.file.recorded;
+        // A history without final reads, or without transactions, lacks what these speak of.
+        let is_beside = model == Model::Eventual
+            || model > Model::Serializable && matches!(self.transactions, Err(NO_TRANSACTIONS));
+        if answered.verdict.holds().is_some() || is_beside {
+            return self.file.earned(answered);
+        }
+        let limits = self.aside_limits();
+        let others = MODELS.iter().map(|info| info.model);
+        let mut others =
+            others.filter(|other| *other != model && self.file.lacks(reach_of(*other)).is_none());
+        let decided = others.find_map(|other| {
+            let is_stronger = other.implies(model);
+            if !is_stronger && !model.implies(other) {
+                return None;
+            }
+            let check = if is_stronger { decide } else { judge };
+            let found = self
+                .at_once(other)
+                .unwrap_or_else(|| check(history, *object, other, limits).into());
+            (found.verdict.holds()? == is_stronger).then_some(found)
+        });
+        let answered = decided.unwrap_or(answered);
+        self.file.earned(Answered { verdict: self.noted(model, answered.verdict), ..answered })
+    }
+
+    fn aside_limits(&self) -> Limits {
+        Limits { steps: self.limits.steps.min(ASIDE_STEPS), ..self.limits }
     }
 
     fn noted(&self, model: Model, verdict: Verdict) -> Verdict {
@@ -182,13 +218,13 @@ impl<'a> Checker<'a> {
 
     /// The verdict on a level of isolation.
     pub fn level(&self, level: Isolation) -> Answered {
-        self.level_within(level, Some(self.limits))
+        if self.file.is_idle() {
+            return Verdict::NotApplicable(NO_RESULT).into();
+        }
+        self.file.earned(self.level_within(level, Some(self.limits)))
     }
 
     fn level_within(&self, level: Isolation, search: Option<Limits>) -> Answered {
-        if !self.file.has_evidence {
-            return Verdict::NotApplicable(NO_EVIDENCE).into();
-        }
         if let Some(why) = self.file.lacks(level.reach) {
             // Whatever the sessions were, they follow real time.
             if level.reach == Reach::Session && self.file.lacks(Reach::Time).is_none() {
@@ -236,7 +272,8 @@ impl<'a> Checker<'a> {
         let Recorded { history, object, .. } = &self.file.recorded;
         let models =
             [ReadCommitted, Serializable, SnapshotIsolation, Sequential, StrictSerializable];
-        models.into_iter().filter(|_| *object == Object::Bank).find_map(|model| {
+        let has_transactions = !matches!(self.transactions, Err(NO_TRANSACTIONS));
+        models.into_iter().filter(|_| has_transactions).find_map(|model| {
             let other = Isolation::of_model(model).filter(|other| other.reach <= level.reach)?;
             let (is_stronger, is_weaker) = (other.implies(level), level.implies(other));
             let verdict = match is_weaker {
@@ -252,7 +289,7 @@ impl<'a> Checker<'a> {
     /// The strongest levels of isolation that hold, or of other histories the strongest models. Searches get
     /// few steps. `None` if the file has no evidence for any.
     pub fn strongest(&self) -> Option<Strongest> {
-        let mut found = self.file.has_evidence.then(Strongest::default)?;
+        let mut found = self.file.lack.is_none().then(Strongest::default)?;
         if self.transactions.is_ok() {
             self.strongest_levels(&mut found);
         } else {
@@ -286,7 +323,7 @@ impl<'a> Checker<'a> {
 
     fn strongest_models(&self, found: &mut Strongest) {
         let Recorded { history, object, .. } = &self.file.recorded;
-        let limits = Limits { steps: self.limits.steps.min(ASIDE_STEPS), ..self.limits };
+        let limits = self.aside_limits();
         let is_of_transactions = matches!(object, Object::Bank | Object::Store);
         let mut holding: Vec<Model> = Vec::new();
         for info in MODELS.iter().filter(|info| self.file.lacks(reach_of(info.model)).is_none()) {

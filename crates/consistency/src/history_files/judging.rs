@@ -272,6 +272,7 @@ impl Judging {
             }
             Progress::Done(verdict) => {
                 self.judge = None;
+                let verdict = self.settled(model, verdict);
                 standing.judged += 1;
                 let anomaly = finding.map(|finding| anomaly(&self.file.recorded, &finding));
                 let mut view = VerdictView { anomaly, ..self.view(&verdict) };
@@ -287,6 +288,15 @@ impl Judging {
             }
         }
         standing
+    }
+
+    /// The last word on a model; a question has had its own.
+    fn settled(&self, model: Model, verdict: Verdict) -> Verdict {
+        match verdict.holds() {
+            _ if self.question.is_some() => verdict,
+            Some(_) => self.file.earned(verdict.into()).verdict,
+            None => Checker::new(&self.file, self.limits).settled(model, verdict.into()).verdict,
+        }
     }
 
     /// The history drawn, with what the verdict of that model says of it where there is one.

@@ -48,12 +48,13 @@ pub use write::write;
 
 use std::fmt;
 
+use crate::evidence::NO_RESULT;
 use crate::{Answer, Command, History, Object, Step, Text};
 use stdx::{compact_sort, text_file};
 
 use coverage::Coverage;
 use notation::Notation;
-use stdx::worded;
+use stdx::{phrase, worded};
 
 /// The largest file, in bytes, unless [`HistoryFile::read`] is given another limit.
 pub const BYTES_MAX: usize = 64 << 20;
@@ -194,8 +195,10 @@ pub struct HistoryFile {
     recorded: Recorded,
     coverage: Coverage,
     is_plume: bool,
-    /// True if some operation has a result that could be wrong.
-    has_evidence: bool,
+    /// Why no model can be said to hold, if none can.
+    lack: Option<&'static str>,
+    /// True if it passes all the same, because the caller asked to ignore its only results, reads of nil.
+    is_excused: bool,
 }
 
 impl HistoryFile {
@@ -231,18 +234,21 @@ impl HistoryFile {
             return Err(FileError { line: 1, message });
         }
         recorded.format = format;
-        let any_evidence = |history: &History| history.records.iter().any(checker::is_evidence);
-        // Whoever asks that nil be unknown has declared it a right answer, where another one might be wrong.
-        let is_accepted = reading.nil_is_unknown == Some(true) && any_evidence(&recorded.history);
+        if let Some(initial) = reading.initial.filter(|initial| !initial.is_empty()) {
+            begin(&mut recorded, initial)?;
+        }
+        let is_asked = reading.nil_is_unknown == Some(true);
+        let had_evidence = is_asked && recorded.history.lack_of_evidence().is_none();
         if reading.nil_is_unknown.unwrap_or(recorded.subject.nil_is_unknown) {
             forget_nil(&mut recorded.history);
         }
-        let initial = reading.initial.filter(|initial| !initial.is_empty());
-        if let Some(initial) = initial.or(is_plume.then_some(plume::INITIAL)) {
-            begin(&mut recorded, initial)?;
+        let lack = recorded.history.lack_of_evidence();
+        // The value that a format implies is no evidence, like nil.
+        if is_plume && recorded.history.initial.is_empty() {
+            begin(&mut recorded, plume::INITIAL)?;
         }
-        let has_evidence = is_accepted || any_evidence(&recorded.history);
-        Ok(HistoryFile { recorded, coverage, is_plume, has_evidence })
+        let is_excused = had_evidence && lack == Some(NO_RESULT);
+        Ok(HistoryFile { recorded, coverage, is_plume, lack, is_excused })
     }
 
     /// The history.
@@ -258,7 +264,15 @@ impl HistoryFile {
 
     /// Sentences on what no verdict covers.
     pub fn remarks(&self) -> Vec<String> {
-        self.coverage.remarks(&self.recorded)
+        let excuse = || {
+            phrase!("Nothing could have failed: every read found nil, and such reads are ignored.")
+                .english()
+        };
+        self.is_excused
+            .then(excuse)
+            .into_iter()
+            .chain(self.coverage.remarks(&self.recorded))
+            .collect()
     }
 }
 

@@ -1,9 +1,9 @@
 //! Questions about a history that take the place of the consistency models, and are answered in one step.
 
+use crate::evidence::NO_RESULT;
 use crate::transactions::Isolation;
 use crate::{Bounds, Invariant, Limits, Verdict};
 
-use super::checker::NO_EVIDENCE;
 use super::options::Options;
 use super::{Answered, Checker, HistoryFile};
 
@@ -25,7 +25,7 @@ impl Question {
             Some(invariant) if !file.recorded.is_idle() => {
                 Some(Question::Rule(invariant, options.bounds))
             }
-            _ if !file.has_evidence => Some(Question::Idle),
+            _ if file.is_idle() => Some(Question::Idle),
             _ => options.level.map(Question::Level),
         }
     }
@@ -43,7 +43,7 @@ impl Question {
     pub fn answer(self, file: &HistoryFile, limits: Limits) -> (Answered, Option<String>) {
         let verdict = match self {
             Question::Rule(invariant, bounds) => invariant.judge(&file.recorded.history, &bounds),
-            Question::Idle => Verdict::NotApplicable(NO_EVIDENCE),
+            Question::Idle => Verdict::NotApplicable(NO_RESULT),
             Question::Level(level) => {
                 let checker = Checker::new(file, limits);
                 let answered = checker.level(level);
