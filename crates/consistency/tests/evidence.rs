@@ -98,6 +98,14 @@ fn a_result_in_json_lines_is_checked_or_refused() {
             "line 2: an operation with a result needs",
         ),
         (r#""return":3,"do":"read","found":7,"result":"ok""#, "not: client B read 7, which nobody"),
+        (r#""return":3,"do":"read","found":1,"found":7"#, "line 2: expected each field once"),
+        (r#""return":3,"do":"read","found":7,"items":[1]"#, "line 2: `found` contradicts `items`"),
+        (r#""return":3,"do":"read","found":"1|2","items":[1,2]"#, "not: "),
+        (r#""return":3,"do":"read","found":7,"items":null"#, "not: client B read 7"),
+        (
+            r#""return":3,"do":"cas","expected":1,"value":2,"ok":false"#,
+            "line 2: expected the result in `result`",
+        ),
         (r#""return":3,"do":"read","found":null"#, "not: client B read nil after"),
         (r#""return":3,"do":"read","found":1,"value":null,"node":"n1""#, "holds"),
         (r#""return":3,"do":"read""#, "undecided: no operation has a result"),
@@ -145,8 +153,79 @@ fn times_that_rule_out_the_order_of_the_file_are_refused() {
     }
     let slight = timed([10, 21, 20, 30]);
     says(&slight, "", "holds");
-    let remark = "The order of the file counts; events out of time order: 1.";
+    let remark = "Both the order of the file and its times count; events out of time order: 1.";
     assert_eq!(read(&slight, None).unwrap().remarks(), [remark]);
+}
+
+#[test]
+fn a_return_is_checked_or_refused_whatever_it_says() {
+    let (misplaced, other) =
+        ("line 2: expected the result in", "line 2: expected the value of the call");
+    for (function, asked, told, expected) in [
+        ("read", "nil", "7 :value nil", "line 2: expected each field once, found `value` twice"),
+        ("read", "nil", "nil :val 7", misplaced),
+        ("read", "nil", "[] :items [7]", misplaced),
+        ("txn", "[[:r :x nil]]", "[[:r :x nil]] :result [[:r :x 7]]", misplaced),
+        ("cas", "[nil 1]", "[nil 1] :success false", "line 2: expected the result in `type`"),
+        ("acquire", "nil", "false", other),
+        ("add", "1", "2", other),
+        ("enqueue", "1", "2", other),
+        ("write", "\"a\"", "\"b\"", other),
+        ("write", "\"a\"", "\"OK\"", "undecided"),
+        ("txn", "[[:append :x 1]]", "[[:append :y 1]]", "line 2: expected the steps"),
+        ("txn", "[[:w :x 1] [:append :y 1]]", "nil", "line 1: expected :append"),
+    ] {
+        let event =
+            |kind, value| format!("{{:process 0 :type :{kind} :f :{function} :value {value}}}\n");
+        says(&(event("invoke", asked) + &event("ok", told)), "", expected);
+    }
+    says(&transactions("0 [:w :x 1]; 1 [:r :x nil]"), "list-append", "line 1: expected :append");
+    says(&transactions("0 [:append :x 1]; 1 [:r :x nil]"), "rw-register", "line 1: expected :w");
+    says(&edn("0 enqueue 1; 1 drain [1]").replace('}', " :key 5}"), "total-queue", "holds");
+    let asked = r#"{"client":1,"call":0,"return":1,"do":"contains","value":1,"present":true}"#;
+    says(asked, "set-full", "line 1: expected add or read-all");
+}
+
+#[test]
+fn times_order_what_the_file_leaves_concurrent() {
+    let events: Vec<String> = edn("0 write 1; 1 read nil").lines().map(str::to_owned).collect();
+    let timed = |times: [&str; 4]| -> String {
+        let event =
+            |(at, time): (usize, &str)| events[at].replace('}', &format!(" :time {time}}}\n"));
+        [0, 2, 1, 3].into_iter().zip(times).map(event).collect()
+    };
+    let stale = "not: client 1 read nil after";
+    says(&timed(["0", "50", "10", "60"]), "", stale);
+    says(&timed(["\"0\"", "\"50\"", "\"9\"", "\"60\""]), "", stale);
+    let dates =
+        ["00Z", "05.25Z", "05.1+00:00", "06"].map(|end| format!("\"2024-01-01T00:00:{end}\""));
+    says(&timed(dates.each_ref().map(|date| &**date)), "", stale);
+    says(&timed(["0", "50", "50", "60"]), "", "holds");
+    // Returns that repeat the time of their call.
+    says(&timed(["0", "50", "0", "50"]), "", "holds");
+    let short = "{:process 0 :type :ok :value [[:r :x]] :time 9}\n\
+                 {:process 0 :type :ok :value [[:w :x 1]] :time 3}";
+    says(short, "serializable", "line 2: this operation ended before the time of line 1");
+    says(&short.replacen(":process 0", ":process 1", 1), "serializable", "holds");
+}
+
+#[test]
+fn skipped_input_is_named_with_its_place() {
+    let log = "0 :invoke :write 1\nstarting\n0 :ok :write 1 7\n\ndone\n1 :invoke :read nil\n";
+    let numbered =
+        edn("0 write 1").replace(":invoke", ":invoke :index 1").replace(":ok", ":ok :index 0");
+    let compaction = r#"{"ClientId":0,"Input":{"Type":"compact"},"Call":1,"Output":{},"Return":2}
+{"ClientId":0,"Input":{"Type":"range","Range":{"Start":"x"}},"Call":3,"Output":{"Range":{}},"Return":4}"#;
+    for (text, subject, expected) in [
+        (log, "", "other lines (2: line 2 5), other fields (error)"),
+        (&numbered, "", "other fields (index)"),
+        (compaction, "", "other requests (1)"),
+        (&edn("0 add 1; 1 read #{1}; 0 add 2"), "set-full", "writes after the last read (1)"),
+    ] {
+        let remarks = read(text, Subject::of(subject)).unwrap().remarks();
+        assert_eq!(remarks, [format!("Not checked: {expected}.")]);
+    }
+    says(&format!("{log}1 OK :read 7\n"), "", "line 7: expected one of :invoke, :ok");
 }
 
 #[test]

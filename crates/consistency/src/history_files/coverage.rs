@@ -1,13 +1,15 @@
 //! What a file does not tell, and what of it no checker looks at. Readers note it here, so that a verdict can
 //! say so.
 
-use crate::{Answer, Command, Step};
+use crate::{Answer, Command, Invariant, Object, Record, Step};
 use stdx::{Phrase, Say, phrase, worded};
 
 use super::{FileError, Recorded};
 
 /// The most names of ignored fields that are told.
 const FIELDS_MAX: usize = 8;
+/// The most numbers of skipped lines that are told.
+const LINES_MAX: usize = 8;
 
 /// The state of reading one file.
 #[derive(Clone, Debug, Default)]
@@ -20,8 +22,10 @@ pub(super) struct Coverage {
     pub lacks_sessions: bool,
     /// The events of the nemesis, and others that belong to no operation.
     pub events: u32,
-    /// The lines that are no events.
-    pub lines: u32,
+    /// The requests of which no model speaks.
+    pub requests: u32,
+    /// The numbers of the lines that are no events.
+    pub lines: Vec<u32>,
     /// The events that stand behind one with a later time.
     pub inversions: u32,
     /// The names of fields that mean nothing here.
@@ -50,6 +54,14 @@ impl Coverage {
         }
     }
 
+    fn skipped_lines(&self) -> Option<Phrase> {
+        let mut numbers: Vec<String> =
+            self.lines.iter().take(LINES_MAX).map(u32::to_string).collect();
+        numbers.extend((self.lines.len() > LINES_MAX).then(|| "…".to_owned()));
+        (!numbers.is_empty())
+            .then(|| phrase!("other lines ({0}: line {1})", self.lines.len(), numbers.join(" ")))
+    }
+
     /// All of it in sentences.
     pub fn remarks(&self, recorded: &Recorded) -> Vec<String> {
         let is_untold = |step: &Step| matches!(step, Step::Read(_, None) | Step::ReadList(_, None));
@@ -63,7 +75,9 @@ impl Coverage {
         let parts = [
             count("operations with an unknown result", unknown.count() as u32),
             count("events of no client", self.events),
-            count("other lines", self.lines),
+            count("writes after the last read", unread_writes(recorded)),
+            count("other requests", self.requests),
+            self.skipped_lines(),
             fields.map(|names| phrase!("{0} ({1})", "other fields", names.said())),
         ];
         let parts: Vec<Phrase> = parts.into_iter().flatten().collect();
@@ -71,7 +85,7 @@ impl Coverage {
             (!parts.is_empty()).then(|| phrase!("Not checked: {0}.", Phrase::list(&parts))),
             (self.inversions > 0).then(|| {
                 phrase!(
-                    "The order of the file counts; events out of time order: {0}.",
+                    "Both the order of the file and its times count; events out of time order: {0}.",
                     self.inversions
                 )
             }),
@@ -80,4 +94,15 @@ impl Coverage {
         ];
         remarks.iter().flatten().map(Phrase::english).collect()
     }
+}
+
+/// The number of additions to a test's set or counter that no read can have seen.
+fn unread_writes(Recorded { history, object, subject, .. }: &Recorded) -> u32 {
+    if *object != Object::Set || matches!(subject.invariant, None | Some(Invariant::Unique)) {
+        return 0;
+    }
+    let is_write = |record: &&Record| matches!(record.command, Command::Add(_));
+    let reads = history.records.iter().filter(|record| !is_write(record));
+    let last = reads.filter_map(|record| record.returned).max();
+    history.records.iter().filter(is_write).filter(|record| Some(record.call) > last).count() as u32
 }

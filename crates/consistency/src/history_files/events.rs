@@ -6,7 +6,8 @@
 //! another session.
 //!
 //! Elle's short forms are read too: transactions that return without any call in the file, and that name no
-//! process. Times decide no order, but a file whose order they rule out is refused.
+//! process. An operation precedes another by the order of the file, and also by its time; a file whose order
+//! the times rule out is refused.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -15,7 +16,7 @@ use super::FileError;
 use super::coverage::Coverage;
 use super::notation::{Moment, Value};
 use super::operations::are_steps;
-use stdx::worded;
+use stdx::{compact_sort, worded};
 
 /// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,9 +105,9 @@ type Stamp = (Moment, u32);
 
 /// The present operation of a process.
 enum Doing {
-    /// Nothing, in this session.
-    Nothing(u32),
-    /// An operation: its place among the pairs, and the latest time up to its call.
+    /// Nothing, in this session, since this time.
+    Nothing(u32, Option<Stamp>),
+    /// An operation: its place among the pairs, and the latest time that its return must not precede.
     Operation(usize, Option<Stamp>),
     /// Nothing since its call on this line was left open, which ended this session.
     Gone(u32, u32),
@@ -119,11 +120,20 @@ pub(super) struct Pairing<'a, 'c> {
     processes: BTreeMap<Cow<'a, str>, Doing>,
     events: u32,
     latest: Option<Stamp>,
+    /// For each pair, the latest time up to its call.
+    called: Vec<Option<Moment>>,
 }
 
 impl<'a, 'c> Pairing<'a, 'c> {
     pub(super) fn new(coverage: &'c mut Coverage) -> Self {
-        Pairing { coverage, pairs: Vec::new(), processes: BTreeMap::new(), events: 0, latest: None }
+        Pairing {
+            coverage,
+            pairs: Vec::new(),
+            processes: BTreeMap::new(),
+            events: 0,
+            latest: None,
+            called: Vec::new(),
+        }
     }
 
     /// Takes the next event, with its time if it has one.
@@ -152,12 +162,12 @@ impl<'a, 'c> Pairing<'a, 'c> {
             let message = worded!("process {0} returns without a call", first.process);
             return Err(FileError { line: first.line, message });
         }
-        self.pair(Event { kind: Kind::Invoke, ..event.clone() }, time)?;
-        self.pair(event, None)
+        self.pair(Event { kind: Kind::Invoke, ..event.clone() }, None)?;
+        self.pair(event, time)
     }
 
     fn pair(&mut self, event: Event<'a>, time: Option<Moment>) -> Result<(), FileError> {
-        if let Some(time) = time {
+        if let Some(time) = time.filter(|_| !self.coverage.lacks_time) {
             match self.latest {
                 Some((latest, _)) if time < latest => self.coverage.inversions += 1,
                 _ => self.latest = Some((time, event.line)),
@@ -169,14 +179,20 @@ impl<'a, 'c> Pairing<'a, 'c> {
         let process = &event.process;
         let wrong = |message| Err(FileError { line: event.line, message });
         match (event.kind, doing) {
-            (Kind::Invoke, None | Some(Doing::Nothing(_) | Doing::Gone(..))) => {
+            (Kind::Invoke, None | Some(Doing::Nothing(..) | Doing::Gone(..))) => {
                 let session = match doing {
-                    Some(Doing::Nothing(session)) => *session,
+                    Some(Doing::Nothing(session, _)) => *session,
                     Some(Doing::Gone(_, session)) => session + 1,
                     _ => 0,
                 };
                 self.coverage.admit(self.pairs.len(), event.line)?;
-                let doing = Doing::Operation(self.pairs.len(), self.latest);
+                // Without calls, the file claims the order of each process alone.
+                let before = match doing {
+                    Some(Doing::Nothing(_, since)) if !process.is_empty() => self.latest.or(*since),
+                    _ => self.latest,
+                };
+                let doing = Doing::Operation(self.pairs.len(), before);
+                self.called.push(self.latest.map(|(time, _)| time));
                 self.processes.insert(event.process.clone(), doing);
                 self.pairs.push(Pair { call: event, place, session, ending: Ending::Open });
                 Ok(())
@@ -197,10 +213,11 @@ impl<'a, 'c> Pairing<'a, 'c> {
                 process,
                 line
             )),
-            (_, None | Some(Doing::Nothing(_))) => {
+            (_, None | Some(Doing::Nothing(..))) => {
                 wrong(worded!("process {0} returns without a call", process))
             }
             (kind, Some(Doing::Operation(open, before))) => {
+                let place = self.call_after(*open, time).unwrap_or(place);
                 let pair = &mut self.pairs[*open];
                 if pair.call.function != event.function || pair.call.key != event.key {
                     let line = pair.call.line;
@@ -236,14 +253,41 @@ impl<'a, 'c> Pairing<'a, 'c> {
                     value: event.value,
                     line: event.line,
                 };
-                self.processes.insert(event.process, Doing::Nothing(session));
+                self.processes.insert(
+                    event.process,
+                    Doing::Nothing(session, time.map(|time| (time, event.line))),
+                );
                 Ok(())
             }
         }
     }
 
+    /// The place of the first call that stands before the return of an operation, but is later by its time.
+    fn call_after(&self, open: usize, returned: Option<Moment>) -> Option<u32> {
+        // A recorder that copies a call to make its return repeats the time, which then tells nothing.
+        if returned <= self.called[open] {
+            return None;
+        }
+        let first = self.called.partition_point(|called| *called <= returned);
+        self.pairs.get(first).map(|pair| pair.place)
+    }
+
     /// The operations, in the order of their calls.
-    pub(super) fn finish(self) -> Vec<Pair<'a>> {
+    pub(super) fn finish(mut self) -> Vec<Pair<'a>> {
+        if self.coverage.inversions > 0 {
+            // A return that has the place of a call comes before it.
+            let mut places: Vec<(bool, &mut u32)> = Vec::new();
+            for pair in &mut self.pairs {
+                places.push((true, &mut pair.place));
+                if let Ending::Returned { place, .. } = &mut pair.ending {
+                    places.push((false, place));
+                }
+            }
+            compact_sort::by_number(&mut places, |(is_call, place)| {
+                u64::from(**place) * 2 + u64::from(*is_call)
+            });
+            (0..).zip(places).for_each(|(rank, (_, place))| *place = rank);
+        }
         self.pairs
     }
 }

@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use crate::Text;
-use crate::{Answer, Command, Contents, History, OBJECTS, Object, Record, Step};
+use crate::{Answer, Command, Contents, History, Invariant, OBJECTS, Object, Record, Step};
 use stdx::compact_sort;
 
 use super::coverage::Coverage;
@@ -51,6 +51,7 @@ pub(super) fn read(
         if !matches!(map, Value::Map(_)) {
             return Err(FileError::expected(number, "an object in braces", map.kind()));
         }
+        map.check_distinct(number)?;
         let line = Line { map: &map, place: Place { line: number } };
         if map.field("history").is_some() {
             if !found.history.records.is_empty() {
@@ -84,7 +85,10 @@ pub(super) fn read(
         return Err(FileError::expected(header, expected, "something else"));
     }
     for (record, line) in found.history.records.iter().zip(&found.lines) {
-        belongs(record, found.object, *line)?;
+        match found.subject.invariant.filter(|_| found.object != Object::Bag) {
+            Some(invariant) => is_tested(record, invariant, *line)?,
+            None => belongs(record, found.object, *line)?,
+        }
     }
     rank_fractions(&mut found.history.records, &spans);
     sort(&mut found);
@@ -242,8 +246,21 @@ impl Line<'_> {
                     return unreturned();
                 }
                 if !value.is_blank() && matches!(record.answer, Answer::Unknown | Answer::Aborted) {
-                    return refuse(worded!("`{0}` contradicts `result`", name));
+                    return refuse(worded!("`{0}` contradicts `{1}`", name, "result"));
                 }
+                // Runs are written with their siblings in `found` too, for readers that know no `items`.
+                if let ("found", Answer::Items(items)) = (name, &record.answer)
+                    && !value.is_blank()
+                    && value.word() != Some(&items.join("|"))
+                {
+                    return refuse(worded!("`{0}` contradicts `{1}`", name, "items"));
+                }
+            } else if results.is_empty() && lacks_result && value.denies(name) {
+                return refuse(worded!(
+                    "expected the result in `{0}`, found `{1}`",
+                    "result",
+                    name
+                ));
             } else if let Some(result) = results.first().filter(|_| lacks_result) {
                 return refuse(worded!("expected the result in `{0}`, found `{1}`", result, name));
             } else if !SPECIAL.contains(&name) {
@@ -351,7 +368,10 @@ impl Line<'_> {
         let untold = if is_said { Answer::Done } else { Answer::Unknown };
         let field = |name: &str| self.map.field(name);
         Ok(match command {
-            Command::Read if field("items").is_some() => {
+            Command::Read
+                if field("items")
+                    .is_some_and(|items| !items.is_blank() || field("found").is_none()) =>
+            {
                 Answer::Items(self.place.items(self.needed("items")?)?)
             }
             Command::Read | Command::Dequeue | Command::Propose(_) => match field("found") {
@@ -500,6 +520,20 @@ fn belongs(record: &Record, object: Object, line: u32) -> Result<(), FileError> 
              of a store",
         ),
         Object::Consensus => (matches!(record.command, Propose(_)), "propose"),
+    };
+    if is_one { Ok(()) } else { Err(FileError::expected(line, expected, "another operation")) }
+}
+
+/// Checks that an operation is one that the rule of a test looks at.
+fn is_tested(record: &Record, invariant: Invariant, line: u32) -> Result<(), FileError> {
+    use Command::{Add, Read, ReadAll, Transaction};
+    let (is_one, expected) = match (invariant, &record.command) {
+        (Invariant::Total | Invariant::Unforked, command) => {
+            (matches!(command, Transaction(_)), "transaction")
+        }
+        (Invariant::Unique, command) => (matches!(command, Add(_)), "add"),
+        (Invariant::Counter, command) => (matches!(command, Add(_) | Read), "add or read"),
+        (_, command) => (matches!(command, Add(_) | ReadAll), "add or read-all"),
     };
     if is_one { Ok(()) } else { Err(FileError::expected(line, expected, "another operation")) }
 }

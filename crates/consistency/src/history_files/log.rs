@@ -1,7 +1,7 @@
 //! The lines that Jepsen logs: `PROCESS  :TYPE  :FUNCTION  VALUE  ERROR`, set apart by tabs or blanks.
 //!
 //! They stand alone in a `history.txt`, and in a `jepsen.log` behind the name of what logged them, which
-//! each year's lines write a little differently. Other lines of a log are counted.
+//! each year's lines write a little differently. Other lines are noted with their numbers.
 //!
 //! In the logs of the etcd test, of which porcupine has a collection, `:fail` of a `:cas` is an answer: the
 //! value was not the expected one. A read that fails was told nothing, so it constrains nothing.
@@ -35,10 +35,14 @@ fn words(line: &str, is_log: bool) -> Option<[&str; 4]> {
     };
     let (process, kind, function) = (word(), word(), word());
     let is_number = !process.is_empty() && process.bytes().all(|byte| byte.is_ascii_digit());
-    let kind = kind.strip_prefix(':')?;
     // A remark of several lines may hold keywords, too.
-    let is_named = Kind::parse(kind).is_some() && (!is_log || line.contains(LOGGER));
-    (is_number || is_named).then_some([process.trim_matches([':', '"']), kind, function, rest])
+    let is_in_place = !is_log || line.contains(LOGGER);
+    let is_event = match kind.strip_prefix(':') {
+        Some(kind) => is_number || is_in_place && Kind::parse(kind).is_some(),
+        // One that is misspelt must be refused: without it, its call would stay open and unchecked.
+        None => is_number && is_in_place && Kind::parse(&kind.to_ascii_lowercase()).is_some(),
+    };
+    is_event.then_some([process.trim_matches([':', '"']), kind, function, rest])
 }
 
 /// True if a line is an event of a client, or of what injects faults.
@@ -55,14 +59,15 @@ pub(super) fn read<'a>(text: &'a str, coverage: &mut Coverage) -> Result<Vec<Pai
     let (mut pairing, is_log) = (Pairing::new(coverage), text.contains(LOGGER));
     for (line, content) in (1..).zip(text.lines()) {
         let Some([process, kind, function, value]) = words(content, is_log) else {
-            pairing.coverage.lines += u32::from(!content.trim().is_empty());
+            pairing.coverage.lines.extend((!content.trim().is_empty()).then_some(line));
             continue;
         };
         if is_nemesis(process) {
             pairing.coverage.events += 1;
             continue;
         }
-        let Some(kind) = Kind::parse(kind) else {
+        let Some(kind) = kind.strip_prefix(':').and_then(Kind::parse) else {
+            let kind = kind.trim_start_matches(':');
             return Err(FileError::instead(line, "one of :invoke, :ok, :fail, :info", kind));
         };
         let function = function.strip_prefix(':').unwrap_or(function);
@@ -74,6 +79,9 @@ pub(super) fn read<'a>(text: &'a str, coverage: &mut Coverage) -> Result<Vec<Pai
         // An error may follow.
         if !reader.is_apart() {
             return Err(reader.wrong("the end of the line"));
+        }
+        if kind == Kind::Ok && !reader.rest().trim().is_empty() {
+            pairing.coverage.ignore_field("error");
         }
         let (process, function) = (Cow::Borrowed(process), Cow::Borrowed(function));
         pairing.add(Event { line, process, kind, function, key: None, value }, None)?;

@@ -15,9 +15,10 @@ use super::operations::are_steps;
 use stdx::worded;
 
 /// Fields that Jepsen's events have and that say nothing about a result.
-const USUAL: [&str; 4] = ["index", "error", "exception", "node"];
+const USUAL: [&str; 3] = ["error", "exception", "node"];
 /// Fields in which a recorder may have put a result by mistake.
-const RESULTS: [&str; 4] = ["result", "found", "output", "values"];
+const RESULTS: [&str; 9] =
+    ["result", "results", "found", "output", "values", "val", "ret", "got", "items"];
 
 /// Reads the events of a file.
 pub(super) fn read<'a>(
@@ -36,7 +37,7 @@ pub(super) fn read<'a>(
     if closing.is_some() {
         reader.step();
     }
-    let mut is_first = true;
+    let (mut is_first, mut index) = (true, None);
     loop {
         let mut next = reader.peek()?;
         if next.is_none() && closing.is_none() {
@@ -62,6 +63,13 @@ pub(super) fn read<'a>(
         }
         let line = reader.line();
         let value = reader.read()?;
+        value.check_distinct(line)?;
+        // Recorders number events or operations, of all clients or of each, so this tells no order.
+        let next = value.field("index").and_then(Value::moment);
+        if next.is_some() && next < index && value.field("time").is_none() {
+            pairing.coverage.ignore_field("index");
+        }
+        index = next;
         add(&mut pairing, line, value, is_json)?;
     }
     Ok(pairing.finish())
@@ -82,7 +90,7 @@ fn add<'a>(
         return Err(FileError::expected(line, "a map", map.kind()));
     };
     let (mut process, mut kind, mut function, mut key, mut value) = (None, None, None, None, None);
-    let (mut time, mut stray) = (None, None);
+    let (mut time, mut others) = (None, Vec::new());
     for (name, found) in entries {
         let place = match name.word() {
             Some("process") => &mut process,
@@ -90,12 +98,10 @@ fn add<'a>(
             Some("f") => &mut function,
             Some("key") => &mut key,
             Some("value") => &mut value,
-            Some("time") if found.moment().is_some() => &mut time,
-            Some(name) if USUAL.contains(&name) => continue,
-            name => {
-                let result = RESULTS.into_iter().find(|result| Some(*result) == name);
-                stray = stray.or(result.filter(|_| !found.is_blank()));
-                pairing.coverage.ignore_field(name.unwrap_or("…"));
+            Some("time") if found.time().is_some() => &mut time,
+            Some("index") => continue,
+            _ => {
+                others.push((name, found));
                 continue;
             }
         };
@@ -136,10 +142,23 @@ fn add<'a>(
     };
     let value = value.unwrap_or(Value::Nil);
     let is_read = ["read", "get", "dequeue", "drain"].contains(&&*function);
-    if let Some(name) = stray.filter(|_| kind == Kind::Ok && is_read && value == Value::Nil) {
-        let message = worded!("expected the result in `{0}`, found `{1}`", "value", name);
-        return Err(FileError { line, message });
+    for (name, found) in &others {
+        let name = name.word().unwrap_or("…");
+        let is_result = RESULTS.contains(&name) && !found.is_blank() && *found != value;
+        let proper = if is_result && (is_read && value.is_blank() || are_steps(found)) {
+            Some("value")
+        } else {
+            (found.denies(name) && *found != value).then_some("type")
+        };
+        if let Some(proper) = proper.filter(|_| kind == Kind::Ok) {
+            let message = worded!("expected the result in `{0}`, found `{1}`", proper, name);
+            return Err(FileError { line, message });
+        }
+        let is_odd = kind == Kind::Ok && name != "node" && !found.is_blank();
+        if is_odd || !USUAL.contains(&name) {
+            pairing.coverage.ignore_field(name);
+        }
     }
-    let time = time.and_then(|time| time.moment());
+    let time = time.and_then(|time| time.time());
     pairing.add(Event { line, process, kind, function, key, value }, time)
 }

@@ -45,7 +45,8 @@ pub(super) fn recorded(
             returned: None,
         };
         if call.function == "drain" && matches!(subject.object, Object::Queue | Object::Bag) {
-            drain(&mut found, record, ending, call.line)?;
+            let key = Text::from(call.key.as_deref().unwrap_or_default());
+            drain(&mut found, Record { key, ..record }, ending, call.line)?;
             continue;
         }
         let (key, argument) = part(call.value, call.key.as_deref(), is_tupled, line)?;
@@ -113,13 +114,21 @@ fn clients(pairs: &[Pair<'_>], names: &mut Vec<(u32, Text)>) -> Result<Vec<u32>,
 /// True if the return of a write tells of another write than its call did, or that it did not happen.
 fn contradicts(command: &Command, argument: &Value<'_>, told: &Value<'_>) -> bool {
     let is_same_kind = std::mem::discriminant(argument) == std::mem::discriminant(told);
-    let is_other = match told {
-        Value::Truth(truth) => !truth,
-        Value::Integer(_) => is_same_kind || *argument == Value::Nil,
-        Value::List(_) => is_same_kind,
+    let is_other = match (command, told) {
+        (Command::Read | Command::ReadAll | Command::Dequeue | Command::Transaction(_), _) => false,
+        // A new id stands in the return alone.
+        (Command::Add(id), _) if id.is_empty() => false,
+        (_, Value::Truth(truth)) => !truth,
+        // These may return a fencing token.
+        (Command::Lock | Command::Unlock, _) => false,
+        (_, Value::Integer(_)) => is_same_kind || *argument == Value::Nil,
+        (_, Value::List(_)) => is_same_kind,
+        (_, Value::Text(text)) => {
+            is_same_kind && !text.is_empty() && !text.eq_ignore_ascii_case("ok")
+        }
         _ => false,
     };
-    matches!(command, Command::Write(_) | Command::Cas(..)) && is_other && argument != told
+    is_other && argument != told
 }
 
 /// A drain takes one item after the other until there is none: so many dequeues, all within its time.

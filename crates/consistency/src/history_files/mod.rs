@@ -223,7 +223,7 @@ impl HistoryFile {
         let events = |pairs| meaning::recorded(pairs, format, subject);
         let mut recorded = match format {
             Format::Jsonl => jsonl::read(text, subject, &mut coverage)?,
-            Format::Robustness => robustness::read(text, subject, &coverage)?,
+            Format::Robustness => robustness::read(text, subject, &mut coverage)?,
             Format::Log if is_plume => plume::read(text, subject, &mut coverage)?,
             Format::Etcd | Format::Log => events(log::read(text, &mut coverage)?)?,
             Format::Json => events(maps::read(text, Notation::Json, &mut coverage)?)?,

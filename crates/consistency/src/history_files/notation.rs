@@ -11,6 +11,7 @@
 use std::borrow::Cow;
 
 use super::FileError;
+use stdx::worded;
 
 /// The deepest nesting of values: a history's are four deep.
 const DEPTH_MAX: u32 = 32;
@@ -72,6 +73,43 @@ impl Value<'_> {
             Value::List(items) => items.is_empty(),
             _ => false,
         }
+    }
+
+    /// True if a field of this name and value says that an operation did not succeed.
+    pub(super) fn denies(&self, name: &str) -> bool {
+        const NAMES: [&str; 6] = ["ok", "success", "status", "outcome", "result", "output"];
+        const WORDS: [&str; 6] = ["fail", "failed", "error", "refused", "aborted", "timeout"];
+        NAMES.contains(&name)
+            && (*self == Value::Truth(false)
+                || self.word().is_some_and(|word| WORDS.contains(&word)))
+    }
+
+    /// Refuses a map that has a field twice, since one of the two would be dropped.
+    pub(super) fn check_distinct(&self, line: u32) -> Result<(), FileError> {
+        let Value::Map(entries) = self else { return Ok(()) };
+        let mut names: Vec<&str> = entries.iter().filter_map(|(name, _)| name.word()).collect();
+        stdx::compact_sort::by(&mut names, Ord::cmp);
+        match names.windows(2).find(|both| both[0] == both[1]) {
+            Some(both) => Err(FileError {
+                line,
+                message: worded!("expected each field once, found `{0}` twice", both[0]),
+            }),
+            None => Ok(()),
+        }
+    }
+
+    /// The time of an event, which may also be a text: a number, or a date and time in UTC as in RFC 3339.
+    pub(super) fn time(&self) -> Option<Moment> {
+        const SECONDS_END: usize = "2000-01-01T00:00:00".len();
+        let Value::Text(text) = self else { return self.moment() };
+        if text.as_bytes().get(4) != Some(&b'-') {
+            return Value::Other(text).moment().filter(|_| !text.is_empty());
+        }
+        let (seconds, rest) = text.split_at_checked(SECONDS_END)?;
+        let fraction = ["Z", "+00:00", "-00:00"].iter().find_map(|zone| rest.strip_suffix(zone));
+        // The digits of dates are in the order of their times.
+        let digits = seconds.replace(['-', 'T', ' ', ':'], "") + fraction.unwrap_or(rest);
+        Value::Other(&digits).moment()
     }
 
     /// The time that it is: a number from 0 on, with or without a fraction or an exponent.
@@ -151,9 +189,14 @@ impl<'a> Reader<'a> {
         self.value(DEPTH_MAX)
     }
 
+    /// The text that has not been read.
+    pub(super) fn rest(&self) -> &'a str {
+        &self.text[self.at..]
+    }
+
     /// An error at this line.
     pub(super) fn wrong(&self, expected: &str) -> FileError {
-        let rest = self.text[self.at..].lines().next().unwrap_or_default();
+        let rest = self.rest().lines().next().unwrap_or_default();
         match rest {
             "" => FileError::expected(self.line, expected, "the end"),
             rest => FileError::instead(self.line, expected, rest),

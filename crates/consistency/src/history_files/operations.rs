@@ -37,6 +37,16 @@ pub(super) fn are_steps(value: &Value<'_>) -> bool {
     matches!(value, Value::List(steps) if !steps.is_empty() && steps.iter().all(is_step))
 }
 
+/// True if a step of a return is that of the call. A client may choose the value of a write after its call.
+fn is_answer(asked: &Step, told: &Step) -> bool {
+    match (asked, told) {
+        (Step::Read(key, _), Step::Read(other, _))
+        | (Step::ReadList(key, _), Step::ReadList(other, _))
+        | (Step::Write(key, None), Step::Write(other, _)) => key == other,
+        _ => asked == told,
+    }
+}
+
 /// The subject of a file's operations.
 #[derive(Clone, Copy)]
 pub(super) struct Manner {
@@ -266,6 +276,10 @@ impl Place {
                         "another number of steps",
                     ));
                 }
+                if !steps.iter().zip(&told).all(|(asked, told)| is_answer(asked, told)) {
+                    let expected = "the steps of the transaction as it was called";
+                    return Err(FileError::expected(self.line, expected, "another value"));
+                }
                 *steps = told;
                 Answer::Done
             }
@@ -299,6 +313,17 @@ impl Place {
                 }
                 Some("r" | "read") => {
                     Step::Read(key, if is_told { Some(self.held(value)?) } else { None })
+                }
+                // Reads are all of lists or all of values, so none could ever see the other kind of write.
+                Some(name @ ("w" | "write")) if has_lists => {
+                    return Err(FileError::instead(
+                        self.line,
+                        ":append, since reads find lists",
+                        name,
+                    ));
+                }
+                Some(name @ "append") if !has_lists => {
+                    return Err(FileError::instead(self.line, ":w, since reads find values", name));
                 }
                 Some("w" | "write") => Step::Write(key, self.held(value)?),
                 Some("append") => Step::Append(key, self.item(value)?),

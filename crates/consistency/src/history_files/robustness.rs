@@ -57,7 +57,7 @@ struct Operations {
 pub(super) fn read(
     text: &str,
     subject: Option<Subject>,
-    coverage: &Coverage,
+    coverage: &mut Coverage,
 ) -> Result<Recorded, FileError> {
     let mut reader = Reader::new(text, 1, Notation::Json);
     let mut operations = Operations::default();
@@ -65,7 +65,9 @@ pub(super) fn read(
         let line = reader.line();
         let value = reader.read()?;
         coverage.admit(operations.all.len(), line)?;
+        let kept = operations.all.len() + operations.revoked.len();
         operations.add(&Entry { line, map: &value })?;
+        coverage.requests += u32::from(operations.all.len() + operations.revoked.len() == kept);
     }
     compact_sort::by(&mut operations.keys, Ord::cmp);
     operations.keys.dedup();
