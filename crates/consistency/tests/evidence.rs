@@ -394,7 +394,36 @@ fn the_most_specific_anomaly_is_named_by_a_true_sentence() {
             "0 [:append :x 3]; 1 [:r :x [3 3]]",
             "duplicate elements: client 1 read 3 in x twice",
         ),
-        ("strong-session-read-atomic", "0 [:w :x 5]; 0 [:r :x nil]", "G-single-process: "),
+        (
+            "strong-session-read-atomic",
+            "0 [:w :x 5]; 0 [:r :x nil]",
+            "G-single-process: client 0 went on after this, client 0 read x and missed its own earlier",
+        ),
+        (
+            "strict-serializable",
+            "0 [:w :x 5]; 1 [:r :x nil]",
+            "G-single-realtime: client 1 read x and missed the write of client 0",
+        ),
+        (
+            "read-uncommitted",
+            "0 [:append :x 1] [:append :x 2]; 1 [:r :x [1 2]]; 1 [:r :x [1 1]]",
+            "duplicate elements",
+        ),
+        (
+            "read-committed",
+            "0 [:append :x 1]; 1 [:r :x [1]]; 1 [:r :x [9]]",
+            "garbage read: client 1 read 9 in x",
+        ),
+        (
+            "read-committed",
+            "0 [:append :x 1]; 1 [:r :x [1]]; 2 [:r :x [2]] [:append :x 2]",
+            "future read",
+        ),
+        (
+            "read-committed",
+            "0 [:append :x 1]; 0 [:append :x 2]; 1 [:r :x [1]]; 1 [:r :x [2]]",
+            "incompatible order: client 1 read x twice",
+        ),
         ("strong-read-atomic", "0 [:w :x 5]; 1 [:w :x 6]; 2 [:r :x 5]", "G-single-realtime: "),
         (
             "serializable",
@@ -421,6 +450,9 @@ fn the_most_specific_anomaly_is_named_by_a_true_sentence() {
     ] {
         says(&transactions(all), level, &format!("not: {expected}"));
     }
+    let aborted = edn("0 txn!fail [[:append :x 2]]");
+    let reads = transactions("0 [:append :x 1]; 1 [:r :x [1]]; 1 [:r :x [2]]");
+    says(&(aborted + &reads), "read-committed", "not: G1a");
 }
 
 #[test]

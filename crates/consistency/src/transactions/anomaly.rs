@@ -221,7 +221,17 @@ pub(super) fn found(
     let mut by = wrong.by.clone();
     let tell = |hop: &Hop| {
         let (from, to, key) = (who(hop.from), who(hop.to), key(hop.key));
+        let (reader, writer) =
+            (&observed.transactions[hop.from as usize], &observed.transactions[hop.to as usize]);
+        // A stale read comes before the write in the order of versions, but not in time.
+        let is_stale = writer.returned.is_some_and(|returned| returned < reader.call);
         let why = match hop.kind {
+            Kind::Anti if is_stale && reader.client == writer.client => {
+                phrase!("{0} read {1} and missed its own earlier write", from, key)
+            }
+            Kind::Anti if is_stale => {
+                phrase!("{0} read {1} and missed the write of {2}", from, key, to)
+            }
             Kind::Write => phrase!("{0} wrote {1} after {2}", to, key, from),
             Kind::Read => phrase!("{0} read {1} as {2} had written it", to, key, from),
             Kind::Anti => phrase!("{0} read {1} before {2} wrote it", from, key, to),
@@ -289,6 +299,7 @@ fn because(observed: &Observed, wrong: &Wrong, who: &dyn Fn(u32) -> Phrase) -> P
     let key = &observed.keys[wrong.key as usize].name;
     let value = if wrong.value.is_empty() { "nil".into() } else { short(&wrong.value, VALUE_MAX) };
     let read = phrase!("{0} read {1} in {2}", last, value, key);
+    let client = |by: u32| observed.transactions[by as usize].client;
     let is_unrepeatable = || {
         let own = |read: &&Read| (read.by, read.key) == (by[by.len() - 1], wrong.key);
         let mut versions = observed.reads.iter().filter(own).map(|read| read.version);
@@ -308,7 +319,7 @@ fn because(observed: &Observed, wrong: &Wrong, who: &dyn Fn(u32) -> Phrase) -> P
         Anomaly::IncompatibleOrder if !wrong.value.is_empty() => {
             phrase!("{0} without what {1} had appended before it", read, first)
         }
-        Anomaly::IncompatibleOrder if by[0] == by[1] => {
+        Anomaly::IncompatibleOrder if client(by[0]) == client(by[1]) => {
             phrase!("{0} read {1} twice, in orders that exclude each other", first, key)
         }
         Anomaly::IncompatibleOrder => {

@@ -289,6 +289,7 @@ impl Observed {
                         None => {
                             let list = ["[", &items.join(" "), "]"].concat();
                             self.blame(Anomaly::Internal, key, &[by], &list);
+                            self.check_stray(by, key, items, 0, names);
                         }
                     }
                 }
@@ -305,7 +306,8 @@ impl Observed {
         let is_same = |(number, item): (&u32, &Text)| names.texts.text(*number) == item;
         if !known.items.iter().zip(items).all(is_same) {
             let other = known.reader;
-            return self.blame(Anomaly::IncompatibleOrder, key, &[other, by], "");
+            self.blame(Anomaly::IncompatibleOrder, key, &[other, by], "");
+            return self.check_stray(by, key, items, version, names);
         }
         if items.len() > known.items.len() {
             let more = &items[known.items.len()..];
@@ -313,6 +315,35 @@ impl Observed {
             known.reader = by;
         }
         self.reads.push(Read { by, key, version, writer: NOBODY, claims: false });
+    }
+
+    /// Checks the items of a list that has no place in the order of versions. They may show a more specific
+    /// anomaly. The first `version` of them are not the reader's own.
+    fn check_stray(&mut self, by: u32, key: u32, items: &[Text], version: u32, names: &mut Names) {
+        let mut found = Vec::new();
+        for (place, item) in (0..).zip(items) {
+            let at = match self.write(pair(key, names.texts.number(item))) {
+                Ok(Some(at)) => at,
+                Ok(None) => {
+                    self.blame(Anomaly::GarbageRead, key, &[by], item);
+                    continue;
+                }
+                Err(_) => continue,
+            };
+            let writer = self.writes[at].by;
+            let Transaction { counts, returned, .. } = self.transactions[writer as usize];
+            if writer == by && place < version {
+                self.blame(Anomaly::FutureRead, key, &[by], item);
+            } else if returned.is_some() && !counts {
+                self.blame(Anomaly::G1a, key, &[writer, by], item);
+            }
+            found.push((at as u64, place));
+        }
+        compact_sort::sort(&mut found);
+        if let Some(both) = found.windows(2).find(|both| both[0].0 == both[1].0) {
+            let (writer, item) = (self.writes[both[0].0 as usize].by, &items[both[0].1 as usize]);
+            self.blame(Anomaly::DuplicateElements, key, &[writer, by], item);
+        }
     }
 
     /// The write of this; `Err` where there are several.
