@@ -250,8 +250,10 @@ fn check_tests_a_guarantee_and_liveness_too() {
         );
         Scratch::new("counter.py", text.as_bytes())
     };
-    assert!(ends(0, &["check", counter(1).path()], None).contains("sweep of 20 seeds"));
-    assert!(ends(1, &["check", counter(2).path()], None).contains("no progress"));
+    assert!(ends(0, &["check", counter(1).path()], None).contains("eventually_ were checked"));
+    assert!(ends(1, &["check", counter(2).path()], None).contains("violated liveness"));
+    // This design assumes a network that keeps the order.
+    ends(0, &["check", &path("alternating_bit")], None);
     let ran = playground(&["run", counter(2).path()], None);
     assert!(String::from_utf8_lossy(&ran.stderr).contains("`run` checks only invariants"));
 }

@@ -3,44 +3,85 @@
 use std::time::{Duration, Instant};
 
 use consensus_playground::experiments::sweep::Sweep;
+use consensus_playground::explore::{self, Progress};
 use consensus_playground::model::caveat::Caveat;
+use consensus_playground::protocol::Definition;
 use consensus_playground::scenario::{Scenario, transcript};
 
 use super::grading::Verdict;
 use crate::cli::{caveats, run};
 
-/// The seeds for what one run cannot test.
+/// The seeds that test a consistency model.
 const SEEDS: u64 = 20;
+/// The search that tests `eventually_`. It has no faults: a design may assume that there are none.
+const LIVENESS_SEARCH: &str = "property liveness\nonly\nbudget timers=0\nstates 200";
+
+type Finding = (String, Verdict);
 
 /// The findings, each with its verdict.
-pub(super) fn check(scenario: &Scenario, time_limit: Duration) -> Vec<(String, Verdict)> {
+pub(super) fn check(scenario: &Scenario, time_limit: Duration) -> Vec<Finding> {
     let failures = transcript::report(&run::for_a_while(scenario.clone())).failures;
     if !failures.is_empty() {
         return failures.into_iter().map(|failure| (failure, Verdict::Failed)).collect();
     }
-    if scenario.config.has_only_invariants() {
-        let method = "The invariants were checked in one run without requests, commands or faults.";
-        return passed(method, &scenario.config.source_caveats());
-    }
-    let (mut sweep, begun) = (Sweep::new(scenario, &[]), Instant::now());
+    let (config, begun) = (&scenario.config, Instant::now());
+    let in_time = || {
+        let seconds = time_limit.as_secs();
+        let why =
+            format!("no verdict: the limit of {seconds} s was reached (--time-limit raises it)");
+        if begun.elapsed() > time_limit { Err((why, Verdict::Undecided)) } else { Ok(()) }
+    };
+    let checked = match config.definition.as_ref().and_then(Definition::promised) {
+        Some(_) => sweep(scenario, &in_time),
+        None if config.has_only_invariants() => Ok(passed(
+            "The invariants were checked in one run without requests, commands or faults.",
+            &config.source_caveats(),
+        )),
+        None => search_liveness(scenario, &in_time),
+    };
+    checked.unwrap_or_else(|finding| vec![finding])
+}
+
+fn sweep(
+    scenario: &Scenario,
+    in_time: &dyn Fn() -> Result<(), Finding>,
+) -> Result<Vec<Finding>, Finding> {
+    let mut sweep = Sweep::new(scenario, &[]);
     for seed in 1..=SEEDS {
-        if begun.elapsed() > time_limit {
-            let seconds = time_limit.as_secs();
-            let why = format!(
-                "no verdict: the limit of {seconds} s was reached (--time-limit raises it)"
-            );
-            return vec![(why, Verdict::Undecided)];
-        }
+        in_time()?;
         if let Some(why) = sweep.run(seed).map_or_else(Some, |run| run.failure) {
             let why = format!("{why} (`sweep --seeds {seed}` prints the link to this run)");
-            return vec![(why, Verdict::Failed)];
+            return Err((why, Verdict::Failed));
         }
     }
-    passed(&format!("All properties were checked in a sweep of {SEEDS} seeds."), &sweep.caveats())
+    Ok(passed(
+        &format!("All properties were checked in a sweep of {SEEDS} seeds."),
+        &sweep.caveats(),
+    ))
+}
+
+fn search_liveness(
+    scenario: &Scenario,
+    in_time: &dyn Fn() -> Result<(), Finding>,
+) -> Result<Vec<Finding>, Finding> {
+    let mut search =
+        explore::open(scenario, LIVENESS_SEARCH).map_err(|why| (why, Verdict::Unreadable))?;
+    while search.advance(1) == Progress::Running {
+        in_time()?;
+    }
+    if let Some(why) = search.view().why {
+        return Err((
+            format!("violated liveness: {why} (`explore` prints the run)"),
+            Verdict::Failed,
+        ));
+    }
+    let method =
+        "The invariants and eventually_ were checked without requests, commands or faults.";
+    Ok(passed(method, &scenario.config.source_caveats()))
 }
 
 /// The method of a check that found nothing, and its limits.
-fn passed(method: &str, limits: &[Caveat]) -> Vec<(String, Verdict)> {
+fn passed(method: &str, limits: &[Caveat]) -> Vec<Finding> {
     let method = format!("note: {method} `explore` tries every run within a budget.");
     let finding = |caveat: &Caveat| {
         (
