@@ -207,10 +207,14 @@ fn unpack(payload: &[u8]) -> Read<Link> {
 /// Checks that the scenario is one that its text can say.
 fn check(scenario: &Scenario) -> Result<(), String> {
     let printed = text::print(scenario);
-    let parsed = text::parse(&printed).map_err(|error| {
+    let mut parsed = text::parse(&printed).map_err(|error| {
         let line = printed.lines().nth((error.line as usize).saturating_sub(1)).unwrap_or_default();
         worded!("“{0}”: {1}", excerpt(line), error.message)
     })?;
+    // A text trims the blank lines around source code, which a link keeps as they were typed.
+    if parsed.config.definition.is_some() {
+        parsed.config.definition.clone_from(&scenario.config.definition);
+    }
     if parsed == *scenario {
         return Ok(());
     }

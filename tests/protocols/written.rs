@@ -321,3 +321,11 @@ fn a_line_that_arrives_twice_stands_in_the_chat_once() {
     let steps = "command n1 write n1\nduplicate n1->n2\nsettle\nexpect n2 log 0";
     world(&shipped_text("causal-broadcast").unwrap(), steps);
 }
+
+#[test]
+fn a_link_keeps_source_code_as_it_was_typed() {
+    for typed in [COUNTER.trim_end().to_owned(), format!("\n \n{COUNTER}\n    ")] {
+        let link = opened().rewritten(&typed).unwrap().link(true).unwrap();
+        assert_eq!(Session::from_link(&link).unwrap().program(), Some(&*typed));
+    }
+}
