@@ -60,6 +60,8 @@ export class SavedRuns {
   #entry = { name: "", savedAt: 0 };
   #savedCursor = "";
   #savedWallMs = 0;
+  /** The entries that storage has refused; they last as long as the tab. @type {Map<string, SavedRun>} */
+  #unstored = new Map();
   #hasWarned = false;
   #timer = 0;
 
@@ -68,21 +70,50 @@ export class SavedRuns {
     this.page = page;
     migrate();
     page.on("change", () => this.#saveSoon());
-    page.on("closing", () => this.save());
+    page.on("closing", () => {
+      this.save();
+      // The next run may take over the code that ran, but never a draft.
+      if (this.hasDraft) this.offerLatest();
+    });
     page.on("open", ({ isSame }) => {
-      if (!isSame) {
-        this.#setEntry({ name: "", savedAt: 0 });
-        this.drafts = {};
-      }
+      if (!isSame) this.#leave();
       this.#savedCursor = "";
     });
   }
 
   /** All saved runs, the latest first. @returns {SavedRun[]} */
   list() {
-    return recallNames(PREFIX)
-      .flatMap(read)
-      .sort((one, other) => other.savedAt - one.savedAt);
+    const names = new Set([...recallNames(PREFIX), ...this.#unstored.keys()]);
+    return [...names].flatMap((name) => this.#read(name)).sort((one, other) => other.savedAt - one.savedAt);
+  }
+
+  /** True if the editor has source code that the run does not use. */
+  get hasDraft() {
+    const { protocol } = this.drafts;
+    return protocol !== undefined && protocol !== this.page.run.playground.program();
+  }
+
+  /** True if closing the tab would lose source code. */
+  get hasUnstoredSource() {
+    return [...this.#unstored.values()].some((saved) => sourcesOf(saved).length > 0);
+  }
+
+  /** Keeps the open run's entry as it is, with its drafts. The run goes on under another name. */
+  setAside() {
+    this.page.run.markModified();
+    this.save();
+    this.offerLatest();
+    this.#leave();
+  }
+
+  #leave() {
+    this.#setEntry({ name: "", savedAt: 0 });
+    this.drafts = {};
+  }
+
+  /** @param {string} name */
+  #read(name) {
+    return [this.#unstored.get(name) ?? read(name)].flat();
   }
 
   /** @param {SavedRun | undefined} [saved] by default the latest */
@@ -174,13 +205,15 @@ export class SavedRuns {
       link && saved.link === link && JSON.stringify(saved.drafts) === JSON.stringify(drafts);
     let { name } = this.#entry;
     // If another tab has continued this entry, it is that tab's now. The same run keeps its name.
-    if (read(name)[0]?.savedAt !== this.#entry.savedAt)
+    if (this.#read(name)[0]?.savedAt !== this.#entry.savedAt)
       name = this.list().find(isSame)?.name ?? `${PREFIX}${savedAt}.${Math.random()}`;
     const unnamed = { [page.language]: page.t("header.unnamed", { nodes: about.nodes }) };
     const title = page.words(about.title) ? about.title : unnamed;
-    const isStored = remember(name, JSON.stringify({ link, text, title, savedAt, deed: page.undo.last, drafts }));
-    if (isStored) this.#setEntry({ name, savedAt });
-    else this.name = "";
+    const saved = { link, text, title, savedAt, deed: page.undo.last, drafts };
+    const isStored = remember(name, JSON.stringify(saved));
+    if (isStored) this.#unstored.delete(name);
+    else this.#unstored.set(name, { ...saved, name });
+    this.#setEntry({ name, savedAt });
     if (isStored) remember(OLD_DRAFT + name, null);
     this.#forgetOld();
     if (!isStored && !this.#hasWarned)
@@ -198,14 +231,16 @@ export class SavedRuns {
     for (const [place, saved] of this.list().entries()) {
       const { size } = kept;
       for (const source of sourcesOf(saved)) kept.add(source);
-      if (place >= SAVED_MAX && kept.size === size) remember(saved.name, null);
+      if (place < SAVED_MAX || kept.size > size) continue;
+      remember(saved.name, null);
+      this.#unstored.delete(saved.name);
     }
   }
 
   /** @param {{name: string, savedAt: number}} entry */
   #setEntry(entry) {
     this.#entry = entry;
-    this.name = entry.name;
+    this.name = this.#unstored.has(entry.name) ? "" : entry.name;
   }
 
   #cursor() {

@@ -109,8 +109,8 @@ export class Rewriting {
     this.#userAction = { ...this.#userAction, index: Infinity };
     app.undo.push(
       () => {
-        // The typed text is taken back with it.
-        app.savedRuns.setDraft("protocol");
+        // There is no redo, so the typed text stays among the saved runs.
+        app.savedRuns.setAside();
         app.run.resume(playground);
         app.run.setOrigin({ scenarioId });
         back();
