@@ -2325,6 +2325,10 @@ export class Playground {
      */
     can(action: {type: string, [name: string]: unknown}): SessionError | null;
     /**
+     * What the invariants of this run leave unchecked.
+     */
+    caveats(): Caveat[];
+    /**
      * The scenario's text with one line of its header changed.
      */
     changed(line: string): string;
@@ -2830,6 +2834,7 @@ export interface InitOutput {
     readonly playground_bounds: (a: number) => [number, number, number];
     readonly playground_branches: (a: number) => [number, number, number];
     readonly playground_can: (a: number, b: any) => [number, number, number];
+    readonly playground_caveats: (a: number) => [number, number, number];
     readonly playground_changed: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_checks: (a: number) => [number, number, number];
     readonly playground_clients: (a: number) => [number, number, number];

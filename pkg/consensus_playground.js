@@ -519,6 +519,22 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * What the invariants of this run leave unchecked.
+     * @returns {Caveat[]}
+     */
+    caveats() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_caveats(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The scenario's text with one line of its header changed.
      * @param {string} line
      * @returns {string}

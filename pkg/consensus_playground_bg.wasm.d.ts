@@ -39,6 +39,7 @@ export const playground_beginText: (a: number, b: number) => [number, number, nu
 export const playground_bounds: (a: number) => [number, number, number];
 export const playground_branches: (a: number) => [number, number, number];
 export const playground_can: (a: number, b: any) => [number, number, number];
+export const playground_caveats: (a: number) => [number, number, number];
 export const playground_changed: (a: number, b: number, c: number) => [number, number, number, number];
 export const playground_checks: (a: number) => [number, number, number];
 export const playground_clients: (a: number) => [number, number, number];

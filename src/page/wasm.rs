@@ -486,6 +486,12 @@ impl Playground {
         plain(&self.session.bounds())
     }
 
+    /// What the invariants of this run leave unchecked.
+    #[wasm_bindgen(unchecked_return_type = "Caveat[]")]
+    pub fn caveats(&self) -> Result<JsValue, JsValue> {
+        plain(&self.session.timeline().world().config().single_run_caveats())
+    }
+
     /// The diagram's records of the actions `from..to`, nine numbers each.
     pub fn diagram(&self, branch: u32, from: f64, to: f64) -> Int32Array {
         Int32Array::from(&self.session.diagram(branch, count(from), count(to))[..])

@@ -162,6 +162,18 @@ impl Config {
         self.source().is_none_or(|it| !it.declarations.has_liveness && it.promised().is_none())
     }
 
+    /// What the invariants of one run leave unchecked.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn single_run_caveats(&self) -> Vec<Caveat> {
+        let mut caveats = self.source_caveats();
+        caveats.retain(|caveat| caveat.kind != "directives");
+        if !self.has_only_invariants() {
+            let text = "A single run does not show whether eventually_ and promises hold. Explore checks them.";
+            caveats.push(Caveat::note("unchecked", text.to_owned()));
+        }
+        caveats
+    }
+
     /// What no run of a protocol's source code can check; nothing for a built-in protocol.
     pub fn source_caveats(&self) -> Vec<Caveat> {
         let Some(source) = self.source() else { return Vec::new() };

@@ -108,8 +108,7 @@ test("a weak run satisfies one model and breaks a stronger one, and the panel go
   assert.match(await panel.locator(".verdict-line").innerText(), /Violates Linearizable/);
   // One action earlier no read has returned, so nothing is wrong and nothing holds.
   await stepBack(page);
-  await panel.getByText("No model has a verdict yet.").waitFor();
-  await panel.getByText(/no operation has a result that could be wrong/).waitFor();
+  await panel.getByText("No model has a verdict yet: no operation has a result that could be wrong.").waitFor();
   assert.doesNotMatch(await panel.locator(".verdict-line").innerText(), /Violates Linearizable/);
   calm();
   await page.close();

@@ -114,7 +114,9 @@ test("verdicts on a text that calls random() say that they cover one outcome", a
   await page.keyboard.insertText("my.others[sender] = max(my.others.get(sender, random(-1, 0)), count)");
   await shows(page, ".task-verdict", "Passed.");
   await shows(page, ".task", "Only one outcome of each call is checked.");
-  const text = "protocol written\nnodes 1\nprogram\nmemory(x = 0)\ndef on_start():\n    my.x = random(1, 6)\n";
+  const text =
+    "protocol written\nnodes 1\nprogram\nmemory(x = 0)\ndef on_start():\n    my.x = random(1, 6)\n" +
+    "def always_a_side(nodes):\n    return nodes[0].x <= 6\n";
   await openText(page, text);
   await press(page, "Break it");
   await shows(page, ".explore-progress", /Nothing found with these random choices.*only one outcome of each/);

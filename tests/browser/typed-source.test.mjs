@@ -20,10 +20,10 @@ async function edit(page) {
   await page.locator(".cm-content:focus").waitFor();
 }
 
-async function openSaved(page) {
+async function openSaved(page, isStored = true) {
   await page.locator(".chooser").click();
   await page.locator(".own-run").first().click();
-  await page.waitForFunction(() => history.state?.work);
+  if (isStored) await page.waitForFunction(() => history.state?.work);
 }
 
 test("two tabs keep their drafts, clicked runs do not push them out, and full storage is told", async () => {
@@ -67,6 +67,9 @@ test("two tabs keep their drafts, clicked runs do not push them out, and full st
   await one.keyboard.insertText(`(${"fourth".repeat(9)}\n`);
   await one.getByText("The browser does not keep your work").waitFor();
   await one.getByText("The browser cannot save this code.").waitFor();
+  await openScenario(one, "raft/figure-7");
+  await openSaved(one, false);
+  await line(one, "(fourthfourth").waitFor();
   await context.close();
 });
 
@@ -114,5 +117,54 @@ test("a task's cursor starts in the gap, its lesson offers the saved answer, and
     "protocol written\nprogram\n#: task Start.\ndef on_start():\n    #: solution\n    pass\n    #: end\n",
   );
   await page.getByText("contain the task's solution").waitFor();
+  await context.close();
+});
+
+test("code without a last line break opens again, and Undo keeps it", async () => {
+  const context = await browser.newContext(STILL);
+  const page = await tab(context, ELECTION);
+  await edit(page);
+  await page.keyboard.press("ControlOrMeta+End");
+  await page.keyboard.insertText("# mine");
+  await page.waitForFunction(() => probe.core.program().endsWith("# mine") && location.hash.length > 9);
+  const other = await tab(context, `#${await page.evaluate(() => probe.core.link(true).replace(/^#/, ""))}`);
+  assert.match(await other.evaluate(() => probe.core.program()), /# mine$/);
+  await other.close();
+
+  await page.keyboard.insertText("\n(unfinished");
+  await page.getByRole("button", { name: /^Undo/ }).click();
+  await page.waitForFunction(() => !probe.core.program().includes("# mine"));
+  await page.keyboard.press("Shift");
+  await page.locator(".cm-content").click();
+  await page.keyboard.insertText("(later");
+  const drafts = (await works(page)).map(({ drafts }) => drafts?.protocol?.match(/\((unfinished|later)/)[1]);
+  assert.deepEqual(drafts.sort(), ["later", "unfinished"]);
+  await context.close();
+});
+
+test("no panel passes off the last code that ran as the editor's, or its invariants as all", async () => {
+  const context = await browser.newContext(STILL);
+  const page = await tab(context, ELECTION);
+  const source = "memory(n = 0)\ndef on_start():\n    broadcast(Ping())\ndef on_Ping(sender):\n    my.n += 1\n";
+  await openText(page, `protocol written\nnodes 2\nprogram\n${source}def always_few(nodes):\n    return True\n`);
+  await edit(page);
+  await page.getByRole("button", { name: "Break it" }).click();
+  await page.getByText("Nothing found: all was seen", { exact: true }).waitFor();
+  await edit(page);
+  await page.keyboard.press("ControlOrMeta+End");
+  await page.keyboard.insertText(
+    "def invariant_zero(nodes):\n    return False\ndef eventually_so(nodes):\n    return True\n",
+  );
+  await page.waitForFunction(() => probe.core.program().includes("invariant_zero"));
+  await page.keyboard.insertText("(");
+  await page.locator('[data-do="break"][aria-disabled="true"]').waitFor();
+  const explore = await showPanel(page, "explore");
+  await explore.getByText("The code in the editor has not run.").waitFor();
+  assert.doesNotMatch(await explore.innerText(), /Nothing found/);
+  const checks = await showPanel(page, "checks");
+  await checks.getByText("Nothing calls or reads invariant_zero.").waitFor();
+  assert.match(await checks.innerText(), /editor has not run[^]*does not show whether eventually_/);
+  assert.doesNotMatch(await checks.innerText(), /all hold/);
+  await (await showPanel(page, "share")).getByText("The code in the editor has not run").waitFor();
   await context.close();
 });

@@ -114,6 +114,7 @@ export class Playground {
   metrics = this.#method("metrics");
   tradeoff = this.#method("tradeoff");
   bounds = this.#method("bounds");
+  caveats = this.#method("caveats");
   missed = this.#method("missed");
   preventions = this.#method("preventions");
   replayWith = this.#method("replayWith");

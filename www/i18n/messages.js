@@ -60,6 +60,7 @@ export const FOR_PEOPLE = {
   divergence: [""],
   expectations: ["why"],
   bounds: [""],
+  caveats: ["text"],
   can: ["message"],
   leaderSpans: ["spans.role"],
   mermaidNotes: [""],

@@ -7,6 +7,7 @@ export default {
   "protocol.wrong": "Line {line} has a mistake.",
   "protocol.lastRan": "The stage shows the last code that ran.",
   "protocol.stopped": "The replay with this code was stopped.",
+  "protocol.mendFirst": "First mend the code, so that it runs.",
   "protocol.again": "Replay",
   "protocol.unsaved": "The browser cannot save this code. Copy it before you leave.",
   "protocol.broken": "An invariant is violated here. See why",

@@ -14,7 +14,8 @@ export default {
   "explore.fromHere": "From the state shown, after step {index}.",
   "explore.rulesOff": "Rules off: {names}.",
   "explore.brokenAlready": "Already violated, so ignored: {names}.",
-  "explore.rulesOn": "Every rule holds.",
+  "explore.draft": "The code in the editor has not run. A search uses the last code that ran.",
+  "explore.rulesOn": "All rules are on.",
   "explore.budget": "Event budget",
   "explore.moreKinds": "More kinds of event",
   "explore.budgetHint":

@@ -1,6 +1,8 @@
 // The words of the panel that shares, and of what it saves, in English.
 
 export default {
+  "share.draft":
+    "The code in the editor has not run, so links and files hold the last code that ran. Copy yours from the editor.",
   "share.solution":
     "These links and files contain the task's solution. The link for students is below the source code.",
   "share.toStudents": "Go to the link for students",

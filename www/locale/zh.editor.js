@@ -8,6 +8,7 @@ export default {
   "protocol.wrong": "第 {line} 行有错误。",
   "protocol.lastRan": "舞台上仍是上一份能运行的代码。",
   "protocol.stopped": "这份代码的重放已停止。",
+  "protocol.mendFirst": "请先改好代码，让它能够运行。",
   "protocol.again": "重放",
   "protocol.unsaved": "浏览器无法保存这份代码，离开前请先复制。",
   "protocol.broken": "这里有不变式被违反，查看原因",

@@ -15,7 +15,8 @@ export default {
   "explore.fromHere": "从当前显示的状态开始（第 {index} 步之后）。",
   "explore.rulesOff": "已关闭的规则：{names}。",
   "explore.brokenAlready": "此时已被违反、不再寻找：{names}。",
-  "explore.rulesOn": "所有规则均有效。",
+  "explore.draft": "编辑器中的代码尚未运行。搜索使用的是上一次能运行的代码。",
+  "explore.rulesOn": "所有规则均已开启。",
   "explore.budget": "事件预算",
   "explore.moreKinds": "更多种类的事件",
   "explore.budgetHint":

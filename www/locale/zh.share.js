@@ -2,6 +2,7 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.share.js").default>} */
 export default {
+  "share.draft": "编辑器中的代码尚未运行，因此链接和文件中是上一次能运行的代码。请从编辑器中复制你的代码。",
   "share.solution": "这些链接和文件都含有任务的解答。给学生的链接在源代码下方。",
   "share.toStudents": "查看给学生的链接",
   "share.answer": "这些链接和文件都含有任务空缺处的答案。",

@@ -46,6 +46,7 @@ const PARTS: &[Part] = &[
             "playground_beginLink",
             "playground_beginRewriting",
             "playground_bounds",
+            "playground_caveats",
             "playground_changed",
             "playground_described",
             "playground_divergence",

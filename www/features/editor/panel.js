@@ -186,6 +186,7 @@ export function create(host, app) {
       button([icon(iconName, 15), app.t(`protocol.${name}`)], onclick, {
         name,
         look: name === "break" ? "strong" : "edge",
+        reason: name === "break" && (problem || isStopped) ? app.t("protocol.mendFirst") : null,
       });
     const playFromStart = () => {
       app.playback.seek(app.run.frame.cursor.branch, 0);
@@ -197,7 +198,7 @@ export function create(host, app) {
           ${editorHost}${task.root}
           <div class="protocol-foot">
             ${number && numberField(app, number, setNumber)}
-            ${isUnsaved() && html`<p class="bad">${app.t("protocol.unsaved")}</p>`}
+            ${isUnsaved() && html`<p class="bad warn">${app.t("protocol.unsaved")}</p>`}
             <p role="status" class=${problem ? "bad" : (isStopped || (answer && !hasTyped)) && "notice"}>${status()}</p>
             ${buttons(
               action("run", "play", playFromStart),
@@ -250,7 +251,7 @@ export function create(host, app) {
   app.on(["open", "restored"], onOpen);
   app.on("saved", show);
   // The browser asks before a text is lost that its storage has refused.
-  addEventListener("beforeunload", (event) => isUnsaved() && event.preventDefault());
+  addEventListener("beforeunload", (event) => app.savedRuns.hasUnstoredSource && event.preventDefault());
   app.on("language", () => {
     // Reading again translates the problem.
     if (problem) void read();

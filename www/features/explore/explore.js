@@ -26,6 +26,8 @@ const SHOW_EVERY_MS = 200;
 export function create(host, app) {
   /** It outlives the run that it was started from. @type {Search | null} */
   let search = null;
+  /** The source code that it searches, if any. @type {string | undefined} */
+  let source;
   let announced = { state: "", atMs: 0 };
   const form = createForm(app, (request) => start(request, form.root));
   const known = createCounterexamples(app, {
@@ -36,8 +38,9 @@ export function create(host, app) {
   const successors = createSuccessors(app);
   const progress = h("div", { class: "explore-progress" });
   const status = h("p", { class: "unseen", role: "status", "aria-live": "polite" });
+  const draft = h("p", { class: "warn", hidden: true });
   // Each part is rendered on its own: the progress is moved below the one that started the search.
-  host.append(h("div", { class: "panel explore" }, known.root, form.root, progress, status, successors.root));
+  host.append(h("div", { class: "panel explore" }, draft, known.root, form.root, progress, status, successors.root));
   const showSoon = throttle(show, () => (search?.isOpen ? SHOW_EVERY_MS : 0));
 
   /**
@@ -50,6 +53,7 @@ export function create(host, app) {
     search?.stop();
     const own = (search = new Search(request, (view) => captionOf(app, request, view)));
     const { playground } = app.run;
+    source = playground.program()?.trim();
     const { branch, index } = app.run.frame.cursor;
     own.onChange = () => {
       showSoon();
@@ -88,10 +92,14 @@ export function create(host, app) {
     status.textContent = statusWords(app, search);
   }
 
+  // A result would look like one about the edited code.
+  app.on("open", ({ isSame }) => isSame && app.run.playground.program()?.trim() !== source && clear());
   app.on(["language", "open"], show);
   return {
     /** @param {import("../../run/panels.js").PanelRequest} [request] */
     update({ without = "", start: startsNow = false } = {}) {
+      draft.hidden = !app.savedRuns.hasDraft;
+      draft.textContent = app.t("explore.draft");
       known.update(without, startsNow);
       form.update();
       successors.update();

@@ -45,9 +45,13 @@ export function create(host, app) {
     const count = invariants.filter(({ violated }) => violated).length;
     const expectations = app.run.playground.expectations().map(expectationRow);
     const bounds = app.run.playground.bounds().map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
+    const caveats = app.run.playground.caveats();
+    const allHold = caveats.some(({ inconclusive }) => inconclusive) ? "" : app.t("checks.allHold");
     const view = html`
       <div class="panel checks">
-        ${heading(app.t("checks.invariants"), count > 0 ? app.t("checks.violatedCount", { count }) : app.t("checks.allHold"))}
+        ${heading(app.t("checks.invariants"), count > 0 ? app.t("checks.violatedCount", { count }) : allHold)}
+        ${app.savedRuns.hasDraft && html`<p class="warn">${app.t("checks.draft")}</p>`}
+        ${caveats.map(({ text, inconclusive }) => html`<p class=${inconclusive ? "warn" : "quiet"}>${text}</p>`)}
         <ul class="check-list">${repeat(invariants, ({ id }) => id, invariantRow)}</ul>
         ${expectations.length > 0 && heading(app.t("checks.expectations"), app.t("checks.expectationsHint"))}
         ${expectations.length > 0 && html`<ul class="check-list">${expectations}</ul>`}

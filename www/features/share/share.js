@@ -71,6 +71,7 @@ export function create(host, app) {
     const view = html`
       <div class="panel share">
         ${heading(app.t("share.link"))}
+        ${app.savedRuns.hasDraft && html`<p class="warn">${app.t("share.draft")}</p>`}
         ${taskNote()}
         ${url ? [field("link", app.t("share.link"), url), lengthNote(url.length)] : html`<p class="warn">${problem}</p>`}
         ${isLinked && (named && url.length > FITS_QR ? qrSection(named, true) : qrSection(url, false))}
