@@ -37,33 +37,34 @@ impl World {
 
     fn next_due(&self) -> Option<Action> {
         // Messages for a paused node are passed over.
-        let message = self.network.by_due().find_map(|envelope| {
+        let mut first = self.network.by_due().find_map(|envelope| {
             let kind = self.fate(envelope)?;
-            Some((envelope.due_ms, Turn::Message(envelope.id.0), kind))
+            Some(((envelope.due_ms, Turn::Message(envelope.id.0)), kind))
         });
-        let timer = self.next_timers.first().map(|(due_ms, node, timer)| {
-            (due_ms, Turn::Timer(node, timer), ActionKind::Fire { node, timer })
-        });
-        let clients = self.clients.iter().enumerate().filter_map(|(index, client)| {
-            let id = ClientId(index as u8);
-            let Some(open) = client.open.as_ref() else {
-                let kind = self.generated(id)?;
-                return Some((client.next_ms, Turn::Client(id), kind));
-            };
-            Some(if open.give_up_ms <= open.retry_ms {
-                (open.give_up_ms, Turn::Client(id), ActionKind::GiveUp(id))
-            } else {
-                (open.retry_ms, Turn::Client(id), ActionKind::Retry(id))
-            })
-        });
+        // This runs before every action, so one is made only if it is the first so far.
+        let mut offer = |key, make: &dyn Fn() -> Option<ActionKind>| {
+            if first.as_ref().is_none_or(|(other, _)| key < *other)
+                && let Some(kind) = make()
+            {
+                first = Some((key, kind));
+            }
+        };
+        if let Some((due_ms, node, timer)) = self.next_timers.first() {
+            offer((due_ms, Turn::Timer(node, timer)), &|| Some(ActionKind::Fire { node, timer }));
+        }
+        for (id, client) in (0..).map(ClientId).zip(self.clients.iter()) {
+            let turn = Turn::Client(id);
+            match &client.open {
+                None => offer((client.next_ms, turn), &|| self.generated(id)),
+                Some(open) if open.give_up_ms <= open.retry_ms => {
+                    offer((open.give_up_ms, turn), &|| Some(ActionKind::GiveUp(id)));
+                }
+                Some(open) => offer((open.retry_ms, turn), &|| Some(ActionKind::Retry(id))),
+            }
+        }
+        let ((due_ms, _), kind) = first?;
         // An overdue event happens now, in the order in which it fell due.
-        message
-            .into_iter()
-            .chain(timer)
-            .chain(clients)
-            .min_by_key(|(due_ms, turn, _)| (*due_ms, *turn))
-            .filter(|(due_ms, _, _)| *due_ms <= super::bounds::CLOCK_MS_MAX)
-            .map(|(due_ms, _, kind)| kind.at(due_ms.max(self.now_ms)))
+        (due_ms <= super::bounds::CLOCK_MS_MAX).then(|| kind.at(due_ms.max(self.now_ms)))
     }
 
     /// The operation that an idle client asks for by itself.
