@@ -87,6 +87,9 @@ export function create(host, app) {
       const next = progress.querySelector('[data-do="play"]') ?? progress.querySelector("h2");
       if (next instanceof HTMLElement) next.focus({ preventScroll: true });
     }
+    // The verdict stands first, where a growing result may have pushed it out of sight.
+    if (search.state !== announced.state && !search.isOpen)
+      progress.querySelector("h2")?.scrollIntoView({ block: "nearest" });
     if (search.state === announced.state && performance.now() - announced.atMs < ANNOUNCE_EVERY_MS) return;
     announced = { state: search.state, atMs: performance.now() };
     status.textContent = statusWords(app, search);
