@@ -4,11 +4,13 @@
 import { colourOfPeriod } from "../lib/theme.js";
 import { drawCross } from "./glyphs.js";
 import { widthOf } from "./labels.js";
+import { lengthOf, strokesOf } from "./sight.js";
 
 /**
  * @typedef {import("./draw.js").Look} Look
  * @typedef {import("./scene.js").Scene} Scene
  * @typedef {import("./scene.js").Line} Line
+ * @typedef {import("./sight.js").Stroke} Stroke
  * @typedef {import("./layout.js").Layout} Layout
  * @typedef {import("./labels.js").Places} Places
  * @typedef {CanvasRenderingContext2D} Context
@@ -23,34 +25,41 @@ const SPAN = { wide: 0.5, close: 0.7, closeBelow: 12 };
 const DOT = 3.2;
 /** The places of a label on its line, the best first. */
 const PARTS = [0.5, 0.36, 0.64, 0.24, 0.76];
+/** The total length of dotted lines, in pixels. Each dot is a shape to fill, and more of them merge into lines anyway. */
+const DOTTED_MAX = 10_000;
 
 /**
- * @param {Context} context @param {Scene} scene @param {Look} look
+ * @param {Context} context @param {Stroke[]} strokes @param {Look} look
  * @param {boolean} isAhead whether what is drawn is still to come
  */
-export function drawLines(context, scene, look, isAhead) {
+export function drawLines(context, strokes, look, isAhead) {
   const { colours, spacing } = look;
   const thin = spacing < 2.5;
   const strength = context.globalAlpha;
   context.strokeStyle = isAhead ? colours.soft : colours.ink;
   if (spacing < 1.2) {
-    drawCrowd(context, scene, colours);
+    drawCrowd(context, strokes, colours);
     return;
   }
-  for (const line of scene.lines) {
-    const isUnderWay = isAhead && line.x1 < look.playheadX;
+  const hasLeft = (/** @type {Stroke} */ { line }) => isAhead && line.x1 < look.playheadX;
+  const hasDots = lengthOf(strokes.filter(hasLeft)) <= DOTTED_MAX;
+  for (const stroke of strokes) {
+    const { line } = stroke;
+    const isUnderWay = hasDots && hasLeft(stroke);
     context.strokeStyle = context.fillStyle = isAhead ? colours.soft : colours.ink;
     context.lineWidth = thin ? 0.8 : isUnderWay ? 1.5 : 1.1;
     context.globalAlpha = thin ? strength * 0.6 : isUnderWay ? 1 : strength;
     if (isUnderWay && !thin) {
       context.lineCap = "round";
       context.setLineDash([0.5, 4.5]);
+      context.lineDashOffset = stroke.before;
     }
     context.beginPath();
-    context.moveTo(line.x1, line.y1);
-    context.lineTo(line.x2, line.y2);
+    context.moveTo(stroke.x1, stroke.y1);
+    context.lineTo(stroke.x2, stroke.y2);
     context.stroke();
     context.setLineDash([]);
+    context.lineDashOffset = 0;
     context.lineCap = "butt";
     if (line.state === "lost") drawCross(context, line.x2, line.y2, thin ? 2 : 3.5, colours.bad);
     else if (line.state === "arrived" && !thin) drawTip(context, line);
@@ -60,18 +69,18 @@ export function drawLines(context, scene, look, isAhead) {
 
 /**
  * Thousands of lines in two strokes: from so far away only their density tells, and what was lost.
- * @param {Context} context @param {Scene} scene @param {import("../lib/theme.js").Colours} colours
+ * @param {Context} context @param {Stroke[]} strokes @param {import("../lib/theme.js").Colours} colours
  */
-function drawCrowd(context, scene, colours) {
+function drawCrowd(context, strokes, colours) {
   context.globalAlpha *= 0.6;
   context.lineWidth = 0.8;
   for (const isLost of [false, true]) {
     if (isLost) context.strokeStyle = colours.bad;
     context.beginPath();
-    for (const line of scene.lines) {
+    for (const { line, x1, y1, x2, y2 } of strokes) {
       if ((line.state === "lost") !== isLost) continue;
-      context.moveTo(line.x1, line.y1);
-      context.lineTo(line.x2, line.y2);
+      context.moveTo(x1, y1);
+      context.lineTo(x2, y2);
     }
     context.stroke();
   }
@@ -117,7 +126,8 @@ export function drawLabels(context, scene, layout, look, places) {
   for (const { state, x2, y2 } of scene.lines) if (state === "lost") places.take(x2 - 2, y2 - 2, 4, 4);
   // The next one first: it has its words wherever there is room for any.
   const isNext = (/** @type {Line} */ { action }) => action === look.next;
-  for (const line of [...scene.lines.filter(isNext), ...scene.lines.filter((line) => !isNext(line))]) {
+  const inSight = strokesOf(scene.lines, 0, layout.plotWidth).map(({ line }) => line);
+  for (const line of [...scene.lines.filter(isNext), ...inSight.filter((line) => !isNext(line))]) {
     const label = look.labelOf(line);
     if (label) drawLabel(context, line, label, isNext(line), layout, look, places);
   }

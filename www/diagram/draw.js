@@ -6,6 +6,7 @@ import { drawSnapshot, drawSnapshotWord } from "./draw-snapshot.js";
 import { drawFlag } from "./glyphs.js";
 import { Places, widthOf } from "./labels.js";
 import { laneY } from "./layout.js";
+import { strokesOf } from "./sight.js";
 
 /**
  * @typedef {{ colours: import("../lib/theme.js").Colours, playheadX: number, atEnd: boolean, spacing: number,
@@ -50,9 +51,9 @@ export function draw(context, scene, layout, look) {
   drawSpans(context, scene, layout, look);
   drawLanes(context, layout, look);
   drawBands(context, scene, layout, look);
-  twice(context, layout, look, (isAhead) => {
+  twice(context, layout, look, (isAhead, left, right) => {
     drawSnapshot(context, scene, layout, look);
-    drawLines(context, scene, look, isAhead);
+    drawLines(context, strokesOf(scene.lines, left, right), look, isAhead);
     drawTicks(context, scene, layout, look);
   });
   drawBandWords(context, scene, layout, look, places);
@@ -78,7 +79,8 @@ export function draw(context, scene, layout, look) {
 /**
  * Once for the past at full strength, once for the recorded future, faintly, so that what crosses
  * the present moment changes exactly there.
- * @param {Context} context @param {Layout} layout @param {Look} look @param {(isAhead: boolean) => void} paint
+ * @param {Context} context @param {Layout} layout @param {Look} look
+ * @param {(isAhead: boolean, left: number, right: number) => void} paint
  */
 function twice(context, layout, look, paint) {
   const split = Math.max(0, Math.min(layout.plotWidth, look.playheadX + 0.5));
@@ -92,7 +94,7 @@ function twice(context, layout, look, paint) {
     context.rect(from, 0, to - from, layout.height);
     context.clip();
     context.globalAlpha = strength;
-    paint(strength < 1);
+    paint(strength < 1, from, to);
     context.restore();
   }
 }
