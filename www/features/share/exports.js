@@ -76,17 +76,22 @@ export function makers(app) {
       const { playground } = app.run;
       const run = playground.json(link, true);
       const { branch, length } = playground.cursor();
-      /** @type {object[]} */
-      const actions = [];
+      /** The text of each slice: writing all at the end would hold up the page. @type {string[]} */
+      const texts = [];
+      let count = 0;
       const piece = () => {
-        const slice = playground.jsonActions(actions.length);
-        actions.push(...slice);
-        return slice.length > 0 && actions.length < length ? (DONE * actions.length) / length : DONE;
+        // The run may have played on meanwhile.
+        const slice = playground.jsonActions(count).slice(0, length - count);
+        if (slice.length === 0) return DONE;
+        // Indented for the second level, and without the lines of the two pairs of brackets.
+        texts.push(JSON.stringify([slice], null, 1).slice("[\n [\n".length, -"\n ]\n]".length));
+        count += slice.length;
+        return (DONE * count) / length;
       };
       const isLeft = () => app.run.playground !== playground || app.run.frame.cursor.branch !== branch;
       if (!(await inSlices(app, piece, isLeft))) throw new Error(app.t("share.stopped"));
-      // The run may have played on meanwhile.
-      return `${JSON.stringify({ ...run, actions: actions.slice(0, length) }, null, 1)}\n`;
+      const rest = `${JSON.stringify({ ...run, actions: [] }, null, 1)}\n`;
+      return count === 0 ? rest : rest.replace(/^ "actions": \[/m, (head) => `${head}\n${texts.join(",\n")}\n `);
     },
 
     mermaid: () => app.run.playground.mermaid(app.run.playground.mermaidNotes().join("\0")),
