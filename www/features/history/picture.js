@@ -7,6 +7,9 @@ import { h } from "../../lib/dom.js";
 /** @typedef {import("./checker.js").Bar} Bar */
 /** @typedef {import("./checker.js").Picture} Picture */
 
+/** So many operations appear in a frame: laying out thousands at once would hold up the page. */
+const PORTION = 300;
+
 /**
  * @param {App} app @param {Picture} picture
  * @returns {{root: HTMLElement, jump(place: number): void, begin(): void}} `begin` brings what is wrong into sight
@@ -22,7 +25,22 @@ export function drawPicture(app, picture) {
   groups.forEach((group, index) => {
     group.dataset.said = describe(app, picture, picture.bars[index]);
     group.setAttribute("aria-label", group.dataset.said);
+    // Hiding would not do: Chromium lays out the content of a hidden group.
+    if (index >= PORTION) group.remove();
   });
+  let attached = PORTION;
+  /** @param {number} count of the first operations */
+  function attach(count) {
+    for (; attached < Math.min(count, groups.length); attached++) groups[attached - 1].after(groups[attached]);
+  }
+  function attachSoon() {
+    if (attached >= groups.length) return;
+    requestAnimationFrame(() => {
+      attach(attached + PORTION);
+      attachSoon();
+    });
+  }
+  attachSoon();
   let pointed = picture.bars.findIndex(({ culprit }) => culprit) - 1;
 
   /** @param {Event} event */
@@ -44,6 +62,7 @@ export function drawPicture(app, picture) {
   function jump(place) {
     const index = picture.bars.findIndex((bar) => bar.place === place);
     show(index);
+    attach(index + 1);
     groups[index]?.focus({ preventScroll: true });
   }
 
