@@ -126,7 +126,7 @@ test("one's own programs are seen live, held, changed and judged", async (contex
   await button("End and check").press("Enter");
   await page
     .locator("#told:focus")
-    .getByText(/^Passed: all 3 nodes hold/)
+    .getByText(/^Passed\. All 3 nodes hold/)
     .waitFor();
   assert.equal(await run.ended, 0, run.lines.join("\n"));
   assert.ok(run.lines.some((line) => line.startsWith("= held: all 3 nodes hold")));
@@ -174,10 +174,9 @@ test("a recorded run is opened from its file, and a wrong one is told", async ()
   await page.getByText("wrong.jsonl, line 2: expected a line of a recorded run, found “no event”.").waitFor();
   await openFile(file);
   await page.getByRole("button", { name: "n2", exact: true }).waitFor();
-  await page.getByRole("slider", { name: "Time", exact: true }).fill(String(text.split("\n").length - 2));
   await page
     .locator("#told")
-    .getByText(/all 3 nodes hold/)
+    .getByText(/All 3 nodes hold/)
     .waitFor();
   await page.getByRole("button", { name: "Play" }).click();
   await page.waitForFunction(() => probe.programs.frame.messages.length > 0);
@@ -200,14 +199,59 @@ test("a verdict begins with its result, and is translated", async () => {
 
   const told = page.locator("#told");
   await drop(page, text);
-  await told.getByText(/^Failed: not linearizable: /).waitFor();
+  await told.getByText(/^Failed\. Not linearizable: /).waitFor();
   await page.getByRole("button", { name: "中文" }).click();
-  await told.getByText(/^未通过：不满足 linearizable：.*客户端/).waitFor();
+  await told.getByText(/^未通过 不满足 linearizable：.*客户端/).waitFor();
   assert.doesNotMatch(await told.textContent(), /client/);
   assert.equal(await page.locator("#details button", { hasText: "c1001" }).count(), 0);
 
   await drop(page, `${text.split("\n").slice(0, 40).join("\n")}\n{"at":9,"do":"lo`);
-  await told.getByText("无法判定：文件在第 41 行被截断").waitFor();
+  await told.getByText("无法判定 文件在第 41 行被截断").waitFor();
+  calm();
+  await page.close();
+});
+
+const HEADER = { trace: 1, nodes: ["n0", "left"] };
+const recorded = (...events) => [HEADER, ...events].map((event) => `${JSON.stringify(event)}\n`).join("");
+
+test("each result has its own mark and colour, and is seen at every time, also on a phone", async () => {
+  const { page, calm } = await visit(`${server.address}programs.html`, { viewport: { width: 390, height: 844 } });
+  await page.locator("#welcome button").waitFor();
+  const step = { at: 1, do: "step", text: "at 1 crash n0" };
+  const said = (text, holds, values = {}) => ({ at: 9, do: "verdict", text, holds, phrase: { key: "", values } });
+  const verdict = page.locator("#told .verdict");
+  const looks = [];
+  for (const [events, words] of [
+    [[said("all agree", true), said("no `cas` was sent.", true)], "Passed. All agree. No cas was sent."],
+    [[said("n0 lost it", false), said("left has it", false, { node: "left" })], "Failed. n0 lost it. left has it."],
+    [[said("all agree", true), said("it is cut off")], "Not decided. All agree. It is cut off."],
+    [[], "No verdict. Nothing was checked in this run."],
+  ]) {
+    await drop(page, recorded(step, ...events));
+    await page.getByText(words, { exact: true }).waitFor();
+    assert.equal(await page.evaluate(() => scrollY), 0);
+    await page.getByRole("slider", { name: "Time", exact: true }).fill("1");
+    await page.locator("#told code", { hasText: "crash n0" }).waitFor();
+    assert.equal(await verdict.textContent(), words);
+    await page.evaluate(() => scrollTo(0, 0));
+    looks.push(
+      await verdict.locator("b").evaluate((b) => [getComputedStyle(b).color, b.querySelector("svg").innerHTML]),
+    );
+  }
+  for (const part of [0, 1]) assert.equal(new Set(looks.slice(0, 3).map((look) => look[part])).size, 3);
+  calm();
+  await page.close();
+});
+
+test("a long recording is read in pieces, with all its lines and their numbers", async () => {
+  const { page, calm } = await visit(`${server.address}programs.html`);
+  await page.locator("#welcome button").waitFor();
+  const text = recorded(...Array.from({ length: 9000 }, (_, at) => ({ at, do: "log", node: "n0", text: "a line" })));
+  await drop(page, `${text}no event\n`);
+  await page.getByText("dropped.log, line 9002: expected").waitFor();
+  await drop(page, text);
+  assert.equal(await saved(page, page.getByRole("button", { name: "Save the run" })), text);
+  assert.equal(await page.getByRole("slider", { name: "Time", exact: true }).getAttribute("max"), "9000");
   calm();
   await page.close();
 });

@@ -5,9 +5,11 @@ export default {
   "programs.stage":
     "Your programs as nodes on a ring, clients on the left, messages between them. The list beside it names them all.",
   "programs.noRun": "No run is open.",
-  "programs.passed": "Passed:",
-  "programs.failed": "Failed:",
-  "programs.undecided": "Not decided:",
+  "programs.passed": "Passed.",
+  "programs.failed": "Failed.",
+  "programs.undecided": "Not decided.",
+  "programs.unchecked": "No verdict.",
+  "programs.nothingChecked": "Nothing was checked in this run.",
   "programs.details": "Details",
   "programs.welcome":
     "Watch your own programs as the nodes of a distributed system. This command starts them and opens this page live:",

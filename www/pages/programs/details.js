@@ -25,7 +25,8 @@ export function createDetails(host, run) {
   let requestKind = 0;
   let presses = 0;
 
-  const choose = (/** @type {Chosen} */ next) => {
+  /** @param {Chosen} next @param {FocusOptions} [focus] */
+  const choose = (next, focus) => {
     chosen = next;
     requestKind = 0;
     const { recording } = run;
@@ -39,7 +40,7 @@ export function createDetails(host, run) {
             : null;
     run.invalidate();
     show();
-    host.querySelector("h2")?.focus();
+    host.querySelector("h2")?.focus(focus);
   };
 
   /** @param {string} title */

@@ -17,11 +17,9 @@ import { diagramSource } from "./diagram-source.js";
 import { DROPPED, exchange } from "../../lib/handover.js";
 import { chooseFile, openFile } from "./recorded-files.js";
 import { OwnRun } from "./run.js";
-import { sentenceOf, verdictOf } from "./sentences.js";
+import { createStatus } from "./status.js";
 
 const REACH = 14;
-/** Messages that may be left out of the picture without a word. */
-const SKIPPED_MAX = 100;
 
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -61,26 +59,13 @@ async function boot() {
   createBar(part("bar"), run);
   takeClicks(part("stage"), stage, choose);
   takeDrops((file) => void openFile(run, file));
-  const showStatus = () => {
-    const { told, verdict, holds } = run.state;
-    // Another program's trace is opened for its verdict, so that is shown at every moment.
-    const verdicts = run.recording.header?.source ? run.recording.now.verdict : verdict;
-    const lines = verdicts.length > 0 ? verdictOf(run, verdicts) : told ? [sentenceOf(run, told)] : [];
-    if (run.isPresent && run.state.pace === 0) lines.push(run.t("programs.stands"));
-    if (holds) lines.push(run.t("programs.holds"));
-    if (holds && run.state.pace === null) lines.push(run.t("programs.timers"));
-    if (run.skipped > SKIPPED_MAX && run.isLive) lines.push(run.t("programs.skipped", { count: run.skipped }));
-    const text =
-      lines.join(" ").replace(/([。：]) /g, "$1") ||
-      (run.recording.header ? run.t(run.isPresent ? "programs.watch" : "programs.look") : "");
-    render(text, part("told"));
-  };
-  run.on(["open", "heard", "moment", "play", "language"], showStatus);
+  createStatus(part("told"), run);
   run.on("open", () => {
     document.body.classList.add("ready");
     part("welcome").hidden = true;
   });
-  run.on("replaced", () => choose(null));
+  // On a phone the details are far below the verdict.
+  run.on("replaced", () => choose(null, { preventScroll: true }));
   run.on("language", () => applyLanguage(run.language));
   watchSystemTheme(() => run.emit("theme"));
 

@@ -4,6 +4,7 @@ import { h } from "../../lib/dom.js";
 import { ROOT } from "../../lib/root.js";
 import { saveFile } from "../../lib/save.js";
 import { textOf } from "../../lib/handover.js";
+import { DONE, inSlices } from "../../run/slices.js";
 import { button, onSubmit } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, render } from "../../ui/html.js";
@@ -17,7 +18,12 @@ import { Recording, withWholeLines, WrongLine } from "./recording.js";
 
 /** A recording that is larger than this fills the page's memory. */
 const BYTES_MAX = 500 * 2 ** 20;
+/** So many characters are read in a few milliseconds. */
+const PIECE = 100_000;
 const EXPRESSION = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`;
+
+/** Counts the files that were opened: the last of them is shown. */
+let opened = 0;
 
 /** Fetches the module that reads other formats; ours needs none. @returns {Promise<Traces>} */
 async function traces() {
@@ -44,12 +50,21 @@ export async function openFile(run, file, expression) {
   if (run.isLive) return run.toast(run.t("programs.isLive"), "bad");
   if (file.size > BYTES_MAX) return run.toast(run.t("programs.tooLarge", { name, most: BYTES_MAX >> 20 }), "bad");
   const recording = new Recording();
+  const ticket = ++opened;
+  const isObsolete = () => ticket !== opened;
   try {
     const text = await textOf(file);
     if (!/\S/.test(text)) return run.toast(run.t("programs.empty", { name }), "bad");
-    recording.read(
-      /^\s*\{\s*"trace":\s*\d/.test(text) ? withWholeLines(text) : (await traces()).convert(text, expression),
-    );
+    const isOurs = /^\s*\{\s*"trace":\s*\d/.test(text);
+    const lines = isOurs ? withWholeLines(text) : (await traces()).convert(text, expression);
+    let at = 0;
+    const piece = () => {
+      const end = lines.indexOf("\n", at + PIECE) + 1 || lines.length;
+      recording.read(lines.slice(at, end));
+      at = end;
+      return (DONE * at) / lines.length;
+    };
+    if (!(await inSlices(run, piece, isObsolete)) || isObsolete()) return;
   } catch (error) {
     if (typeof error === "string") return askForExpression(run, file, error, expression);
     if (!(error instanceof WrongLine)) return run.toast(`${run.t("programs.unread", { name })}: ${error}`, "bad");

@@ -226,7 +226,9 @@ export class Recording {
   read(text) {
     const first = this.events.length;
     this.#texts.push(text);
-    for (const line of text.split(/\r\n|\r|\n/)) {
+    const lines = text.split(/\r\n|\r|\n/);
+    if (lines.at(-1) === "") lines.pop();
+    for (const line of lines) {
       this.#lines++;
       if (line.trim() === "") continue;
       /** @type {any} */

@@ -25,15 +25,22 @@ function explanation(page, { why, wordings }) {
 }
 
 /**
- * The sentences of a verdict, after its result. The earliest recordings name none.
- * @param {Page} page
- * @param {Event[]} events
+ * An event's sentence with a capital and a full stop, which the command line leaves out after its own words.
+ * @param {Page} page @param {Event} event
  */
-export function verdictOf(page, events) {
+export function fullSentenceOf(page, event) {
+  const text = sentenceOf(page, event).replace(/[^.?!。？！]$/, "$&.");
+  // A name or a value keeps its case.
+  const names = [event.node, ...Object.values(event.phrase?.values ?? {})];
+  return text.replace(/^[a-z]+(?=[ ,:])/, (word) =>
+    names.includes(word) ? word : word[0].toUpperCase() + word.slice(1),
+  );
+}
+
+/** The worst result of a verdict's events. The earliest recordings name none. @param {Event[]} events */
+export function worstOf(events) {
   const results = events.map(resultOf);
-  const result = /** @type {const} */ (["failed", "undecided", "passed"]).find((one) => results.includes(one));
-  const sentences = events.map((event) => sentenceOf(page, event).replace(/[^.?。？]$/, "$&."));
-  return result ? [page.t(`programs.${result}`), ...sentences] : sentences;
+  return /** @type {const} */ (["failed", "undecided", "passed"]).find((one) => results.includes(one));
 }
 
 /** The result that an event names, if it is of a verdict. @param {Event} event */
