@@ -168,7 +168,8 @@ impl Config {
         let mut caveats = self.source_caveats();
         caveats.retain(|caveat| caveat.kind != "directives");
         if !self.has_only_invariants() {
-            let text = "A single run does not show whether eventually_ and promises hold. Explore checks them.";
+            let text = "The code also declares liveness or a consistency model, which this list does not \
+                        check. Explore does.";
             caveats.push(Caveat::note("unchecked", text.to_owned()));
         }
         caveats

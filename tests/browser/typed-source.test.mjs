@@ -163,7 +163,7 @@ test("no panel passes off the last code that ran as the editor's, or its invaria
   assert.doesNotMatch(await explore.innerText(), /Nothing found/);
   const checks = await showPanel(page, "checks");
   await checks.getByText("Nothing calls or reads invariant_zero.").waitFor();
-  assert.match(await checks.innerText(), /editor has not run[^]*does not show whether eventually_/);
+  assert.match(await checks.innerText(), /editor has not run[^]*also declares liveness/);
   assert.doesNotMatch(await checks.innerText(), /all hold/);
   await (await showPanel(page, "share")).getByText("The code in the editor has not run").waitFor();
   await context.close();
