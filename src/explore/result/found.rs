@@ -88,8 +88,9 @@ mod tests {
     #[test]
     fn a_replay_takes_the_order_of_the_search_until_it_fails_too() {
         let scenario = text::parse(
-            "protocol written\nnodes 3\nprogram\nmemory(first = 0)\ndef on_start():\n    if me != 0:\n        \
-             send(0, Hello())\ndef on_Hello(sender):\n    my.first = my.first or sender\n\
+            "protocol written\nnodes 3\nprogram\nmemory(first = 0)\ndef on_start():\n    \
+             if me != 0:\n        send(0, Hello())\n\
+             def on_Hello(sender):\n    my.first = my.first or sender\n\
              def eventually_n2_wins(nodes):\n    return nodes[0].first == 1\n",
         )
         .unwrap();
