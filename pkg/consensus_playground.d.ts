@@ -2223,6 +2223,10 @@ export class Explorer {
      */
     caveats(): Caveat[];
     /**
+     * Why `grade` is undecided although the search is complete.
+     */
+    doubt(is_goal: boolean): string | undefined;
+    /**
      * A search from where the steps of a scenario end, for what the request's lines say.
      */
     static fromText(text: string, request: string): Explorer;
@@ -2807,6 +2811,7 @@ export interface InitOutput {
     readonly courseChapter: (a: number, b: number) => [number, number, number];
     readonly explorer_advance: (a: number, b: number) => [number, number];
     readonly explorer_caveats: (a: number) => [number, number, number];
+    readonly explorer_doubt: (a: number, b: number) => [number, number];
     readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly explorer_grade: (a: number, b: number) => [number, number, number];
     readonly explorer_isRandomised: (a: number) => number;

@@ -64,6 +64,25 @@ export class Explorer {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * Why `grade` is undecided although the search is complete.
+     * @param {boolean} is_goal
+     * @returns {string | undefined}
+     */
+    doubt(is_goal) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.explorer_doubt(this.__wbg_ptr, is_goal);
+        let v1;
+        if (ret[0] !== 0) {
+            v1 = getStringFromWasm0(ret[0], ret[1]);
+            wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+        }
+        return v1;
+    }
+    /**
      * A search from where the steps of a scenario end, for what the request's lines say.
      * @param {string} text
      * @param {string} request

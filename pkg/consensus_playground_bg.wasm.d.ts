@@ -12,6 +12,7 @@ export const coreExports: () => any;
 export const courseChapter: (a: number, b: number) => [number, number, number];
 export const explorer_advance: (a: number, b: number) => [number, number];
 export const explorer_caveats: (a: number) => [number, number, number];
+export const explorer_doubt: (a: number, b: number) => [number, number];
 export const explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
 export const explorer_grade: (a: number, b: number) => [number, number, number];
 export const explorer_isRandomised: (a: number) => number;

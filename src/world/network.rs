@@ -1,11 +1,11 @@
 //! Messages in flight. A network only holds them: when they arrive is the schedule's choice, and
 //! whether they do is anybody's.
 
-use super::Status;
 use std::cmp::Reverse;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
+use super::Status;
 use crate::model::ids::{CLIENTS_MAX, Endpoint, MessageId, NodeId, NodeSet};
 use crate::protocol::Opaque;
 use crate::protocol::machine::Machine;

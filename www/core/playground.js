@@ -16,7 +16,6 @@ export class Playground {
   }
 
   static fromText = (/** @type {string} */ text) => new Playground(callCore(() => Core.fromText(text)));
-  static fromLink = (/** @type {string} */ link) => new Playground(callCore(() => Core.fromLink(link)));
   static beginText = (/** @type {string} */ text) => new Playground(callCore(() => Core.beginText(text)));
   static beginLink = (/** @type {string} */ link) => new Playground(callCore(() => Core.beginLink(link)));
   static qrModules = (/** @type {string} */ text) => callCore(() => Core.qrModules(text));

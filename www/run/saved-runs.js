@@ -73,7 +73,7 @@ export class SavedRuns {
     page.on("closing", () => {
       this.save();
       // The next run may take over the code that ran, but never a draft.
-      if (this.hasDraft) this.offerLatest();
+      if (this.drafts.protocol !== undefined) this.offerLatest();
     });
     page.on("open", ({ isSame }) => {
       if (!isSame) this.#leave();
@@ -211,10 +211,11 @@ export class SavedRuns {
     const title = page.words(about.title) ? about.title : unnamed;
     const saved = { link, text, title, savedAt, deed: page.undo.last, drafts };
     const isStored = remember(name, JSON.stringify(saved));
-    if (isStored) this.#unstored.delete(name);
-    else this.#unstored.set(name, { ...saved, name });
+    if (isStored) {
+      this.#unstored.delete(name);
+      remember(OLD_DRAFT + name, null);
+    } else this.#unstored.set(name, { ...saved, name });
     this.#setEntry({ name, savedAt });
-    if (isStored) remember(OLD_DRAFT + name, null);
     this.#forgetOld();
     if (!isStored && !this.#hasWarned)
       page.toast(page.t("toast.notKept"), "bad", {

@@ -109,6 +109,7 @@ const PARTS: &[Part] = &[
             "__wbg_explorer_free",
             "explorer_advance",
             "explorer_caveats",
+            "explorer_doubt",
             "explorer_fromText",
             "explorer_grade",
             "explorer_isRandomised",

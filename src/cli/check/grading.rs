@@ -142,6 +142,11 @@ impl Graded {
     }
 }
 
+/// The reason why a check has no verdict after so much time.
+pub(super) fn time_is_over(limit: Duration) -> String {
+    format!("the limit of {} s was reached (--time-limit raises it)", limit.as_secs())
+}
+
 /// Has a child grade a request, and ends it when the time is over.
 fn in_child(request: &str, limit: Duration) -> std::io::Result<Graded> {
     let deadline = Instant::now() + limit;
@@ -175,12 +180,7 @@ fn in_child(request: &str, limit: Duration) -> std::io::Result<Graded> {
                 break String::new();
             }
             (Ok(Message::NoMemory), _) => break NO_MEMORY.to_owned(),
-            (Err(RecvTimeoutError::Timeout), _) => {
-                break format!(
-                    "the limit of {} s was reached (--time-limit raises it)",
-                    limit.as_secs()
-                );
-            }
+            (Err(RecvTimeoutError::Timeout), _) => break time_is_over(limit),
             _ => break "the search broke off; it may have run out of memory".to_owned(),
         }
     };

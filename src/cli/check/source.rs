@@ -8,7 +8,7 @@ use consensus_playground::model::caveat::Caveat;
 use consensus_playground::protocol::Definition;
 use consensus_playground::scenario::{Scenario, transcript};
 
-use super::grading::Verdict;
+use super::grading::{Verdict, time_is_over};
 use crate::cli::{caveats, run};
 
 /// The seeds that test a consistency model.
@@ -25,11 +25,9 @@ pub(super) fn check(scenario: &Scenario, time_limit: Duration) -> Vec<Finding> {
         return failures.into_iter().map(|failure| (failure, Verdict::Failed)).collect();
     }
     let (config, begun) = (&scenario.config, Instant::now());
-    let in_time = || {
-        let seconds = time_limit.as_secs();
-        let why =
-            format!("no verdict: the limit of {seconds} s was reached (--time-limit raises it)");
-        if begun.elapsed() > time_limit { Err((why, Verdict::Undecided)) } else { Ok(()) }
+    let in_time = || match begun.elapsed() > time_limit {
+        true => Err((format!("no verdict: {}", time_is_over(time_limit)), Verdict::Undecided)),
+        false => Ok(()),
     };
     let checked = match config.definition.as_ref().and_then(Definition::promised) {
         Some(_) => sweep(scenario, &in_time),

@@ -138,6 +138,11 @@ impl Explorer {
         })
     }
 
+    /// Why `grade` is undecided although the search is complete.
+    pub fn doubt(&self, is_goal: bool) -> Option<String> {
+        Grade::of(&*self.exploration, is_goal).1
+    }
+
     /// The progress so far.
     #[wasm_bindgen(unchecked_return_type = "ExplorationView")]
     pub fn view(&self) -> Result<JsValue, JsValue> {

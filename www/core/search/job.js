@@ -5,8 +5,7 @@ import { searchWorker } from "../../lib/workers.js";
 
 /**
  * @typedef {{view?: import("./search.js").View, story?: import("./search.js").Story | null,
- *   survey?: import("../../../src/page/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: string,
- *   caveats?: import("../../../src/page/types.js").Caveat[]}} Result
+ *   survey?: import("../../../src/page/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: string}} Result
  */
 
 /**
@@ -32,15 +31,7 @@ export function runJob(job, signal) {
     worker.onmessage = ({ data }) => {
       learn(data);
       if (data.kind === "progress") view = data.view;
-      else
-        end({
-          view,
-          story: data.story,
-          survey: data.survey,
-          grade: data.grade,
-          problem: data.why,
-          caveats: data.caveats,
-        });
+      else end({ view, story: data.story, survey: data.survey, grade: data.grade, problem: data.why });
     };
     worker.postMessage(job);
     worker.postMessage({ kind: "caption", caption: { language: "en", title: "", note: "" } });

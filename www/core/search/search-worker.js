@@ -108,7 +108,8 @@ async function explore({ text, isGoal }, request, memory) {
   tell();
   const story = word === "found" ? await told(explorer, text) : null;
   const grade = isGoal === undefined ? undefined : explorer.grade(isGoal);
-  scope.postMessage(withWordings({ kind: "done", story, grade, caveats: explorer.caveats() }));
+  const why = grade === "undecided" ? explorer.doubt(Boolean(isGoal)) : undefined;
+  scope.postMessage(withWordings({ kind: "done", story, grade, why, caveats: explorer.caveats() }));
 }
 
 /**

@@ -24,8 +24,6 @@ import { isTask } from "./gaps.js";
 
 /** Searches begin after this pause in typing. */
 const PAUSE_MS = 400;
-/** The kinds of caveat that say why a complete search has no verdict. */
-const DOUBTS = ["misnamed", "no-evidence", "undecided"];
 const ICONS = { met: "check", failed: "cross", undecided: "help", running: "timer" };
 
 const readTask = (/** @type {string} */ source) => callCoreAsync(() => assignmentOf(source));
@@ -108,12 +106,11 @@ export function createTask(app) {
 
   /** @param {Assignment["requirements"][number]} requirement @param {number} index */
   function row({ isGoal, subject }, index) {
-    const { grade = /** @type {const} */ ("running"), view, story, problem, caveats } = grading.results.at(index) ?? {};
+    const { grade = /** @type {const} */ ("running"), view, story, problem } = grading.results.at(index) ?? {};
     const property = subject === "invariants" || subject === "liveness" ? subject : "always";
     const demand = /** @type {const} */ (`task.${isGoal ? "reach" : property}`);
     const states = view?.distinct.toLocaleString(app.language) ?? "";
-    const doubt = grade === "undecided" ? caveats?.find(({ kind }) => DOUBTS.includes(kind))?.text : undefined;
-    const why = problem ?? (isGoal ? null : (view?.why ?? doubt));
+    const why = problem ?? (isGoal ? null : view?.why);
     const outcome = why ? app.say(why) : app.t(`task.row.${story ? "found" : grade}`, { states });
     const showRun = story && link(app.t("task.showRun"), () => play(story).catch((error) => app.reportError(error)));
     return html`
