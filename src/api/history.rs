@@ -5,7 +5,7 @@ use consistency::transactions::{BASES, Isolation};
 use consistency::{MODELS, Model};
 
 use super::{Error, ErrorKind, Run};
-use crate::history::judge_run;
+use crate::history::earned_verdict;
 
 /// Whether a history satisfies a consistency model.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,10 +22,11 @@ pub enum Verdict {
         /// [`Run`].
         lines: Vec<u32>,
     },
-    /// The checker reached its limit, or the model does not apply to these operations.
+    /// The checker reached its limit, the model does not apply to these operations, or no result could have
+    /// shown a violation.
     #[non_exhaustive]
     Undecided {
-        /// Which of the two, in words.
+        /// Which of these, in words.
         reason: String,
     },
 }
@@ -71,7 +72,7 @@ impl Run {
     pub fn check_history(&self, model: &str) -> Result<Verdict, Error> {
         use consistency::Verdict::{GaveUp, Holds, NotApplicable, Violated};
         let model = Model::of_id(model).ok_or_else(|| unknown_model(model, std::iter::empty()))?;
-        Ok(match judge_run(&self.world, model) {
+        Ok(match earned_verdict(&self.world, model) {
             Ok(Holds(_)) => Verdict::Holds,
             Ok(Violated(violation)) => {
                 Verdict::Violated { reason: violation.explanation, lines: Vec::new() }

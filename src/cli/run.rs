@@ -9,6 +9,7 @@ use consensus_playground::timeline::{BranchId, Moment, Timeline};
 use consistency::history_files;
 use serde_json::json;
 
+use super::check::{self, Verdict};
 use super::{BadInput, Ending, input, say};
 
 /// Runs a scenario from a file or a link and prints its transcript.
@@ -30,9 +31,6 @@ pub(super) fn run(
     if let Some(history) = history {
         write_history(&scenario, history)?;
     }
-    if file.is_some_and(input::is_program) && !scenario.config.has_only_invariants() {
-        eprintln!("note: `run` checks only invariants; `explore` also checks all other properties");
-    }
     let (mut report, end) = transcript::report_with_end(&scenario);
     if let Some((step, failure)) = end {
         if let Some(line) = lines.get(step) {
@@ -42,6 +40,19 @@ pub(super) fn run(
         && let Ok(timeline) = Timeline::open(scenario.clone())
     {
         report.failures.extend(timeline.divergence(recorded));
+    }
+    let (mut notes, mut undecided) = (Vec::new(), 0);
+    if file.is_some_and(input::is_program) && report.failures.is_empty() {
+        // Two seconds without requests say nothing about liveness or a guarantee.
+        let source = Scenario { steps: Vec::new(), ..scenario.clone() };
+        for (message, verdict) in check::source::properties(&source, check::TIME_LIMIT) {
+            undecided += usize::from(verdict == Verdict::Undecided);
+            match verdict {
+                Verdict::Passed | Verdict::Undecided => notes.push(message),
+                _ => report.failures.push(message),
+            }
+        }
+        report.lines.extend(notes.iter().cloned());
     }
     if as_json {
         let value = json!({
@@ -57,6 +68,7 @@ pub(super) fn run(
     } else if as_mermaid {
         let timeline = Timeline::open(scenario).map_err(|error| BadInput(error.to_string()))?;
         timeline.mermaid(BranchId(0), &mut |note| note).iter().for_each(|line| say!("{line}"));
+        notes.iter().for_each(|note| say!("    %% {note}"));
         report.failures.iter().for_each(|failure| say!("    %% FAILED {failure}"));
     } else {
         // Some hold an empty line before their own.
@@ -64,6 +76,7 @@ pub(super) fn run(
             say!("{line}");
         }
         match report.failures.len() {
+            0 if undecided > 0 => say!("= no verdict"),
             0 => say!("= all held: {} expectations", report.expectations),
             _ => {
                 for failure in &report.failures {
@@ -72,7 +85,7 @@ pub(super) fn run(
             }
         }
     }
-    Ok(if report.failures.is_empty() { Ending::Held } else { Ending::Failed })
+    Ok(check::ending(report.failures.len(), undecided))
 }
 
 /// The default length of a protocol's run, in milliseconds.

@@ -35,6 +35,16 @@ pub(crate) fn lack_of_evidence(world: &World) -> Option<&'static str> {
     judge_of_runs().map_or(Some(NO_JUDGE), |judge| (judge.lack)(world))
 }
 
+/// As [`judge_run`], but a model holds only on evidence.
+pub(crate) fn earned_verdict(world: &World, model: Model) -> Result<Verdict, &'static str> {
+    match judge_run(world, model)? {
+        holds @ Verdict::Holds(_) => {
+            Ok(lack_of_evidence(world).map_or(holds, Verdict::NotApplicable))
+        }
+        verdict => Ok(verdict),
+    }
+}
+
 /// True if judging is possible.
 pub fn can_judge() -> bool {
     judge_of_runs().is_some()

@@ -8,6 +8,6 @@ mod staleness;
 
 pub use crate::model::history::{Completion, History, OperationRecord};
 pub use judge::from_run;
-pub(crate) use lazy_judge::lack_of_evidence;
 pub use lazy_judge::{can_judge, judge_is_ready, judge_run, set_judge};
+pub(crate) use lazy_judge::{earned_verdict, lack_of_evidence};
 pub use staleness::{Staleness, staleness};

@@ -1,7 +1,7 @@
 //! Expectations of a scenario at a moment, and the check of them. They read what a person sees
 //! (views, replies, verdicts), so they need no word of any protocol.
 
-use crate::history::judge_run;
+use crate::history::earned_verdict;
 use crate::model::ids::{ClientId, NodeId, RuleId};
 use crate::model::view::{NodeView, Shape, WholeLog};
 use crate::scenario::{Selector, run};
@@ -38,7 +38,7 @@ pub enum Expectation {
     /// Such a message is in flight (true) or none is (false); with a number, at least so many are, or fewer.
     InFlight(Selector, bool),
     /// The history so far satisfies a consistency model (true) or breaks it (false). A check
-    /// that gives up meets neither.
+    /// that gives up meets neither, and nor does a history that could not have shown a violation.
     History(Model, bool),
     /// The last action was decided by this rule (true), or would have been had the rule not been
     /// switched off (false).
@@ -124,7 +124,7 @@ pub fn check(sim: &World, expectation: &Expectation) -> Result<(), String> {
 }
 
 fn history(sim: &World, model: Model, expected: bool) -> Result<(), String> {
-    match (judge_run(sim, model)?, expected) {
+    match (earned_verdict(sim, model)?, expected) {
         (Verdict::Holds(_), true) | (Verdict::Violated(_), false) => Ok(()),
         (Verdict::Holds(_), false) => Err(worded!("it is {0}", model.info().id)),
         (Verdict::Violated(violation), true) => Err(violation.explanation),

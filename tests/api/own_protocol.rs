@@ -14,6 +14,9 @@ fn it_runs_by_header_lines_and_steps() {
         open("nodes 3\ndisk n3 0\ninvoke A put x 1 to n2\nrun 200\nexpect reply A ok").unwrap();
     run.step("crash n3\nrestart n3\nexpect n3 value x 1").unwrap();
     assert_eq!(run.node("n2").unwrap().period, 1);
+    assert!(matches!(run.check_history("linearizable"), Ok(Verdict::Undecided { .. })));
+    assert!(run.step("expect history linearizable").is_err(), "a write alone is no evidence");
+    run.step("invoke A get x to n2\nrun 200\nexpect history linearizable").unwrap();
     assert_eq!(run.check_history("linearizable"), Ok(Verdict::Holds));
     assert!(run.transcript().contains("sends version 1 to n2 n3"), "{}", run.transcript());
     assert_eq!(Run::parse_with::<Register>(&run.text()).unwrap().transcript(), run.transcript());

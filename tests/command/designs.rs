@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json as object};
 
-use crate::command::{complains, ends, json, playground};
+use crate::command::{complains, ends, json};
 use crate::scratch::Scratch;
 
 fn path(name: &str) -> String {
@@ -254,8 +254,10 @@ fn check_tests_a_guarantee_and_liveness_too() {
     assert!(ends(1, &["check", counter(2).path()], None).contains("violated liveness"));
     // This design assumes a network that keeps the order.
     ends(0, &["check", &path("alternating_bit")], None);
-    let ran = playground(&["run", counter(2).path()], None);
-    assert!(String::from_utf8_lossy(&ran.stderr).contains("`run` checks only invariants"));
+    ends(0, &["run", counter(1).path()], None);
+    assert!(ends(1, &["run", counter(2).path()], None).contains("= FAILED violated liveness"));
+    assert!(ends(1, &["run", &path("promise")], None).contains("not linearizable"));
+    assert!(ends(3, &["run", &path("misspelt")], None).ends_with("= no verdict\n"));
 }
 
 #[test]

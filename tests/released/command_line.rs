@@ -20,6 +20,17 @@ const KEYWORDS: [&str; 9] = [
     "workload",
 ];
 
+/// Released lines that ended with 0 although nothing could have failed, and their right exit codes.
+const CORRECTED: [(&str, u8); 3] = [
+    ("explore raft --nodes 3 --budget timers=1 --json --property=linearizable", 3),
+    ("history tests/released/inputs/stale.jsonl --nil=unknown", 2),
+    (
+        "nodes -w echo --time-limit 1 --seeds 1..1 --nemesis partition --json -- node \
+         examples/nodes/javascript/echo.mjs",
+        3,
+    ),
+];
+
 /// The lines that a line with `{a,b}` stands for.
 fn expanded(line: &str) -> Vec<String> {
     let Some((before, rest)) = line.split_once('{') else { return vec![line.to_owned()] };
@@ -83,7 +94,12 @@ fn released_command_lines_keep_their_exit_codes_and_json_fields() {
             }
         }
     }
-    let lost = facts::lines(facts::released("command-line", &present).difference(&present));
+    let mut expected = facts::released("command-line", &present);
+    for (line, code) in CORRECTED {
+        assert!(expected.remove(&format!("{line} exits 0")), "{line} is not released");
+        expected.insert(format!("{line} exits {code}"));
+    }
+    let lost = facts::lines(expected.difference(&present));
     assert!(lost.is_empty(), "released, and no longer true (docs/stability.md):\n{lost}");
 }
 

@@ -337,14 +337,14 @@ fn evidence_counts_wherever_it_stands_and_on_the_page() {
 }
 
 #[test]
-fn a_pass_on_ignored_reads_says_that_nothing_could_have_failed() {
+fn ignored_reads_of_nil_are_no_evidence() {
     let reading = Reading { nil_is_unknown: Some(true), ..Reading::default() };
-    let says_so = |operations| {
+    let holds = |operations| {
         let file = HistoryFile::read(&edn(operations), &reading, BYTES_MAX).unwrap();
-        file.remarks()[0].starts_with("Nothing could have failed")
+        Checker::new(&file, Limits::default()).model(Model::Linearizable).verdict.holds()
     };
-    assert!(says_so("0 write 1; 1 read nil"));
-    assert!(!says_so("0 write 1; 1 read nil; 1 read 1"));
+    assert_eq!(holds("0 write 1; 1 read nil"), None);
+    assert_eq!(holds("0 write 1; 1 read nil; 1 read 1"), Some(true));
 }
 
 #[test]

@@ -27,7 +27,7 @@ const MEMORY_PERIOD: Duration = Duration::from_millis(50);
 
 /// The verdict on a requirement or on a whole answer, from the best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) enum Verdict {
+pub(in crate::cli) enum Verdict {
     Passed,
     Undecided,
     Failed,

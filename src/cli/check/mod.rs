@@ -13,7 +13,7 @@
 
 mod class;
 mod grading;
-mod source;
+pub(super) mod source;
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -25,14 +25,15 @@ use consensus_playground::scenario::{Scenario, TextError, presets, program, text
 use consensus_playground::timeline::Timeline;
 use serde_json::json;
 
-use self::grading::{Graded, Verdict};
+use self::grading::Graded;
+pub(super) use self::grading::Verdict;
 use super::find::{self, Claim, Found};
 use super::{BadInput, Ending, child, input, say, terminal};
 
 /// The longest document.
 const DOCUMENT_BYTES_MAX: usize = 16 << 20;
 /// The time for all searches of one task, unless another is given.
-const TIME_LIMIT: Duration = Duration::from_secs(60);
+pub(super) const TIME_LIMIT: Duration = Duration::from_secs(60);
 
 /// The arguments of `check`.
 #[derive(Args)]
@@ -240,7 +241,7 @@ impl Report<'_> {
     }
 }
 
-fn ending(failed: usize, undecided: usize) -> Ending {
+pub(super) fn ending(failed: usize, undecided: usize) -> Ending {
     match (failed, undecided) {
         (0, 0) => Ending::Held,
         (0, _) => Ending::Limited,

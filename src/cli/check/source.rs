@@ -1,4 +1,4 @@
-//! `check FILE.py` for source code that is no task: a quick test of all that it declares.
+//! `check FILE.py` and `run FILE.py` for source code that is no task: a quick test of all that it declares.
 
 use std::time::{Duration, Instant};
 
@@ -24,6 +24,11 @@ pub(super) fn check(scenario: &Scenario, time_limit: Duration) -> Vec<Finding> {
     if !failures.is_empty() {
         return failures.into_iter().map(|failure| (failure, Verdict::Failed)).collect();
     }
+    properties(scenario, time_limit)
+}
+
+/// The findings about what one run cannot show.
+pub(in crate::cli) fn properties(scenario: &Scenario, time_limit: Duration) -> Vec<Finding> {
     let (config, begun) = (&scenario.config, Instant::now());
     let in_time = || match begun.elapsed() > time_limit {
         true => Err((format!("no verdict: {}", time_is_over(time_limit)), Verdict::Undecided)),

@@ -71,11 +71,9 @@ fn without_evidence(origin: &World, properties: Properties, evidence: &Evidence)
         ),
         (properties.liveness && !has_liveness, "There is no eventually_ function."),
     ];
-    // The exit codes of such searches of built-in protocols are released.
-    let caveat = if source.is_some() { Caveat::gap } else { Caveat::note };
     let reasons = reasons.into_iter().filter(|(is_so, _)| *is_so);
     let mut caveats: Vec<Caveat> =
-        reasons.map(|(_, why)| caveat("no-evidence", why.into())).collect();
+        reasons.map(|(_, why)| Caveat::gap("no-evidence", why.into())).collect();
     if let Some(why) = evidence.undecided().next() {
         let (undecided, all) = (evidence.undecided().count(), evidence.judged());
         let text = worded!("{0} of {1} histories stayed undecided: {2}.", undecided, all, why);

@@ -152,10 +152,7 @@ impl Explorer {
     /// What the found run assumes; without one, what was not checked.
     #[wasm_bindgen(unchecked_return_type = "Caveat[]")]
     pub fn caveats(&self) -> Result<JsValue, JsValue> {
-        let mut caveats = self.exploration.caveats();
-        // For built-in protocols only the released exit codes make this a mere note.
-        caveats.iter_mut().for_each(|caveat| caveat.inconclusive |= caveat.kind == "no-evidence");
-        plain(&caveats)
+        plain(&self.exploration.caveats())
     }
 
     /// The run to what was found, under a title and with a note at its end if both are given, in English or

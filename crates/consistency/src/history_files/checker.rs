@@ -89,15 +89,13 @@ fn reach_of(model: Model) -> Reach {
 impl HistoryFile {
     /// True if there is nothing to judge, because no operation has a result that could be wrong.
     pub(super) fn is_idle(&self) -> bool {
-        self.lack == Some(NO_RESULT) && !self.is_excused
+        self.lack == Some(NO_RESULT)
     }
 
     /// A checker's verdict, unless it is a pass without evidence.
     pub(super) fn earned(&self, answered: Answered) -> Answered {
         match (&answered.verdict, self.lack) {
-            (Verdict::Holds(_), Some(why)) if !self.is_excused => {
-                Verdict::NotApplicable(why).into()
-            }
+            (Verdict::Holds(_), Some(why)) => Verdict::NotApplicable(why).into(),
             _ => answered,
         }
     }

@@ -48,13 +48,12 @@ pub use write::write;
 
 use std::fmt;
 
-use crate::evidence::NO_RESULT;
 use crate::{Answer, Command, History, Object, Step, Text};
 use stdx::{compact_sort, text_file};
 
 use coverage::Coverage;
 use notation::Notation;
-use stdx::{phrase, worded};
+use stdx::worded;
 
 /// The largest file, in bytes, unless [`HistoryFile::read`] is given another limit.
 pub const BYTES_MAX: usize = 64 << 20;
@@ -197,8 +196,6 @@ pub struct HistoryFile {
     is_plume: bool,
     /// Why no model can be said to hold, if none can.
     lack: Option<&'static str>,
-    /// True if it passes all the same, because the caller asked to ignore its only results, reads of nil.
-    is_excused: bool,
 }
 
 impl HistoryFile {
@@ -237,8 +234,6 @@ impl HistoryFile {
         if let Some(initial) = reading.initial.filter(|initial| !initial.is_empty()) {
             begin(&mut recorded, initial)?;
         }
-        let is_asked = reading.nil_is_unknown == Some(true);
-        let had_evidence = is_asked && recorded.history.lack_of_evidence().is_none();
         if reading.nil_is_unknown.unwrap_or(recorded.subject.nil_is_unknown) {
             forget_nil(&mut recorded.history);
         }
@@ -247,8 +242,7 @@ impl HistoryFile {
         if is_plume && recorded.history.initial.is_empty() {
             begin(&mut recorded, plume::INITIAL)?;
         }
-        let is_excused = had_evidence && lack == Some(NO_RESULT);
-        Ok(HistoryFile { recorded, coverage, is_plume, lack, is_excused })
+        Ok(HistoryFile { recorded, coverage, is_plume, lack })
     }
 
     /// The history.
@@ -264,15 +258,7 @@ impl HistoryFile {
 
     /// Sentences on what no verdict covers.
     pub fn remarks(&self) -> Vec<String> {
-        let excuse = || {
-            phrase!("Nothing could have failed: every read found nil, and such reads are ignored.")
-                .english()
-        };
-        self.is_excused
-            .then(excuse)
-            .into_iter()
-            .chain(self.coverage.remarks(&self.recorded))
-            .collect()
+        self.coverage.remarks(&self.recorded)
     }
 }
 

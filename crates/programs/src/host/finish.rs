@@ -201,21 +201,19 @@ impl Host<'_> {
     /// Takes a pass away if a fault that was asked for never happened.
     fn weigh_faults(&self, judgement: &mut Judgement) {
         for fault in self.options.faults.iter().filter(|fault| !self.injected.contains(fault)) {
-            if *fault != Fault::Partition || self.nodes.len() > 1 {
-                let fault = fault.name();
-                judgement.doubt(Some(sentence!(
-                    "no-fault",
-                    "--nemesis {fault} was asked for, but the run had no such fault.",
-                    fault
-                )));
-                continue;
-            }
-            let alone = sentence!("alone", "there was no partition: it takes two nodes.");
-            // An echo needs no other node, so no partition could show anything about it.
-            match self.settings.workload {
-                Workload::Echo => judgement.notes.push(alone),
-                _ => judgement.doubt(Some(alone)),
-            }
+            judgement.doubt(Some(match (fault, self.nodes.len()) {
+                (Fault::Partition, 1) => {
+                    sentence!("alone", "there was no partition: it takes two nodes.")
+                }
+                _ => {
+                    let fault = fault.name();
+                    sentence!(
+                        "no-fault",
+                        "--nemesis {fault} was asked for, but the run had no such fault.",
+                        fault
+                    )
+                }
+            }));
         }
         // A program may need no message there, so this is no reason for doubt.
         if self.injected.contains(&Fault::Partition) && self.lost_by_cut == 0 {

@@ -56,6 +56,7 @@ fn a_run_that_shows_nothing_is_no_pass() {
             "no transaction read",
         ),
         ("g-set --nemesis partition", "right", "there was no partition: it takes two nodes"),
+        ("echo --nemesis partition", "right", "there was no partition: it takes two nodes"),
         ("g-set --node-count 2 --loss 0.01", "right", "none of the "),
         ("echo --nemesis kill --play /dev/null", "right", "the run had no such fault"),
         ("lin-kv --seeds 1..1", "never-swaps", "seed 1: no `cas` succeeded"),
