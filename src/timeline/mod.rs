@@ -349,7 +349,7 @@ impl Timeline {
     }
 
     /// As [`Timeline::world_at`], for a caller who has a world of that branch from before the moment.
-    fn world_from(&self, earlier: &World, branch: BranchId, index: u64) -> World {
+    pub(crate) fn world_from(&self, earlier: &World, branch: BranchId, index: u64) -> World {
         let mut start: (u64, &World) = (earlier.step(), earlier);
         let (mut id, mut bound) = (branch, index);
         // The path to the moment leads through the branch's ancestors, each up to its fork.

@@ -4,8 +4,8 @@ use crate::command::ends;
 
 /// Long texts count as much work and take little time.
 const COSTLY: &str = "protocol written\nrun 1\nrun 10000\nprogram\ndef on_start():\n set_timer('t', 1)\n\
-                      def timeout_t():\n set_timer('t', 1)\n t = 'a' * 10000\n for i in range(9000): t\n";
-const BOUND: &str = "run 10000: at most 100000000 units of work in a run (after action 36)";
+                      def timeout_t():\n set_timer('t', 1)\n t = 'a' * 10000\n for i in range(3000): t\n";
+const BOUND: &str = "run 10000: at most 100000000 units of work in a run (after action 105)";
 
 #[test]
 fn run_and_check_name_the_line_at_which_a_bound_is_reached() {

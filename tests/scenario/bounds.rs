@@ -23,7 +23,7 @@ fn assert_refused(source: &str, reason: &str) {
 }
 
 /// Long texts count as much work and take little time.
-const COSTLY: &str = "t = 'a' * 10000\n for i in range(9000): t";
+const COSTLY: &str = "t = 'a' * 10000\n for i in range(3000): t";
 
 #[test]
 fn a_run_ends_at_its_bound_on_work() {
@@ -52,7 +52,7 @@ fn an_edit_that_is_too_costly_keeps_the_run_up_to_the_bound_and_says_why() {
         "{why}"
     );
     let (cursor, timeline) = (after.cursor(), after.timeline_mut());
-    assert_eq!(cursor.length, 36);
+    assert_eq!(cursor.length, 105);
     timeline.seek(timeline.cursor().branch, cursor.length);
     assert!(!timeline.forward());
     assert_eq!(after.bounds(), ["at most 100000000 units of work in a run"]);

@@ -16,7 +16,9 @@ use crate::value::{Graph, Heap, Object, Value};
 pub const STEPS_MAX: i64 = 100_000;
 /// The most units of work of one function. Work counts what steps leave out: operators, long texts, copies
 /// and messages. A [`stdx::meter::Meter`] around several functions gives them one limit together.
-pub const WORK_MAX: u64 = 5_000_000;
+///
+/// An action cannot be split, so this limit is also the longest that a page waits for one.
+pub const WORK_MAX: u64 = 1_000_000;
 /// The units of work of a step.
 const STEP_WORK: u64 = 2;
 /// The most calls and brackets in one another.

@@ -9,6 +9,10 @@ use crate::value::{Object, Value};
 
 /// The longest text that a program may make, in bytes.
 pub const TEXT_BYTES_MAX: usize = 10_000;
+/// The units of work of making a text, however short: it takes memory of its own.
+const TEXT_WORK: u64 = 8;
+/// The units of work of an operator, beside those of its values.
+const OPERATOR_WORK: u64 = 1;
 /// The deepest nesting of values that are compared or printed.
 const DEPTH_MAX: u32 = 30;
 
@@ -269,6 +273,7 @@ impl Run<'_> {
         other: &Value,
         spot: Spot,
     ) -> Checked<Value> {
+        self.heap.charge(OPERATOR_WORK);
         if let (Some(left), Some(right)) = (one.number(), other.number()) {
             return self.arithmetic(operator, left, right, (one, other), spot);
         }
@@ -476,6 +481,7 @@ impl Run<'_> {
         if len > TEXT_BYTES_MAX {
             return self.too_long(spot);
         }
+        self.heap.charge(TEXT_WORK);
         self.spend(len / 16, spot)?;
         Ok(Value::Text(parts.concat().into()))
     }

@@ -77,11 +77,11 @@ fn what_takes_few_steps_and_much_work_ends() {
         "m = M(list(range(9000)))\n for i in range(9000): broadcast(m)",
     ] {
         let source = format!("def on_M(sender, a):\n pass\ndef on_start():\n {body}");
-        assert_fails(started(&source), "more than 5000000 units of work");
+        assert_fails(started(&source), "more than 1000000 units of work");
     }
     let constants: String =
         (0..900).map(|n| format!("A{n} = len(['a' * 10000 for i in 'b' * 99])\n")).collect();
-    assert_fails(started(&constants), "read: this takes more than 5000000 units of work");
+    assert_fails(started(&constants), "read: this takes more than 1000000 units of work");
     assert_eq!(value("len([[] * 1000000 for i in range(9000)])").as_deref(), Ok("9000"));
     let (one, other) = ("b".repeat(30_000), "c".repeat(30_000));
     assert_fails(started(&format!("def f({one}):\n return {other}")), "read: there is no");

@@ -495,10 +495,9 @@ impl Session {
         let mut lines = Vec::new();
         for index in from..to {
             let Some(action) = self.timeline.action(branch, index) else { break };
+            // A checkpoint follows each costly action, so none is replayed.
+            world = self.timeline.world_from(&world, branch, index);
             lines.push(worded!("{0} ms: {1}", action.at_ms, world.describe(&action.kind)));
-            if world.apply(action).is_err() {
-                break;
-            }
         }
         lines
     }

@@ -15,10 +15,21 @@ impl Run<'_> {
         let Some(head) = expression.head() else { return self.composed(expression) };
         let heads = std::iter::successors(Some(head), |link| link.head());
         let value = match heads.clone().nth(SHORT_MAX) {
-            None => self.value(head)?,
+            None => self.short_chain(head)?,
             Some(_) => self.long_chain(heads.collect())?,
         };
         self.link(value, expression)
+    }
+
+    /// As [`Run::value`], without measuring the chain again at each link.
+    fn short_chain(&mut self, link: &Expression) -> Checked<Value> {
+        let Some(head) = link.head() else { return self.value(link) };
+        let value = self.deeper(link.spot(), |run| {
+            let of = run.short_chain(head)?;
+            run.link(of, link)
+        })?;
+        self.heap.charge(value.weight());
+        Ok(value)
     }
 
     /// `links` end with the first operand.
