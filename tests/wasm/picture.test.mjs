@@ -86,10 +86,9 @@ test("JSON calls every action what its sentence calls it", () => {
   for (const id of ids) {
     const playground = openPlayground(id);
     const run = playground.json(playground.link(true));
-    assert.equal(run.actions.length, playground.cursor().length);
-    const sliced = [];
-    while (sliced.length < run.actions.length) sliced.push(...playground.jsonActions(sliced.length));
-    assert.deepEqual({ ...playground.json(run.link, true), actions: sliced }, run);
+    const { length } = playground.cursor();
+    while (run.actions.length < length) run.actions.push(...playground.jsonActions(run.actions.length));
+    assert.equal(run.actions.length, length);
     for (const { action, text, from, to, node, client } of run.actions) {
       assert.ok(
         text.startsWith(`${sentences[action] ?? action} `) || text === (sentences[action] ?? action),

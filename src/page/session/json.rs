@@ -86,8 +86,8 @@ struct OperationJson {
 }
 
 impl Session {
-    /// The present branch as JSON. `link` is its link from `v1.` on, if it has one.
-    pub(crate) fn json(&self, link: Option<String>, actions: Vec<ActionJson>) -> RunJson {
+    /// The present branch as JSON, without its actions. `link` is its link from `v1.` on, if it has one.
+    pub(crate) fn json(&self, link: Option<String>) -> RunJson {
         let (about, cursor) = (self.about(), self.cursor());
         let clients: Vec<String> = (0..about.clients).map(|id| ClientId(id).to_string()).collect();
         let violated = self.checks().into_iter().filter_map(|check| {
@@ -121,7 +121,7 @@ impl Session {
             link,
             moment: MomentJson { index: cursor.index, ms: cursor.now_ms, fingerprint },
             violated: violated.collect(),
-            actions,
+            actions: Vec::new(),
             operations: operations.collect(),
             clients,
             notes: self.notes(),
@@ -216,7 +216,7 @@ mod tests {
         let source = "protocol raft\nnodes 3\npace by-hand\ntimeout n1 election\ndrop n1->n3\n\
                       invoke A put x 1 to n2\ndeliver A->n2\nwait 5\n";
         let session = Session::from_text(source).unwrap();
-        let run = session.json(None, session.actions_json(0, u64::MAX));
+        let run = RunJson { actions: session.actions_json(0, u64::MAX), ..session.json(None) };
         let written = |action: &ActionJson| {
             let json = serde_json::to_string(action).unwrap();
             json.split_once(",\"text\":").unwrap().0.replace('"', "")

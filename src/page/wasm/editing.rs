@@ -88,19 +88,11 @@ impl Playground {
         timeline.mermaid(timeline.cursor().branch, translate).join("\n") + "\n"
     }
 
-    /// The present branch in the format `consensus-playground/run`, with its link if it has one. A caller
-    /// that collects the actions with `jsonActions` leaves them out.
+    /// The present branch in the format `consensus-playground/run`, with its link if it has one. Its
+    /// `actions` are empty: they come from `jsonActions`.
     #[wasm_bindgen(unchecked_return_type = "object")]
-    pub fn json(
-        &self,
-        link: Option<String>,
-        omits_actions: Option<bool>,
-    ) -> Result<JsValue, JsValue> {
-        let actions = match omits_actions {
-            Some(true) => Vec::new(),
-            _ => self.session.actions_json(0, u64::MAX),
-        };
-        plain(&self.session.json(link, actions))
+    pub fn json(&self, link: Option<String>) -> Result<JsValue, JsValue> {
+        plain(&self.session.json(link))
     }
 
     /// One slice of the actions of `json`, after the first `from`.

@@ -74,7 +74,7 @@ export function makers(app) {
     /** @param {string | null} link */
     async json(link) {
       const { playground } = app.run;
-      const run = playground.json(link, true);
+      const run = playground.json(link);
       const { branch, length } = playground.cursor();
       /** The text of each slice: writing all at the end would hold up the page. @type {string[]} */
       const texts = [];
