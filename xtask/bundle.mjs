@@ -65,7 +65,7 @@ const ENTRIES = isEmbed
       styles: ["www/embed/frame.css"],
     }
   : isPrograms
-    ? { scripts: ["www/programs.js"], workers: [], styles: ["www/programs.css"] }
+    ? { scripts: ["www/programs.js"], workers: ["www/pages/programs/traces-worker.js"], styles: ["www/programs.css"] }
     : {
         scripts: ["www/main.js", "www/compare.js"],
         workers: ["www/features/history/history-worker.js", "www/core/search/search-worker.js"],

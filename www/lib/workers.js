@@ -33,6 +33,11 @@ export function searchWorker() {
   return worker(assetAddress("core/search/search-worker.js"));
 }
 
+/** A worker that converts recordings. */
+export function tracesWorker() {
+  return worker(assetAddress("pages/programs/traces-worker.js"));
+}
+
 /** @type {Map<string, Promise<unknown>>} */
 const sheets = new Map();
 

@@ -5,6 +5,7 @@ import { isClient, isOfHost } from "./recording.js";
 import { inShort, outcome } from "./run.js";
 
 /** @typedef {import("./recording.js").Event} Event */
+/** @typedef {import("./recording.js").Recording} Recording */
 /** @typedef {import("../../diagram/diagram.js").DiagramSource} DiagramSource */
 
 /** The events that are steps of the diagram, as kinds of action. @type {Record<string, number>} */
@@ -28,18 +29,18 @@ class Steps {
   #operations = new Map();
   #read = 0;
 
-  /** @param {import("./run.js").OwnRun} run */
-  constructor(run) {
+  /** @param {import("./run.js").OwnRun} run @param {Recording} recording */
+  constructor(run, recording) {
     this.run = run;
-    this.recording = run.recording;
+    this.recording = recording;
   }
 
   update() {
-    const { run, recording } = this;
+    const { recording } = this;
     for (; this.#read < recording.events.length; this.#read++) {
       const event = recording.events[this.#read];
       const { node = "", body, at } = event;
-      const isHidden = event.msg === undefined ? isOfHost(node) : !run.bodyOf(event.msg);
+      const isHidden = event.msg === undefined ? isOfHost(node) : !recording.said(event.msg);
       if (!(event.do in CODES) || isHidden) continue;
       const step = this.events.push(this.#read) - 1;
       if (event.do in STATUSES) this.#faults.push(step);
@@ -48,7 +49,7 @@ class Steps {
       const key = `${node} ${event.of}`;
       const open = this.#operations.get(key);
       if (event.do === "call" && isClient(node)) {
-        const call = { client: run.clientIndex(node), text: inShort(body), callIndex: step + 1, callMs: at };
+        const call = { client: recording.clientIndex(node), text: inShort(body), callIndex: step + 1, callMs: at };
         this.#operations.set(key, /** @type {any} */ ({ ...call, returnIndex: null, gaveUpIndex: null }));
       } else if (event.do === "return" && open)
         Object.assign(open, body ? { returnIndex: step + 1, outcome: outcome(body) } : { gaveUpIndex: step + 1 });
@@ -122,13 +123,26 @@ class Steps {
   }
 }
 
+/** @type {WeakMap<Recording, Steps>} */
+const known = new WeakMap();
+
+/**
+ * The steps of a recording's events so far. Whoever reads a long file asks after each piece, so that opening it is quick.
+ * @param {import("./run.js").OwnRun} run
+ * @param {Recording} recording
+ */
+export function stepsOf(run, recording) {
+  const steps = known.get(recording) ?? new Steps(run, recording);
+  known.set(recording, steps);
+  return steps.update();
+}
+
 /**
  * @param {import("./run.js").OwnRun} run
  * @returns {DiagramSource}
  */
 export function diagramSource(run) {
-  let steps = new Steps(run);
-  const records = () => (steps = steps.recording === run.recording ? steps : new Steps(run)).update();
+  const records = () => stepsOf(run, run.recording);
   /** The stage's frame, and the same with the diagram's steps. */
   let [stageFrame, frame] = [run.frame, run.frame];
   const seek = (/** @type {number} */ _branch, /** @type {number} */ index) => {
@@ -140,7 +154,8 @@ export function diagramSource(run) {
       get frame() {
         if (stageFrame === run.frame) return frame;
         stageFrame = run.frame;
-        const cursor = { ...stageFrame.cursor, index: records().within(run.index), length: steps.events.length };
+        const steps = records();
+        const cursor = { ...stageFrame.cursor, index: steps.within(run.index), length: steps.events.length };
         const messages = [...run.state.flights.values()].flatMap(({ id, from, to, sentMs, dueMs }) => [
           ...[id, run.endpoint(from), run.endpoint(to), 0, sentMs, dueMs ?? sentMs, 0, 0, steps.sent(id)],
         ]);

@@ -1,20 +1,17 @@
 // Recorded runs as files: opening ours and those of other programs, and saving.
 
 import { h } from "../../lib/dom.js";
-import { ROOT } from "../../lib/root.js";
 import { saveFile } from "../../lib/save.js";
 import { textOf } from "../../lib/handover.js";
 import { DONE, inSlices } from "../../run/slices.js";
 import { button, onSubmit } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, render } from "../../ui/html.js";
+import { stepsOf } from "./diagram-source.js";
 import { Recording, withWholeLines, WrongLine } from "./recording.js";
+import { traces } from "./traces.js";
 
-/**
- * @typedef {import("./run.js").OwnRun} OwnRun
- * @typedef {{convert(text: string, expression?: string): string, mermaid(text: string, fromMs: number): string}} Traces
- *   the functions of crates/traces/src/wasm.rs, which throw the text of an error
- */
+/** @typedef {import("./run.js").OwnRun} OwnRun */
 
 /** A recording that is larger than this fills the page's memory. */
 const BYTES_MAX = 500 * 2 ** 20;
@@ -24,13 +21,6 @@ const EXPRESSION = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`;
 
 /** Counts the files that were opened: the last of them is shown. */
 let opened = 0;
-
-/** Fetches the module that reads other formats; ours needs none. @returns {Promise<Traces>} */
-async function traces() {
-  const glue = await import(new URL("pkg/programs/traces.js", ROOT).href);
-  await glue.default();
-  return glue;
-}
 
 /** @param {OwnRun} run */
 export function chooseFile(run) {
@@ -56,11 +46,12 @@ export async function openFile(run, file, expression) {
     const text = await textOf(file);
     if (!/\S/.test(text)) return run.toast(run.t("programs.empty", { name }), "bad");
     const isOurs = /^\s*\{\s*"trace":\s*\d/.test(text);
-    const lines = isOurs ? withWholeLines(text) : (await traces()).convert(text, expression);
+    const lines = isOurs ? withWholeLines(text) : await traces({ name: "convert", text, option: expression });
     let at = 0;
     const piece = () => {
       const end = lines.indexOf("\n", at + PIECE) + 1 || lines.length;
       recording.read(lines.slice(at, end));
+      stepsOf(run, recording);
       at = end;
       return (DONE * at) / lines.length;
     };
@@ -107,7 +98,7 @@ export const saveText = (name, text) => saveFile(name, new Blob([text], { type: 
 export async function saveMermaid(run) {
   const fromMs = run.index < run.recording.events.length ? run.state.nowMs : 0;
   try {
-    saveText("run.mmd", (await traces()).mermaid(run.recording.text, fromMs));
+    saveText("run.mmd", await traces({ name: "mermaid", text: run.recording.text, option: fromMs }));
   } catch (error) {
     run.toast(run.t("programs.noDiagram", { why: String(error) }), "bad");
   }

@@ -288,6 +288,21 @@ export class Recording {
     return state;
   }
 
+  /** @param {string} name */
+  clientIndex(name) {
+    return [...this.#now.clients.keys()].indexOf(name);
+  }
+
+  /** The content of a message that may have ended. @param {number} id @returns {{from: string, to: string, body: Body} | null} */
+  said(id) {
+    const lifetime = this.lifetimes.get(id);
+    const event = lifetime && this.events[lifetime.sent - 1];
+    if (!event) return null;
+    if (event.do === "copy") return this.said(event.of ?? 0);
+    const { node = "?", to = "?", body = {} } = event;
+    return isOfHost(node) || isOfHost(to) ? null : { from: node, to, body };
+  }
+
   /** The recording, as a file. */
   get text() {
     return this.#texts.join("");

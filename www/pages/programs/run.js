@@ -6,7 +6,7 @@ import { CLIENT_BASE } from "../../core/types.js";
 import { Flights, row } from "./flights.js";
 import { RATE } from "../../run/playback.js";
 import { RecordingPlayback } from "./playback.js";
-import { isClient, isOfHost, Recording, take } from "./recording.js";
+import { isClient, Recording, take } from "./recording.js";
 import { resultOf, sentenceOf } from "./sentences.js";
 
 /**
@@ -204,12 +204,7 @@ export class OwnRun extends Page {
   /** The number by which the stage and the diagram know a node or client. @param {string} name */
   endpoint(name) {
     if (!isClient(name)) return this.recording.nodes.indexOf(name);
-    return CLIENT_BASE + this.clientIndex(name);
-  }
-
-  /** @param {string} name */
-  clientIndex(name) {
-    return [...this.recording.now.clients.keys()].indexOf(name);
+    return CLIENT_BASE + this.recording.clientIndex(name);
   }
 
   /** The flights fade by themselves (flights.js). */
@@ -235,7 +230,7 @@ export class OwnRun extends Page {
     const now = performance.now();
     const { msg = 0 } = event;
     if (event.do === "say" || event.do === "copy") {
-      const flight = this.state.flights.get(msg) ?? this.#said(msg);
+      const flight = this.state.flights.get(msg) ?? this.recording.said(msg);
       if (!flight) return;
       const pace = this.moment === null ? (this.state.pace ?? 1) : PACE;
       const span =
@@ -247,19 +242,9 @@ export class OwnRun extends Page {
     } else if (event.do === "arrive" || event.do === "lost") this.#flights.end(msg, event.do === "lost", now);
   }
 
-  /** The content of a message that may have ended. @param {number} id @returns {{from: string, to: string, body: Body} | null} */
-  #said(id) {
-    const lifetime = this.recording.lifetimes.get(id);
-    const event = lifetime && this.recording.events[lifetime.sent - 1];
-    if (!event) return null;
-    if (event.do === "copy") return this.#said(event.of ?? 0);
-    const { node = "?", to = "?", body = {} } = event;
-    return isOfHost(node) || isOfHost(to) ? null : { from: node, to, body };
-  }
-
   /** A message, wherever it is. @param {number} id */
   bodyOf(id) {
-    return this.state.flights.get(id) ?? this.#said(id);
+    return this.state.flights.get(id) ?? this.recording.said(id);
   }
 
   /** @param {number} id */
