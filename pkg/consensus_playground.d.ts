@@ -2421,10 +2421,10 @@ export class Playground {
      */
     jsonActions(from: number): object[];
     /**
-     * The present branch in the format `consensus-playground/run`, with its link if it has one. A caller
-     * that collects the actions with `jsonActions` leaves them out.
+     * The present branch in the format `consensus-playground/run`, with its link if it has one. Its
+     * `actions` are empty: they come from `jsonActions`.
      */
-    json(link?: string | null, omits_actions?: boolean | null): object;
+    json(link?: string | null): object;
     /**
      * The known counterexamples of the protocol, each with its filled form.
      */
@@ -2861,7 +2861,7 @@ export interface InitOutput {
     readonly playground_history: (a: number) => [number, number, number, number];
     readonly playground_hunts: (a: number) => [number, number, number];
     readonly playground_inspect: (a: number, b: number) => [number, number, number];
-    readonly playground_json: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly playground_json: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_jsonActions: (a: number, b: number) => [number, number, number];
     readonly playground_knownCounterexamples: (a: number) => [number, number, number];
     readonly playground_label: (a: number, b: number) => [number, number, number];

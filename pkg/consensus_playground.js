@@ -1000,13 +1000,12 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The present branch in the format `consensus-playground/run`, with its link if it has one. A caller
-     * that collects the actions with `jsonActions` leaves them out.
+     * The present branch in the format `consensus-playground/run`, with its link if it has one. Its
+     * `actions` are empty: they come from `jsonActions`.
      * @param {string | null} [link]
-     * @param {boolean | null} [omits_actions]
      * @returns {object}
      */
-    json(link, omits_actions) {
+    json(link) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
@@ -1014,7 +1013,7 @@ export class Playground {
         var len0 = WASM_VECTOR_LEN;
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_json(this.__wbg_ptr, ptr0, len0, isLikeNone(omits_actions) ? 0xFFFFFF : omits_actions ? 1 : 0);
+        ret = wasm.playground_json(this.__wbg_ptr, ptr0, len0);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
