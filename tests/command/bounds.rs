@@ -14,3 +14,13 @@ fn run_and_check_name_the_line_at_which_a_bound_is_reached() {
     let printed = ends(1, &["check", "-"], Some(&format!("```consensus\n{COSTLY}```\n")));
     assert!(printed.contains(&format!("-:4: {BOUND}")), "{printed}");
 }
+
+#[test]
+fn a_loop_that_takes_too_many_steps_is_named_by_its_line() {
+    for body in ["x = 1", "pass", "[1, 2, 3]"] {
+        let source =
+            format!("def on_start():\n for i in range(999):\n  for j in range(999): {body}\n");
+        let printed = ends(1, &["run", "-"], Some(&format!("protocol written\nprogram\n{source}")));
+        assert!(printed.contains("n1 failed: line 3, column"), "{printed}");
+    }
+}

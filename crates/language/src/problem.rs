@@ -30,6 +30,16 @@ pub(crate) fn problem<T>(spot: Spot, text: impl Into<String>) -> Checked<T> {
     Err(Box::new(Problem { spot, text: text.into() }))
 }
 
+impl Problem {
+    /// The problem with this place, unless it has one.
+    pub(crate) fn or_at(mut self: Box<Self>, spot: Spot) -> Box<Self> {
+        if self.spot.line == 0 {
+            self.spot = spot;
+        }
+        self
+    }
+}
+
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.spot.line {

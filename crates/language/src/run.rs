@@ -202,7 +202,7 @@ impl<'a> Run<'a> {
                 let mut cursor = self.cursor(of, *spot)?;
                 while let Some(value) = self.next(&mut cursor, *spot)? {
                     self.assign(target, value, *spot)?;
-                    match self.block(body)? {
+                    match self.block(body).map_err(|problem| problem.or_at(*spot))? {
                         Flow::Break => break,
                         Flow::Return(value) => return Ok(Flow::Return(value)),
                         Flow::Next | Flow::Continue => {}
