@@ -310,6 +310,7 @@ fn search(
         0,
         match undecided {
             0 => format!("{count} seeds found no violation; faults injected: {faults}"),
+            _ if undecided == count => format!("{count} of {count} seeds"),
             _ => format!("{undecided} of {count} seeds; the others found no violation"),
         },
     );

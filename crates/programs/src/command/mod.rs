@@ -375,7 +375,15 @@ impl NodesArguments {
         if self.play.is_some() && !self.nemesis.is_empty() {
             notes.push("--nemesis adds no faults to those of --play.".to_owned());
         }
-        Options { faults: self.nemesis.clone(), notes, ..Options::of(settings) }
+        Options { faults: self.faults(settings).to_vec(), notes, ..Options::of(settings) }
+    }
+
+    /// The kinds of fault that a run must have.
+    fn faults(&self, settings: &Settings) -> &[Fault] {
+        match self.nemesis.as_slice() {
+            [] if self.seeds.is_some() && settings.nodes > 1 => &[Fault::Partition],
+            faults => faults,
+        }
     }
 
     /// Gives a run the random faults of its seed.
@@ -384,15 +392,17 @@ impl NodesArguments {
             Some(seconds) => span("nemesis-interval", seconds)?.max(100),
             None => (settings.duration_ms / 6).clamp(100, 10_000),
         };
-        let faults: &[Fault] = match self.nemesis.as_slice() {
-            [] if self.seeds.is_some() => &[Fault::Partition],
-            faults => faults,
-        };
         let draw = match settings.workload.must_agree() {
             true => faults::steps_to_the_end,
             false => faults::steps,
         };
-        let lines = draw(faults, settings.seed, settings.nodes, interval, settings.duration_ms);
+        let lines = draw(
+            self.faults(settings),
+            settings.seed,
+            settings.nodes,
+            interval,
+            settings.duration_ms,
+        );
         settings.steps = steps::parse(&lines.join("\n"), settings.workload, settings.nodes)
             .map_err(|error| error.to_string())?;
         Ok(())

@@ -224,12 +224,11 @@ impl Host<'_> {
         }
         if self.settings.loss_permille > 0 && self.lost_by_chance == 0 {
             let count = self.between;
-            let kept = sentence!(
+            judgement.doubt(Some(sentence!(
                 "no-loss",
                 "--loss was asked for, but none of the {count} messages between nodes was lost.",
                 count
-            );
-            if count == 0 { judgement.notes.push(kept) } else { judgement.doubt(Some(kept)) }
+            )));
         }
     }
 

@@ -63,6 +63,8 @@ fn a_run_that_shows_nothing_is_no_pass() {
     ] {
         ends(Undecided, &case(options, name), words);
     }
+    let silent = "nodes -w echo --node-count 2 --loss 50 --time-limit 1 -- plain.py wordy";
+    ends(Undecided, silent, "none of the 0 messages");
 }
 
 #[test]
