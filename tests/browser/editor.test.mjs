@@ -209,3 +209,28 @@ test("Break it finds a run that takes commands, and one that takes a second clie
   calm();
   await page.close();
 });
+
+test("an invariant that is false from the start stops the run there, with its card", async () => {
+  const { page, calm } = await open(browser, server.address, ELECTION, { viewport: LAPTOP.viewport });
+  const source = 'def on_start():\n    set_timer("t", 5)\ndef timeout_t():\n    pass\ndef always_never(nodes):\n';
+  await openText(page, `protocol written\nprogram\n${source}    """Nothing is right."""\n    return False\n`);
+  await page.locator("#card:not([hidden])").getByText("Nothing is right.").first().waitFor(PATIENCE);
+  await page.locator("#card").getByRole("button", { name: "Change the protocol" }).click();
+  await page.getByRole("button", { name: "Run", exact: true }).click();
+  await idle(page);
+  assert.equal((await state(page)).index, 0);
+  assert.equal(await page.locator("#card:not([hidden])").count(), 1);
+  calm();
+  await page.close();
+});
+
+test("an expectation without evidence is not met, and says why in Chinese", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=zh&protocol=abd", LAPTOP);
+  await openText(page, "protocol abd\ninvoke A put x 1\nrun 500\nexpect history linearizable\n");
+  await page.keyboard.press("End");
+  await page.locator("#rules").click();
+  await page.locator("#tab-checks").click();
+  await page.locator(".check-list .bad").getByText("没有哪个操作带有可能出错的结果").waitFor(PATIENCE);
+  calm();
+  await page.close();
+});

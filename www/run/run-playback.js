@@ -55,6 +55,8 @@ export class RunPlayback extends Playback {
   autoplay() {
     const { byHand, frame } = this.page.run;
     if (!prefersReducedMotion() && !(byHand && frame.cursor.length === 0)) this.play();
+    // An invariant may be false from the start.
+    this.#pauseAtViolation();
   }
 
   pause() {

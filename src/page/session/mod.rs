@@ -292,10 +292,14 @@ impl Session {
     /// The last action and its effects.
     pub fn last(&self) -> LastView {
         let (world, Moment { branch, index }) = (self.world(), self.timeline.cursor());
-        if index == 0 {
-            return LastView::default();
-        }
         let (last, sheet) = (world.last(), world.sheet());
+        let violated = (world.violations().iter())
+            .filter(|violation| violation.step == index)
+            .map(|violation| sheet.invariants[usize::from(violation.invariant)].id)
+            .collect();
+        if index == 0 {
+            return LastView { violated, ..LastView::default() };
+        }
         let names = |set: crate::model::ids::RuleSet| {
             set.iter().filter_map(|rule| Some(sheet.rules.get(usize::from(rule.0))?.id)).collect()
         };
@@ -307,10 +311,7 @@ impl Session {
             refused: last.refused.clone(),
             said: last.refusal.clone(),
             sent: last.sent.iter().map(|id| id.0).collect(),
-            violated: (world.violations().iter())
-                .filter(|violation| violation.step == index)
-                .map(|violation| sheet.invariants[usize::from(violation.invariant)].id)
-                .collect(),
+            violated,
         }
     }
 

@@ -190,7 +190,7 @@ export function create(host, app) {
       });
     const playFromStart = () => {
       app.playback.seek(app.run.frame.cursor.branch, 0);
-      app.playback.play();
+      if (app.run.frame.last.violated.length === 0) app.playback.play();
     };
     const view = html`
       <div class="panel protocol">

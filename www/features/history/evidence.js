@@ -1,7 +1,7 @@
 // The verdict on one model with its evidence: the conflicting operations and the cycle of dependencies behind a
 // violation, and the orders of operations that the checker found.
 
-import { lookUp } from "../../i18n/i18n.js";
+import { reasonWords } from "../../i18n/reasons.js";
 import { button, buttons, icon, quiet } from "../../ui/components.js";
 import { html, keyed } from "../../ui/html.js";
 import { SIGNS, stateOf } from "./map.js";
@@ -14,9 +14,6 @@ import { SIGNS, stateOf } from "./map.js";
 
 /** At most this many operations of an order are listed. */
 const LISTED_MAX = 400;
-
-/** A reason of the checker, in the page's language. @param {App} app @param {string} why */
-export const reasonWords = (app, why) => lookUp(app.language, `reason.${why}`) ?? app.say(why);
 
 /**
  * The verdict, and what follows it.

@@ -3,6 +3,7 @@
 
 import { whyOf } from "../../core/errors.js";
 import { addWords, lookUp } from "../../i18n/i18n.js";
+import { reasonWords } from "../../i18n/reasons.js";
 import { h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/workers.js";
 import english from "../../locale/en.history.js";
@@ -10,7 +11,7 @@ import { button, buttons, heading, quiet, withValue } from "../../ui/components.
 import { createDialog } from "../../ui/dialog.js";
 import { html, render } from "../../ui/html.js";
 import { showTrace } from "./dropped-trace.js";
-import { evidence, reasonWords } from "./evidence.js";
+import { evidence } from "./evidence.js";
 import { historyIn } from "./folder.js";
 import { ends, mapOf, titleOf } from "./map.js";
 import { limitFields, optionFields, subjectOf } from "./options.js";

@@ -1,6 +1,7 @@
 // The panel of invariants: whether each holds, and if not, since when and why; and the scenario's own expectations.
 
 import { formatMs } from "../../diagram/labels.js";
+import { reasonWords } from "../../i18n/reasons.js";
 import { button, heading, icon, quiet } from "../../ui/components.js";
 import { html, render, repeat } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
@@ -35,7 +36,7 @@ export function create(host, app) {
     const content = html`
       <p class="state"><code>${text}</code></p>
       ${quiet(app.t(`checks.expectation.${state}`, { index }))}
-      ${why && html`<p class="why">${why}</p>`}
+      ${why && html`<p class="why">${reasonWords(app, why)}</p>`}
       ${ok === false && goTo(index)}`;
     return row(state, content);
   }

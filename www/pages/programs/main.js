@@ -25,8 +25,6 @@ const REACH = 14;
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 addWords(english, () => import("../../locale/zh.programs.js"));
-// The reasons for which a checker leaves a run undecided.
-addWords({}, () => import("../../locale/zh.history.js"));
 const run = new OwnRun();
 applyTheme(run.theme);
 boot();

@@ -2,6 +2,7 @@
 // within one comes with the templates of its parts, and is translated as the main page translates the core.
 
 import { learn, lookUp } from "../../i18n/i18n.js";
+import { reasonWords } from "../../i18n/reasons.js";
 
 /** @typedef {import("./recording.js").Event} Event */
 /** @typedef {Pick<import("../../run/page.js").Page, "language" | "t" | "say">} Page */
@@ -17,7 +18,7 @@ export function sentenceOf(page, { text = "", phrase }) {
 function explanation(page, { why, wordings }) {
   try {
     learn({ wordings: new Map(Object.entries(JSON.parse(wordings))) });
-    return lookUp(page.language, `reason.${why}`) ?? page.say(why);
+    return reasonWords(page, why);
   } catch {
     // A file may hold anything here; its English is still right.
     return why;
