@@ -41,12 +41,12 @@ pub(super) fn run(
     {
         report.failures.extend(timeline.divergence(recorded));
     }
-    let (mut notes, mut undecided) = (Vec::new(), 0);
+    let (mut notes, mut undecided) = (Vec::new(), Vec::new());
     if file.is_some_and(input::is_program) && report.failures.is_empty() {
         // Two seconds without requests say nothing about liveness or a guarantee.
         let source = Scenario { steps: Vec::new(), ..scenario.clone() };
         for (message, verdict) in check::source::properties(&source, check::TIME_LIMIT) {
-            undecided += usize::from(verdict == Verdict::Undecided);
+            undecided.extend((verdict == Verdict::Undecided).then(|| message.clone()));
             match verdict {
                 Verdict::Passed | Verdict::Undecided => notes.push(message),
                 _ => report.failures.push(message),
@@ -62,6 +62,7 @@ pub(super) fn run(
             "fingerprint": format!("{:016x}", report.fingerprint),
             "expectations": report.expectations,
             "failures": report.failures,
+            "undecided": undecided,
             "transcript": report.lines,
         });
         say!("{value}");
@@ -76,7 +77,7 @@ pub(super) fn run(
             say!("{line}");
         }
         match report.failures.len() {
-            0 if undecided > 0 => say!("= no verdict"),
+            0 if !undecided.is_empty() => say!("= no verdict"),
             0 => say!("= all held: {} expectations", report.expectations),
             _ => {
                 for failure in &report.failures {
@@ -85,7 +86,7 @@ pub(super) fn run(
             }
         }
     }
-    Ok(check::ending(report.failures.len(), undecided))
+    Ok(check::ending(report.failures.len(), undecided.len()))
 }
 
 /// The default length of a protocol's run, in milliseconds.

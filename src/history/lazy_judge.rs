@@ -35,14 +35,20 @@ pub(crate) fn lack_of_evidence(world: &World) -> Option<&'static str> {
     judge_of_runs().map_or(Some(NO_JUDGE), |judge| (judge.lack)(world))
 }
 
-/// As [`judge_run`], but a model holds only on evidence.
+/// As [`judge_run`], by the rules for recorded histories: a model holds only on evidence, and one whose own
+/// check does not apply holds if the history is linearizable.
 pub(crate) fn earned_verdict(world: &World, model: Model) -> Result<Verdict, &'static str> {
-    match judge_run(world, model)? {
-        holds @ Verdict::Holds(_) => {
-            Ok(lack_of_evidence(world).map_or(holds, Verdict::NotApplicable))
-        }
-        verdict => Ok(verdict),
+    let mut verdict = judge_run(world, model)?;
+    if matches!(verdict, Verdict::NotApplicable(_))
+        && Model::Linearizable.implies(model)
+        && let holds @ Verdict::Holds(_) = judge_run(world, Model::Linearizable)?
+    {
+        verdict = holds;
     }
+    Ok(match verdict {
+        Verdict::Holds(_) => lack_of_evidence(world).map_or(verdict, Verdict::NotApplicable),
+        _ => verdict,
+    })
 }
 
 /// True if judging is possible.

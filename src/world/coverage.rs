@@ -196,7 +196,8 @@ impl Config {
         if directives.clone().next().is_some() {
             let text = "Lines that begin with #: were ignored; they apply when a task is graded."
                 .to_owned();
-            let has_property = directives.any(|line| line.trim_start().starts_with("always "));
+            let has_property = directives
+                .any(|line| matches!(line.split_whitespace().next(), Some("always" | "reach")));
             caveats.push(Caveat { kind: "directives", text, inconclusive: has_property });
         }
         // The last invariant is `no-failure`, which every source has.

@@ -18,6 +18,7 @@ fn it_runs_by_header_lines_and_steps() {
     assert!(run.step("expect history linearizable").is_err(), "a write alone is no evidence");
     run.step("invoke A get x to n2\nrun 200\nexpect history linearizable").unwrap();
     assert_eq!(run.check_history("linearizable"), Ok(Verdict::Holds));
+    assert_eq!(run.check_history("eventual"), Ok(Verdict::Holds));
     assert!(run.transcript().contains("sends version 1 to n2 n3"), "{}", run.transcript());
     assert_eq!(Run::parse_with::<Register>(&run.text()).unwrap().transcript(), run.transcript());
 }

@@ -250,7 +250,9 @@ fn check_tests_a_guarantee_and_liveness_too() {
         );
         Scratch::new("counter.py", text.as_bytes())
     };
-    assert!(ends(0, &["check", counter(1).path()], None).contains("eventually_ were checked"));
+    assert!(
+        ends(0, &["check", counter(1).path()], None).contains("eventually_ functions were checked")
+    );
     assert!(ends(1, &["check", counter(2).path()], None).contains("violated liveness"));
     // This design assumes a network that keeps the order.
     ends(0, &["check", &path("alternating_bit")], None);
@@ -258,6 +260,30 @@ fn check_tests_a_guarantee_and_liveness_too() {
     assert!(ends(1, &["run", counter(2).path()], None).contains("= FAILED violated liveness"));
     assert!(ends(1, &["run", &path("promise")], None).contains("not linearizable"));
     assert!(ends(3, &["run", &path("misspelt")], None).ends_with("= no verdict\n"));
+}
+
+#[test]
+fn a_design_that_does_nothing_by_itself_gets_a_command() {
+    let invariant = "def always_zero(nodes):\n    return all(a.n == 0 for a in nodes)\n";
+    for (status, handler, words) in [
+        (1, "def command_go(node):\n    my.n += 1", "violated zero"),
+        (0, "def command_go(node):\n    my.n = 0", "one request and one command"),
+        (3, "def on_Ping(sender):\n    my.n += 1", "No handler ran: on_Ping."),
+    ] {
+        let text = format!("memory(n = 0)\n{handler}\n{invariant}");
+        let file = Scratch::new("idle.py", text.as_bytes());
+        for command in ["check", "run"] {
+            assert!(ends(status, &[command, file.path()], None).contains(words), "{handler}");
+        }
+    }
+}
+
+#[test]
+fn a_run_of_a_task_says_that_its_goal_was_not_checked() {
+    let text = "#: task Count.\n#: reach n1 n 1\nmemory(n = 0)\ndef command_go(node):\n    pass\n";
+    let file = Scratch::new("goal.py", text.as_bytes());
+    let result = json(&ends(3, &["run", "--json", file.path()], None));
+    assert!(result["undecided"][0].as_str().unwrap().contains("#: were ignored"), "{result}");
 }
 
 #[test]
@@ -319,6 +345,8 @@ fn a_task_with_a_misnamed_property_passes_nobody_and_a_search_says_that_it_ignor
     let file = Scratch::new("task.py", task.as_bytes());
     assert!(ends(3, &["check", file.path()], None).contains("Nothing calls or reads alwyas_one"));
     let right = task.replace("alwyas", "always");
+    source(3, "explore", &right, "");
+    let right = right.replace("#: reach n1 n 1\n", "");
     assert_ne!(caveat(&source(0, "explore", &right, ""), "directives"), "");
     source(3, "explore", &format!("#: always converged\n{right}"), "");
 }

@@ -284,8 +284,9 @@ fn a_verdict_on_random_choices_names_its_limit() {
              def always_a_side(nodes):\n    return nodes[0].x <= 8\n"
         );
         let file = Scratch::new("die.py", text.as_bytes());
-        for command in ["explore", "check"] {
-            let output = ends(0, &[command, file.path()], None);
+        // Only `check` grades a task's goal.
+        for (command, status) in [("explore", 3), ("check", 0)] {
+            let output = ends(status, &[command, file.path()], None);
             assert_eq!(output.contains(LIMIT), is_randomised, "{output}");
         }
     }

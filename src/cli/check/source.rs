@@ -5,16 +5,20 @@ use std::time::{Duration, Instant};
 use consensus_playground::experiments::sweep::Sweep;
 use consensus_playground::explore::{self, Progress};
 use consensus_playground::model::caveat::Caveat;
+use consensus_playground::model::ids::RuleSet;
 use consensus_playground::protocol::Definition;
 use consensus_playground::scenario::{Scenario, transcript};
+use consensus_playground::timeline::{BranchId, Timeline};
 
 use super::grading::{Verdict, time_is_over};
 use crate::cli::{caveats, run};
 
 /// The seeds that test a consistency model.
 const SEEDS: u64 = 20;
-/// The search that tests `eventually_`. It has no faults: a design may assume that there are none.
-const LIVENESS_SEARCH: &str = "property liveness\nonly\nbudget timers=0\nstates 200";
+/// The searches have no faults: a design may assume that there are none.
+const SEARCH: &str = "only\nproperty invariants\nstates 200\nbudget timers=0";
+/// What a design gets that does nothing by itself.
+const STIMULUS: &str = ",commands=1,operations=1";
 
 type Finding = (String, Verdict);
 
@@ -36,11 +40,7 @@ pub(in crate::cli) fn properties(scenario: &Scenario, time_limit: Duration) -> V
     };
     let checked = match config.definition.as_ref().and_then(Definition::promised) {
         Some(_) => sweep(scenario, &in_time),
-        None if config.has_only_invariants() => Ok(passed(
-            "The invariants were checked in one run without requests, commands or faults.",
-            &config.source_caveats(),
-        )),
-        None => search_liveness(scenario, &in_time),
+        None => without_faults(scenario, &in_time),
     };
     checked.unwrap_or_else(|finding| vec![finding])
 }
@@ -63,24 +63,44 @@ fn sweep(
     ))
 }
 
-fn search_liveness(
+fn without_faults(
     scenario: &Scenario,
     in_time: &dyn Fn() -> Result<(), Finding>,
 ) -> Result<Vec<Finding>, Finding> {
-    let mut search =
-        explore::open(scenario, LIVENESS_SEARCH).map_err(|why| (why, Verdict::Unreadable))?;
-    while search.advance(1) == Progress::Running {
-        in_time()?;
+    let unreadable = |why: String| (why, Verdict::Unreadable);
+    let run = Timeline::open(run::for_a_while(scenario.clone()))
+        .map_err(|error| unreadable(error.to_string()))?;
+    let end = run.world_at(BranchId(0), run.length(BranchId(0)));
+    let mut limits = end.coverage().caveats(end.sheet(), &scenario.config, RuleSet(0));
+    let is_of_handlers = |caveat: &Caveat| caveat.kind == "handlers";
+    let is_idle = limits.iter().any(|caveat| is_of_handlers(caveat) && caveat.inconclusive);
+    let has_liveness = !scenario.config.has_only_invariants();
+    if is_idle || has_liveness {
+        let stimulus = if is_idle { STIMULUS } else { "" };
+        let liveness = if has_liveness { "\nproperty liveness" } else { "" };
+        let request = [SEARCH, stimulus, liveness].concat();
+        let mut search = explore::open(scenario, &request).map_err(unreadable)?;
+        while search.advance(1) == Progress::Running {
+            in_time()?;
+        }
+        let view = search.view();
+        if let Some(why) = view.why {
+            let property = view.property.unwrap_or_default();
+            let why = format!("violated {property}: {why} (`explore` prints the run)");
+            return Err((why, Verdict::Failed));
+        }
+        if is_idle {
+            limits.retain(|caveat| !is_of_handlers(caveat));
+            limits.extend(search.caveats().into_iter().filter(is_of_handlers));
+        }
     }
-    if let Some(why) = search.view().why {
-        return Err((
-            format!("violated liveness: {why} (`explore` prints the run)"),
-            Verdict::Failed,
-        ));
-    }
-    let method =
-        "The invariants and eventually_ were checked without requests, commands or faults.";
-    Ok(passed(method, &scenario.config.source_caveats()))
+    let what = if has_liveness { "invariants and eventually_ functions" } else { "invariants" };
+    let how = match (is_idle, has_liveness) {
+        (true, _) => "a short search with one request and one command, without faults",
+        (false, true) => "one run and a short search without requests, commands or faults",
+        (false, false) => "one run without requests, commands or faults",
+    };
+    Ok(passed(&format!("The {what} were checked in {how}."), &limits))
 }
 
 /// The method of a check that found nothing, and its limits.
