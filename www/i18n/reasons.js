@@ -6,7 +6,7 @@ addWords({}, () => import("../locale/zh.history.js"));
 
 /**
  * A reason in the page's language.
- * @param {Pick<import("../run/page.js").Page, "language" | "say">} page
+ * @param {{language: import("./i18n.js").Language, say(text: string): string}} page
  * @param {string} why
  */
 export const reasonWords = (page, why) => lookUp(page.language, `reason.${why}`) ?? page.say(why);
