@@ -4,6 +4,7 @@ pub mod action;
 pub mod budget;
 pub mod card;
 pub mod caveat;
+pub mod figure;
 pub mod history;
 pub mod ids;
 pub mod initial_data;

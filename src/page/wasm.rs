@@ -402,6 +402,12 @@ impl Playground {
         plain(&self.session.nodes())
     }
 
+    /// The protocol's figure of the present step.
+    #[wasm_bindgen(unchecked_return_type = "Figure")]
+    pub fn figure(&mut self) -> Result<JsValue, JsValue> {
+        plain(&self.session.figure())
+    }
+
     /// The clients.
     #[wasm_bindgen(unchecked_return_type = "ClientFrame[]")]
     pub fn clients(&self) -> Result<JsValue, JsValue> {

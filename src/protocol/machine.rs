@@ -11,11 +11,13 @@ use std::marker::PhantomData;
 use std::sync::Arc;
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{Operation, Text};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::cluster::{Cluster, ClusterState};
+use crate::protocol::observation::{Observation, RecentSteps};
 use crate::protocol::symmetry::Renaming;
 use crate::protocol::{
     Context, Definition, Fault, Opaque, Protocol, Request, Source, Surroundings, seen,
@@ -130,6 +132,8 @@ pub(crate) trait Machine: Send + Sync {
     fn disk_view(&self, disk: &dyn Any) -> NodeView;
     /// A node's card.
     fn card(&self, owner: &Owner<'_>, disk: &dyn Any, node: Option<&Opaque>) -> Card;
+    /// The protocol's figure.
+    fn figure(&self, recent: RecentSteps<'_>) -> Figure;
     /// The log that scenarios speak of, of a disk and the node that runs from it.
     fn whole_log(&self, disk: &dyn Any, node: Option<&Opaque>) -> Option<WholeLog>;
     /// A field that a view may leave out.
@@ -351,6 +355,10 @@ impl<P: Protocol> Machine for Typed<P> {
 
     fn card(&self, owner: &Owner<'_>, disk: &dyn Any, node: Option<&Opaque>) -> Card {
         P::default().card(owner, seen(disk), node.map(|node| seen(&**node)))
+    }
+
+    fn figure(&self, recent: RecentSteps<'_>) -> Figure {
+        Observation::new(recent).map(|seen| P::default().figure(&seen)).unwrap_or_default()
     }
 
     fn whole_log(&self, disk: &dyn Any, node: Option<&Opaque>) -> Option<WholeLog> {

@@ -11,6 +11,7 @@ pub(crate) mod cluster;
 pub(crate) mod definition;
 pub(crate) mod draws;
 pub(crate) mod machine;
+pub(crate) mod observation;
 pub(crate) mod sheet_macros;
 pub mod symmetry;
 
@@ -21,6 +22,7 @@ use std::marker::PhantomData;
 use std::sync::Arc;
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{ClientId, NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{Operation, Text};
@@ -29,6 +31,7 @@ use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 pub use crate::protocol::cluster::Cluster;
 pub use crate::protocol::definition::{Definition, Fault, Name, Source};
 use crate::protocol::draws::Draws;
+use crate::protocol::observation::Observation;
 pub use crate::protocol::sheet_macros::{
     CommandKind, Invariant, MessageKind, Rule, Setting, SettingRange, Sheet, TimerKind, Tone,
 };
@@ -246,6 +249,12 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// The card of a node on the stage; of a crashed one there is a disk alone.
     fn card(&self, _owner: &Owner<'_>, _disk: &Self::Disk, _node: Option<&Self::Node>) -> Card {
         Card::default()
+    }
+
+    /// The protocol's own figure, for up to nine nodes.
+    #[doc(hidden)] // For the built-in protocols alone.
+    fn figure(&self, _seen: &Observation<'_, Self>) -> Figure {
+        Figure::default()
     }
 
     /// The log that a scenario's `log` and `committed` speak of, whole: a view holds the end of a long one.

@@ -20,6 +20,7 @@ mod lying;
 mod members;
 mod network;
 mod node;
+mod observed;
 mod refusal;
 pub mod repair;
 mod ruled;

@@ -9,6 +9,8 @@ mod action;
 mod annotations;
 mod compare;
 mod error;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod figure;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod json;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
@@ -46,12 +48,13 @@ pub struct Session {
     annotations: annotations::Annotations,
     leaders: Option<leaders::LeaderScan>,
     opening: opening::Opening,
+    recent: Option<figure::RecentWorlds>,
 }
 
 impl Session {
     fn of(timeline: Timeline) -> Self {
         let (annotations, opening) = Default::default();
-        Session { timeline, divergence: None, annotations, leaders: None, opening }
+        Session { timeline, divergence: None, annotations, leaders: None, opening, recent: None }
     }
 
     /// The timeline.

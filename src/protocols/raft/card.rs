@@ -15,15 +15,20 @@ pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
     let cell = |(index, entry): (u64, std::sync::Arc<super::Entry>)| LogCell {
         index,
         period: entry.term,
-        text: match &entry.command {
-            Command::Blank => "blank".to_owned(),
-            Command::Request(request) => request.operation.brief(),
-            Command::Configuration(configuration) => configuration.to_string(),
-        },
+        text: text(&entry),
         committed: index <= commit,
     };
     let cells = (before + 1..).zip(log.after(before, CARD_CELLS_MAX)).map(cell).collect();
     node.map_or_else(Card::default, activity).with_log(log.last_index(), cells)
+}
+
+/// An entry in a few characters.
+pub fn text(entry: &super::Entry) -> String {
+    match &entry.command {
+        Command::Blank => "blank".to_owned(),
+        Command::Request(request) => request.operation.brief(),
+        Command::Configuration(configuration) => configuration.to_string(),
+    }
 }
 
 fn activity(node: &Node) -> Card {

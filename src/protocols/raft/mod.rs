@@ -36,6 +36,7 @@
 mod card;
 mod configuration;
 mod election;
+mod figure;
 mod initial;
 mod invariants;
 mod log;
@@ -62,9 +63,11 @@ pub use snapshot::Snapshot;
 pub use state::{Disk, Leader, Node, Role};
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
+use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use crate::protocols::store::STORE_OPERATIONS;
@@ -332,6 +335,10 @@ impl Protocol for Raft {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

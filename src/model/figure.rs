@@ -1,0 +1,176 @@
+//! A protocol's figure: one arrangement, a card for each node, and parts. It is data without pixels.
+//!
+//! All parts are lists of cells, so that the page's first load holds the code for one type of part.
+
+use serde::Serialize;
+
+use crate::model::ids::{NodeId, NodeSet};
+
+/// The figure of a cluster at one step. Without tiles, the page draws the nodes' cards on a circle.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Figure {
+    /// The placement of the tiles.
+    pub(crate) arrangement: Arrangement,
+    /// The names of the tiers, from the top; a name may be empty.
+    pub(crate) tiers: Vec<String>,
+    /// One tile for each node in order, then further tiles of nodes that stand in a second tier.
+    pub(crate) tiles: Vec<Tile>,
+    /// The parts that belong to no single node: groups, marks, a track, a race.
+    pub(crate) parts: Vec<Part>,
+    /// For each kind of message, the tiers of its sender and its receiver, where nodes stand in several.
+    pub(crate) routes: Vec<Vec<u16>>,
+    /// The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
+    pub(crate) summary: String,
+}
+
+/// The placement of a figure's tiles.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Arrangement {
+    /// Around a circle.
+    #[default]
+    Circle,
+    /// One row for each node, with the logs aligned by index.
+    Rows,
+    /// In named tiers.
+    Tiers,
+}
+
+/// A node in a figure.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct Tile {
+    /// The node.
+    pub node: u16,
+    /// Its tier.
+    pub tier: u16,
+    /// The words below its name; `None` for the activity on the node's card.
+    pub status: Option<String>,
+    /// The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
+    pub chip: Option<String>,
+    /// The period whose colour that label has.
+    pub colour: u64,
+    /// True if it is drawn as the leader; `None` to go by the shape of the node's role.
+    pub leads: Option<bool>,
+    /// Its parts, from the top. Their kinds and sizes stay the same through a run, so that nodes do not move.
+    pub parts: Vec<Part>,
+}
+
+/// A list of cells, and how it is drawn.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct Part {
+    /// How it is drawn.
+    pub kind: PartKind,
+    /// Its name.
+    pub name: String,
+    /// A second line or a remark.
+    pub note: String,
+    /// The number that its kind needs.
+    pub size: u64,
+    /// The state of the whole part.
+    pub state: CellState,
+    /// Its cells.
+    pub cells: Vec<Cell>,
+}
+
+/// The kinds of part.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum PartKind {
+    /// Entries by index, from `at` to `to`.
+    Log,
+    /// One row for each cell; `size` rows are reserved.
+    Table,
+    /// The nodes that have answered, of `size` that are needed.
+    Tally,
+    /// Steps, of which one is the present one.
+    Track,
+    /// A set of nodes. Between rows it is drawn around the index `size`, unless that is zero.
+    Group,
+    /// A line across all rows, after the index `size`.
+    Mark,
+    /// A timer of each node, armed `at` and due `to`, as they stood at the time `size`; zero for now.
+    Race,
+}
+
+/// An entry, row, step or member.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct Cell {
+    /// Its first index, or the node that it is.
+    pub at: u64,
+    /// Its last index.
+    pub to: u64,
+    /// Its text.
+    pub text: String,
+    /// A remark beside or below the text. An entry without one shows its period.
+    pub note: String,
+    /// The period whose colour it has; zero for none.
+    pub colour: u64,
+    /// Its state.
+    pub state: CellState,
+}
+
+/// States look alike in all parts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum CellState {
+    /// Solid: committed, chosen or done.
+    #[default]
+    Settled,
+    /// Dashed: not settled yet.
+    Open,
+    /// An empty outline: not there, or still to come.
+    Missing,
+    /// Struck out: overwritten or deleted.
+    Gone,
+    /// Red: stale, in conflict or stuck.
+    Bad,
+    /// Inverted: the present step.
+    Now,
+    /// With a padlock.
+    Locked,
+}
+
+impl Tile {
+    /// The tile of a node, in the first tier.
+    pub fn of(node: NodeId, parts: Vec<Part>) -> Self {
+        Tile { node: node.0, parts, ..Tile::default() }
+    }
+}
+
+impl Part {
+    /// A settled part without a note.
+    #[inline(never)]
+    pub fn new(kind: PartKind, name: &str, size: u64, cells: Vec<Cell>) -> Self {
+        let (name, note, state) = (name.to_owned(), String::new(), CellState::Settled);
+        Part { kind, name, note, size, state, cells }
+    }
+
+    /// A tally or a group.
+    #[inline(never)]
+    pub fn of_nodes(kind: PartKind, name: &str, size: u64, nodes: NodeSet) -> Self {
+        let mut cells = Vec::new();
+        for node in nodes.iter() {
+            cells.push(Cell { at: node.0.into(), ..Cell::default() });
+        }
+        Part::new(kind, name, size, cells)
+    }
+}
+
+impl Cell {
+    /// A cell without an index or a note.
+    pub fn new(text: String, colour: u64, state: CellState) -> Self {
+        Cell { text, colour, state, ..Cell::default() }
+    }
+
+    /// The entry at an index.
+    pub fn entry(index: u64, text: String, colour: u64, state: CellState) -> Self {
+        Cell { at: index, to: index, ..Cell::new(text, colour, state) }
+    }
+}

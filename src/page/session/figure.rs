@@ -1,0 +1,76 @@
+//! The protocol's figure at the present step, and the recent worlds that it is made from.
+
+use super::Session;
+use super::opening::SLICE_WORK;
+use crate::model::action::ActionKind;
+use crate::model::figure::Figure;
+use crate::protocol::observation::{Observed, RecentSteps};
+use crate::scenario::{Scenario, Step};
+use crate::timeline::BranchId;
+use crate::world::World;
+
+/// Larger clusters are drawn from their cards.
+const NODES_MAX: u16 = 9;
+/// How many steps a figure can look back.
+const STEPS_MAX: u64 = 96;
+/// The most keys for which a figure reserves room.
+const KEYS_MAX: usize = 3;
+
+/// The worlds up to the step whose figure was made last.
+pub(super) struct RecentWorlds {
+    branch: BranchId,
+    worlds: Vec<World>,
+    keys: u64,
+}
+
+impl Session {
+    /// The figure of the present step. It does not depend on the way there.
+    pub(crate) fn figure(&mut self) -> Figure {
+        let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
+        let world = timeline.world();
+        if world.config().nodes > NODES_MAX {
+            return Figure::default();
+        }
+        // Replaying costly actions would hold up a frame.
+        let affordable = SLICE_WORK * cursor.index / world.work().max(1);
+        let first = cursor.index.saturating_sub(STEPS_MAX.min(affordable));
+        let recent = self.recent.get_or_insert_with(|| RecentWorlds {
+            branch: cursor.branch,
+            worlds: Vec::new(),
+            keys: key_count(timeline.scenario()),
+        });
+        let worlds = &mut recent.worlds;
+        let is_usable = recent.branch == cursor.branch
+            && worlds.first().is_some_and(|oldest| oldest.step() <= first);
+        worlds.retain(|old| is_usable && (first..=cursor.index).contains(&old.step()));
+        recent.branch = cursor.branch;
+        if worlds.is_empty() {
+            worlds.push(timeline.world_at(cursor.branch, first));
+        }
+        while let Some(last) = worlds.last().filter(|last| last.step() < cursor.index) {
+            worlds.push(timeline.world_from(last, cursor.branch, last.step() + 1));
+        }
+        let mut steps: Vec<&dyn Observed> = Vec::new();
+        for world in worlds.iter() {
+            steps.push(world);
+        }
+        world.figure(RecentSteps { steps: &steps, keys: recent.keys })
+    }
+}
+
+/// The number of keys that a scenario uses. Prepared disks count as one at least.
+fn key_count(scenario: &Scenario) -> u64 {
+    if scenario.config.workload.is_some() {
+        return KEYS_MAX as u64;
+    }
+    let mut keys: Vec<&str> = Vec::new();
+    for step in &scenario.steps {
+        if let Step::Act(ActionKind::Invoke { operation, .. }) = step
+            && keys.len() < KEYS_MAX
+            && !keys.contains(&&**operation.key())
+        {
+            keys.push(operation.key());
+        }
+    }
+    (keys.len() as u64).max((!scenario.config.disks.is_empty()).into())
+}

@@ -1,0 +1,98 @@
+//! What a figure is made from: all nodes at once, and the steps before. No node knows as much, so a figure
+//! can show what nodes have forgotten, and how they differ.
+
+use std::any::Any;
+use std::marker::PhantomData;
+
+use crate::model::history::History;
+use crate::model::ids::{NodeId, TimerId};
+use crate::protocol::{Opaque, Protocol, seen};
+
+/// A cluster at one step, before the protocol's types are known.
+pub(crate) trait Observed {
+    fn node_count(&self) -> u16;
+    fn node(&self, id: NodeId) -> Option<&Opaque>;
+    fn disk(&self, id: NodeId) -> &dyn Any;
+    fn ghost(&self) -> &Opaque;
+    fn settings(&self) -> &[u32];
+    fn history(&self) -> &History;
+    fn now_ms(&self) -> u64;
+    fn timer(&self, id: NodeId, timer: TimerId) -> Option<(u64, u64)>;
+}
+
+/// The recent steps of a run, the present one last.
+#[derive(Clone, Copy)]
+pub(crate) struct RecentSteps<'a> {
+    pub(crate) steps: &'a [&'a dyn Observed],
+    /// The number of keys that the scenario's clients use, up to three.
+    pub(crate) keys: u64,
+}
+
+/// A cluster at one step, with the steps before it.
+pub struct Observation<'a, P: Protocol> {
+    recent: RecentSteps<'a>,
+    present: &'a dyn Observed,
+    protocol: PhantomData<P>,
+}
+
+impl<'a, P: Protocol> Observation<'a, P> {
+    /// `None` if there is no step.
+    pub(crate) fn new(recent: RecentSteps<'a>) -> Option<Self> {
+        Some(Observation { recent, present: *recent.steps.last()?, protocol: PhantomData })
+    }
+
+    /// The step before this one; `None` at the start of the run, and about a hundred steps back.
+    pub(crate) fn before(&self) -> Option<Self> {
+        Self::new(RecentSteps { steps: self.recent.steps.split_last()?.1, ..self.recent })
+    }
+
+    /// This step and those before it, the latest first.
+    pub(crate) fn backwards(&self) -> impl Iterator<Item = Self> + use<'a, P> {
+        std::iter::successors(Self::new(self.recent), Self::before)
+    }
+
+    /// The number of keys that the scenario's clients use, up to three. It is the same at every step.
+    pub(crate) fn keys(&self) -> u64 {
+        self.recent.keys
+    }
+
+    /// All node ids.
+    pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
+        (0..self.present.node_count()).map(NodeId)
+    }
+
+    /// A running or paused node; `None` if it is crashed.
+    pub(crate) fn node(&self, id: NodeId) -> Option<&'a P::Node> {
+        self.present.node(id).map(|node| seen(&**node))
+    }
+
+    /// A disk as its node believes it to be, or as a crash left it.
+    pub(crate) fn disk(&self, id: NodeId) -> &'a P::Disk {
+        seen(self.present.disk(id))
+    }
+
+    /// The history variables.
+    pub(crate) fn ghost(&self) -> &'a P::Ghost {
+        seen(&**self.present.ghost())
+    }
+
+    /// The values of the protocol's settings, in order.
+    pub(crate) fn settings(&self) -> &'a [u32] {
+        self.present.settings()
+    }
+
+    /// The clients' operations so far.
+    pub(crate) fn history(&self) -> &'a History {
+        self.present.history()
+    }
+
+    /// The time of this step, in milliseconds.
+    pub(crate) fn now_ms(&self) -> u64 {
+        self.present.now_ms()
+    }
+
+    /// When a running timer was armed and when it is due, in true milliseconds.
+    pub(crate) fn timer(&self, id: NodeId, timer: TimerId) -> Option<(u64, u64)> {
+        self.present.timer(id, timer)
+    }
+}

@@ -1,0 +1,201 @@
+//! Raft's figure: the logs aligned by index. A scenario without data is about elections, and gets the circle
+//! with the race of the election timers.
+
+use super::state::Role;
+use super::{ELECTION, Raft, card};
+use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
+use crate::model::ids::{NodeId, NodeSet};
+use crate::protocol::observation::Observation;
+use stdx::worded;
+
+type Seen<'a> = Observation<'a, Raft>;
+
+/// The last entries of a log are cells of their own; those before are folded by term.
+const ENTRIES_MAX: u64 = 16;
+/// The most cells of a log; the first one stands for everything before it.
+const CELLS_MAX: usize = 24;
+/// For how many steps an overwritten entry is still shown.
+const GONE_STEPS: usize = 12;
+
+pub fn figure(seen: &Seen<'_>) -> Figure {
+    let (mut leader, mut commit) = (None, 0);
+    for id in seen.ids() {
+        let Some(node) = seen.node(id) else { continue };
+        commit = commit.max(node.commit);
+        if node.is_leader() && leader.is_none_or(|other| seen.disk(other).term < node.disk.term) {
+            leader = Some(id);
+        }
+    }
+    let mut figure = Figure { summary: summary(seen, leader), ..Figure::default() };
+    let has_data = seen.keys() > 0 || !seen.history().records().is_empty();
+    for id in seen.ids() {
+        let mut parts = vec![votes(seen, id)];
+        if has_data {
+            parts.push(Part::new(PartKind::Log, "index", 0, log(seen, id, leader)));
+        }
+        figure.tiles.push(Tile::of(id, parts));
+    }
+    if !has_data {
+        figure.parts.push(race(seen));
+        return figure;
+    }
+    figure.arrangement = Arrangement::Rows;
+    let mark = worded!("commit index {0}", commit);
+    figure.parts.push(Part::new(PartKind::Mark, &mark, commit, Vec::new()));
+    if let Some(group) = leader.and_then(|leader| copies(seen, leader, commit)) {
+        figure.parts.push(group);
+    }
+    figure
+}
+
+fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
+    let term_of = |id| seen.disk(id).term;
+    let mut candidate = None;
+    for id in seen.ids() {
+        let role = seen.node(id).map(|node| &node.role);
+        let is_later = candidate.or(leader).is_none_or(|other| term_of(other) < term_of(id));
+        if matches!(role, Some(Role::Candidate { .. })) && is_later {
+            candidate = Some(id);
+        }
+    }
+    match (candidate, leader) {
+        (Some(id), _) => worded!("{0} timed out and asks for votes in term {1}.", id, term_of(id)),
+        (_, Some(id)) => worded!("{0} leads term {1}.", id, term_of(id)),
+        _ => "No node leads.".to_owned(),
+    }
+}
+
+fn majority(seen: &Seen<'_>, id: NodeId) -> u64 {
+    let voters = seen.node(id).map(|node| node.configuration_up_to(u64::MAX).1.electorate().len());
+    u64::from(voters.unwrap_or(0)) / 2 + 1
+}
+
+/// The votes that a node has counted. A leader has forgotten them, so they are read from the voters' disks.
+fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
+    let (mut name, mut voters) = ("votes", NodeSet::default());
+    match seen.node(id).map(|node| &node.role) {
+        Some(Role::PreCandidate { granted }) => (name, voters) = ("pre-votes", *granted),
+        Some(Role::Candidate { granted }) => voters = *granted,
+        Some(Role::Leader(_)) => {
+            for other in seen.ids() {
+                let disk = seen.disk(other);
+                if disk.term == seen.disk(id).term && disk.voted_for == Some(id) {
+                    voters.insert(other);
+                }
+            }
+            // Voters that have gone on to a later term no longer tell.
+            if u64::from(voters.len()) < majority(seen, id) {
+                voters = NodeSet::default();
+            }
+        }
+        _ => {}
+    }
+    let needed = if voters.is_empty() { 0 } else { majority(seen, id) };
+    Part::of_nodes(PartKind::Tally, name, needed, voters)
+}
+
+/// A node's log, followed by the entries that it has just lost.
+fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Cell> {
+    let log = &seen.disk(id).log;
+    let commit = seen.node(id).map_or(log.base(), |node| node.commit);
+    let leading = leader.filter(|leader| seen.disk(*leader).term >= seen.disk(id).term);
+    let mut cells = Vec::new();
+    let mut index = log.last_index();
+    while index > 0 {
+        let entry = log.get(index).filter(|_| cells.len() < CELLS_MAX);
+        let Some(entry) = entry else {
+            let text = if index <= log.base() { "snapshot" } else { "…" };
+            cells
+                .push(Cell { at: 1, ..Cell::entry(index, text.to_owned(), 0, CellState::Settled) });
+            break;
+        };
+        let theirs = leading.and_then(|leader| seen.disk(leader).log.term_at(index));
+        let state = match theirs {
+            Some(term) if term != entry.term => CellState::Bad,
+            _ if index <= commit => CellState::Settled,
+            _ => CellState::Open,
+        };
+        let mut cell = Cell::entry(index, card::text(entry), entry.term, state);
+        if index + ENTRIES_MAX <= log.last_index() {
+            let floor = if index > commit { commit } else { log.base() };
+            cell.at = log.first_index_of_run(index).max(floor + 1);
+            cell.text.clear();
+        }
+        index = cell.at - 1;
+        cells.push(cell);
+    }
+    cells.reverse();
+    if let Some(earlier) =
+        seen.backwards().take(GONE_STEPS).map(|past| &past.disk(id).log).find(|old| {
+            old.last_index() > log.base() && log.term_at(old.last_index()) != Some(old.last_term())
+        })
+    {
+        for (index, entry) in earlier.iter().rev().take(ENTRIES_MAX as usize) {
+            if index > log.base() && log.term_at(index) != Some(entry.term) {
+                cells.push(Cell::entry(index, card::text(entry), entry.term, CellState::Gone));
+            }
+        }
+    }
+    cells
+}
+
+/// The nodes that have the leader's last entry, while that is not committed.
+fn copies(seen: &Seen<'_>, leader: NodeId, commit: u64) -> Option<Part> {
+    let disk = seen.disk(leader);
+    let (index, term) = (disk.log.last_index(), disk.log.last_term());
+    let configuration = seen.node(leader)?.configuration_up_to(u64::MAX).1;
+    let (voters, mut holders) = (configuration.electorate(), NodeSet::default());
+    for id in voters.iter() {
+        if seen.disk(id).log.term_at(index) == Some(term) {
+            holders.insert(id);
+        }
+    }
+    let name = worded!("on {0} of {1} logs", holders.len(), voters.len());
+    let mut group = Part::of_nodes(PartKind::Group, &name, index, holders);
+    group.note.push_str(match (configuration.is_quorum(holders), term == disk.term) {
+        (false, _) => "not a majority yet",
+        (true, true) => "a majority",
+        (true, false) => "a majority, but of an earlier term",
+    });
+    (index > commit && !holders.is_empty()).then_some(group)
+}
+
+/// The election timers: as they stood when one last ran out, or else as they run now.
+fn race(seen: &Seen<'_>) -> Part {
+    let mut winner = None;
+    for after in seen.backwards() {
+        let Some(before) = after.before() else { break };
+        let is_first = |id: &NodeId| {
+            let disk = after.disk(*id);
+            disk.term > before.disk(*id).term
+                && disk.voted_for == Some(*id)
+                && before.timer(*id, ELECTION).is_some_and(|(_, due)| due == after.now_ms())
+        };
+        if let Some(id) = after.ids().find(is_first) {
+            // A leader that is gone leaves a new race.
+            winner = seen.node(id).map(|_| (id, after.now_ms(), before));
+            break;
+        }
+    }
+    let mut part = Part::new(PartKind::Race, "Election timers", 0, Vec::new());
+    let (least, most) = (seen.settings()[0], seen.settings()[1]);
+    part.note = worded!("Timeouts are random: {0} to {1} ms.", least, most);
+    if let Some((id, at_ms, _)) = winner {
+        part.name = worded!("Why {0}? Its timer ran out first.", id);
+        part.size = at_ms;
+    }
+    let shown = winner.as_ref().map_or(seen, |(.., before)| before);
+    for id in seen.ids() {
+        let mut cell = Cell::new(String::new(), 0, CellState::Missing);
+        let is_leader = shown.node(id).is_some_and(super::Node::is_leader);
+        if let Some((at, to)) = shown.timer(id, ELECTION).filter(|_| !is_leader) {
+            let is_first = winner.as_ref().is_some_and(|(first, ..)| *first == id);
+            cell.state = if is_first { CellState::Now } else { CellState::Open };
+            (cell.at, cell.to, cell.text) = (at, to, worded!("{0} ms", to - at));
+        } else {
+            cell.text.push_str(if is_leader { "leader" } else { "crashed" });
+        }
+        part.cells.push(cell);
+    }
+    part
+}
