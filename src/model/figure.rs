@@ -20,6 +20,8 @@ pub struct Figure {
     pub(crate) parts: Vec<Part>,
     /// For each kind of message, the tiers of its sender and its receiver, where nodes stand in several.
     pub(crate) routes: Vec<Vec<u16>>,
+    /// The Byzantine nodes.
+    pub(crate) byzantine: Vec<u16>,
     /// The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
     pub(crate) summary: String,
 }

@@ -8,6 +8,7 @@ export function frameOf(playground) {
   return {
     cursor: playground.cursor(),
     nodes: playground.nodes(),
+    figure: playground.figure(),
     clients: playground.clients(),
     messages: playground.messages(),
     cuts: playground.cuts(),

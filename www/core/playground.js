@@ -70,6 +70,7 @@ export class Playground {
 
   // The present step
   nodes = this.#method("nodes");
+  figure = this.#method("figure");
   clients = this.#method("clients");
   messages = this.#method("messages");
   label = this.#method("label");

@@ -161,5 +161,18 @@ export function lookUp(language, key, parameters) {
  * @param {Partial<import("../../src/page/types.js").LanguageWords> | null | undefined} words
  */
 export function pick(language, words) {
-  return words?.[language] ?? words?.en ?? words?.zh ?? "";
+  return piecesOf(language, words)[0];
 }
+
+/** A text before its callouts, such as ` @n5: It has the newest entry.`; then the node and text of each. @param {Language} language @param {Parameters<typeof pick>[1]} words */
+const piecesOf = (language, words) => (words?.[language] ?? words?.en ?? words?.zh ?? "").split(/ @n([1-9]\d*): /);
+
+/**
+ * The callouts of a note.
+ * @param {string} language
+ * @param {Parameters<typeof pick>[1]} note
+ */
+export const calloutsOf = (language, note) =>
+  piecesOf(/** @type {Language} */ (language), note).flatMap((piece, at, all) =>
+    at % 2 ? [{ node: Number(piece) - 1, text: all[at + 1] }] : [],
+  );

@@ -23,6 +23,7 @@ const VIEW = [
   "logs.title",
   "logs.cells.text",
 ];
+const PART = ["name", "note", "cells.text", "cells.note"];
 const within = (/** @type {string} */ name, /** @type {string[]} */ paths) => paths.map((path) => `${name}.${path}`);
 
 /**
@@ -50,6 +51,7 @@ export const FOR_PEOPLE = {
   formulas: ["text", "filled", "meaning", "quorums.name"],
   meters: ["name"],
   nodes: ["timers.name", ...within("view", VIEW), "card.activity", "card.cells.text"],
+  figure: ["tiers", "summary", "tiles.status", "tiles.chip", ...within("tiles.parts", PART), ...within("parts", PART)],
   inspect: [...within("now", VIEW), ...within("before", VIEW)],
   label: ["short", "fields.name", "fields.value"],
   last: ["text"],

@@ -102,6 +102,7 @@ export default {
   "node.clock": "Clock at {rate}×",
 
   "client.waiting": "{what}, waits",
+  "client.open": "waits",
   "client.ask": "Send request",
   "client.noAnswer": "no answer",
   "client.waits": "Waits for “{what}”.",

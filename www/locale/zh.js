@@ -99,6 +99,7 @@ export default {
   "node.clock": "时钟速率 {rate}×",
 
   "client.waiting": "{what}，等待中",
+  "client.open": "等待中",
   "client.ask": "发送请求",
   "client.noAnswer": "没有答复",
   "client.waits": "正在等待“{what}”的结果。",

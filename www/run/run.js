@@ -2,7 +2,7 @@
 
 import { fetchMore, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
 import { isCoreError, reasonWords, withRetry } from "../core/errors.js";
-import { attachTranslator } from "../i18n/i18n.js";
+import { attachTranslator, calloutsOf } from "../i18n/i18n.js";
 import { Simulation } from "./simulation.js";
 import { DONE, inSlices, replayed, reportCut } from "./slices.js";
 
@@ -34,6 +34,8 @@ export class Run extends Simulation {
   recoveryText = "";
   /** Replaces the note while a violation's card is open. @type {Headline | null} */
   headline = null;
+  /** The picture that the user has chosen. @type {"figure" | "circle" | "lanes"} */
+  view = "figure";
   /** Counts requests to open a run: only the last one opens. */
   #ticket = 0;
 
@@ -45,6 +47,22 @@ export class Run extends Simulation {
   /** In a lesson the next action is to be guessed. */
   get next() {
     return this.page.lesson.revealedUntil <= this.frame.cursor.index ? null : super.next;
+  }
+
+  /** The note of the moment, unless the user has changed the run since. */
+  get note() {
+    const [{ note }, { last }] = [this.frame, this.page.undo];
+    return last && note && note.index < last.index ? null : note;
+  }
+
+  get callouts() {
+    return calloutsOf(this.page.language, this.note);
+  }
+
+  /** @param {string | null} view one that is unknown means the protocol's figure */
+  setView(view) {
+    this.view = view === "circle" || view === "lanes" ? view : "figure";
+    this.page.changed();
   }
 
   readFrame() {

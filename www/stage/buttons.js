@@ -15,11 +15,11 @@ export function createButtons(stage, app) {
   /** @type {HTMLButtonElement[]} */
   let buttons = [];
   const nodeCount = () => app.run.frame.nodes.length;
+  const total = () => nodeCount() + app.run.frame.clients.length;
   const endpointOf = (/** @type {number} */ at) => (at < nodeCount() ? at : CLIENT_BASE + at - nodeCount());
 
   const rebuild = () => {
-    const total = nodeCount() + app.run.frame.clients.length;
-    buttons = Array.from({ length: total }, (_, at) =>
+    buttons = Array.from({ length: total() }, (_, at) =>
       h("button", {
         type: "button",
         class: "endpoint",
@@ -31,7 +31,7 @@ export function createButtons(stage, app) {
   };
 
   const place = () => {
-    if (buttons.length !== nodeCount() + app.run.frame.clients.length) rebuild();
+    if (buttons.length !== total()) rebuild();
     buttons.forEach((button, at) => {
       const node = stage.layout.nodes[at];
       const client = stage.layout.clients[at - nodeCount()];
@@ -40,7 +40,7 @@ export function createButtons(stage, app) {
           ? node && { x: node.x, y: node.y, w: Math.max(24, node.w), h: Math.max(24, node.h) }
           : client && {
               x: client.left + client.w / 2,
-              y: client.y,
+              y: client.top + client.h / 2,
               w: Math.max(44, client.w),
               h: Math.max(32, client.h),
             };

@@ -1,286 +1,205 @@
-// Draws a node's card: its name, what it does, the answers it counts, its term, its timer, and the end of what it
-// holds. Pure: context, node, place, time.
+// Draws a node's card: its outline, its head with name, period, status and timer, and its parts.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { drawCells } from "./draw-cells.js";
-import { ROWS } from "./layout.js";
-import { drawIcon, font, roundRect, textWidth, writeFitting } from "./pen.js";
+import { drawingCode } from "./drawing-code.js";
+import { HEIGHTS, partOfKind, partsWithin } from "./figure.js";
+import { circle, drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
- * @typedef {import("./pen.js").Colours} Colours
- * @typedef {import("../core/types.js").NodeState} NodeState
- * @typedef {import("./layout.js").Layout} Layout
- * @typedef {import("./layout.js").NodePlace} NodePlace
- * @typedef {import("./scene.js").Look} Look
+ * @typedef {import("./place.js").Rect} Rect
+ * @typedef {import("./figure.js").Tile} Tile
+ * @typedef {import("./figure.js").Part} Part
+ * @typedef {import("./scene.js").Scene} Scene
  */
 
 /** Between a card's edge and what stands on it, in em. */
-export const PAD = 0.72;
-const RADIUS = 0.85;
-/** Answers are drawn as dots up to so many. */
-const TALLY_DOTS_MAX = 6;
-const TALLY = { r: 0.33, apart: 0.95 };
+const PAD = 0.6;
+export const RADIUS = 10;
 /** Between the lines that hatch a crashed node. */
 const HATCH = 11;
+/** A timer's dial is a polygon, which a saved replay can move. */
+const DIAL_POINTS = 12;
 
 /**
- * @param {Context} context
- * @param {NodeState} node
- * @param {number} index
- * @param {{layout: Layout, nowMs: number, colours: Colours, look: Look, areNumbers: boolean}} scene
+ * @param {Context} pen
+ * @param {Tile} tile
+ * @param {import("./layout.js").Place} place
+ * @param {Scene} scene
  */
-export function drawCard(context, node, index, { layout, nowMs, colours, look, areNumbers }) {
-  const place = layout.nodes[index];
-  const { em } = layout;
-  const rows = ROWS[/** @type {"full"} */ (layout.tier)];
-  const isDown = node.status === "down";
-  const [x, y] = [place.x - place.w / 2, place.y - place.h / 2];
-  drawOutline(context, node, index, { layout, colours, look });
-  const left = x + PAD * em;
-  const room = place.w - 2 * PAD * em;
-  const ink = isDown ? colours.soft : colours.ink;
-
-  let top = y + rows.top * em;
-  const middle = top + (rows.title * em) / 2;
-  context.textBaseline = "middle";
-  context.textAlign = "left";
-  const nameFont = font(em * (rows.state > 0 ? 1.25 : 1.12), 700);
-  context.font = nameFont;
-  context.fillStyle = ink;
-  context.fillText(node.name, left, middle);
-  let from = left + textWidth(context, node.name, nameFont) + 0.45 * em;
-  from = drawSigns(context, node, from, middle, em, colours, rows.state === 0);
-  const { activity, tally, cells } = node.card;
-  const words = isDown ? look.words.down : node.status === "paused" ? look.words.paused : activity || node.view.role;
-  const size = em * 0.9;
-  const tallyRoom = tally && !isDown ? tallyWidth(context, tally, em) : 0;
-  const beside = rows.state > 0 && textWidth(context, words, font(size)) + tallyRoom + 0.4 * em <= room;
-  // The period is shortened to make room for a tally that does not fit beside the words.
-  const periodRoom = left + room - from - (beside || !tallyRoom ? 0 : tallyRoom + 0.5 * em);
-  const to = drawPeriod(context, node, left + room, middle, periodRoom, { layout, colours, look });
-
-  if (rows.state > 0) {
-    top += rows.title * em;
-    const leads = !isDown && node.view.shape !== "plain";
-    const colour = isDown ? colours.bad : leads ? colours.ink : colours.soft;
-    const line = top + (rows.state * em) / 2;
-    const wrote = writeFitting(context, words, { x: left, y: line, size, room, colour });
-    if (tally && tallyRoom > 0 && beside) drawTally(context, tally, left + wrote + 0.45 * em, line, em, colours);
-    else if (tally && tallyRoom > 0 && from + tallyRoom < to) drawTally(context, tally, from, middle, em, colours);
-    top += rows.state * em;
-  } else {
-    top += rows.title * em;
-    if (tally && tallyRoom > 0 && from + tallyRoom < to) drawTally(context, tally, from, middle, em, colours);
-    else if (node.view.shape === "double" && !isDown) {
-      const size = Math.max(11, em * 0.85);
-      if (textWidth(context, activity, font(size)) <= to - from)
-        writeFitting(context, activity, { x: from, y: middle, size, room: to - from, colour: colours.ink });
-    }
+export function drawCard(pen, tile, { x, y, w, h }, scene) {
+  const { em, lines } = scene.layout;
+  const box = { x: x - w / 2, y: y - h / 2, w, h };
+  const shown = partsWithin(tile, lines);
+  const head = { ...box, h: (2 * HEIGHTS.edge + HEIGHTS.title + (lines < 0 ? 0 : HEIGHTS.status)) * em };
+  const tally = partOfKind(tile, "tally");
+  drawOutline(pen, tile, box, scene);
+  drawHead(pen, tile, head, scene, shown.some(({ part }) => part === tally) ? undefined : tally);
+  let top = box.y + head.h + 0.15 * em;
+  for (const { part, lines: count } of shown) {
+    const room = { x: box.x + PAD * em, y: top, w: w - 2 * PAD * em, h: (count * HEIGHTS.line - 0.2) * em };
+    top += count * HEIGHTS.line * em;
+    if (part.kind === "tally") drawTally(pen, part, room, scene);
+    else if (part.cells.length === 0) continue;
+    else if (part.kind === "table") drawingCode("parts")?.drawTable(pen, part, room, scene, count);
+    else drawingCode("parts")?.[part.kind === "log" ? "drawLog" : "drawTrack"](pen, part, room, scene);
   }
-  if (cells.length > 0) {
-    const box = { x: left, y: top + rows.gap * em, w: room, h: rows.cells * em };
-    drawCells(context, node.card, box, { em, colours, areNumbers, isFaint: isDown });
-  }
-  if (!isDown) drawTimer(context, node, place, nowMs, em, colours, look.nextNode === index);
 }
 
 /**
- * @param {Context} context
- * @param {NodeState} node
- * @param {number} index
- * @param {{layout: Layout, colours: Colours, look: Look}} scene
+ * @param {Context} pen
+ * @param {Tile} tile
+ * @param {Rect} box
+ * @param {Scene} scene
  */
-function drawOutline(context, node, index, { layout, colours, look }) {
-  const { x, y, w, h } = layout.nodes[index];
-  const radius = RADIUS * layout.em;
-  const outline = (/** @type {number} */ away) =>
-    roundRect(context, x - w / 2 - away, y - h / 2 - away, w + 2 * away, h + 2 * away, radius + away);
-  const isDown = node.status === "down";
-  const isBad = look.badNode === index;
-  context.setLineDash([]);
-  context.lineCap = "round";
-  if (look.selectedNode === index || look.hoveredNode === index) {
-    // A shade, since a second outline means that a node leads.
-    outline(9);
-    context.fillStyle = colours.line;
-    context.strokeStyle = colours.soft;
-    context.lineWidth = 1;
-    if (look.selectedNode === index) context.fill();
-    else context.stroke();
-  }
-  if ((node.view.shape === "double" && !isDown) || isBad) {
+export function drawOutline(pen, { node }, { x, y, w, h }, { frame, colours, look }) {
+  const outline = (away = 0) => roundRect(pen, x - away, y - away, w + 2 * away, h + 2 * away, RADIUS + away);
+  const [isDown, isBad] = [frame.nodes[node].status === "down", look.badNode === node];
+  pen.lineCap = "round";
+  if (look.selectedNode === node || look.hoveredNode === node) {
     outline(4);
-    context.lineWidth = 1.8;
-    context.fillStyle = colours.bg;
-    context.fill();
-    context.strokeStyle = isBad ? colours.bad : colours.ink;
-    context.stroke();
+    paint(pen, null, colours.append, look.selectedNode === node ? 3 : 1.2);
   }
-  outline(0);
-  context.fillStyle = isDown ? colours.bg : colours.panel;
-  context.fill();
+  outline();
+  paint(pen, isDown ? colours.bg : colours.panel);
   if (isDown) {
-    hatch(context, { x: x - w / 2, y: y - h / 2, w, h }, radius);
-    context.lineWidth = 2.5;
-    context.strokeStyle = colours.line;
-    context.stroke();
-    outline(0);
+    const [left, top, right, bottom] = [x + 4, y + 4, x + w - 4, y + h - 4];
+    pen.beginPath();
+    for (let sum = left + top + RADIUS; sum < right + bottom - RADIUS; sum += HATCH) {
+      const [ax, bx] = [Math.max(left, sum - bottom), Math.min(right, sum - top)];
+      pen.moveTo(ax, sum - ax);
+      pen.lineTo(bx, sum - bx);
+    }
+    paint(pen, null, colours.line, 2);
+    outline();
   }
-  context.lineWidth = look.touchedNode === index ? 2.6 : 1.5;
-  context.strokeStyle = isBad ? colours.bad : isDown ? colours.soft : colours.ink;
-  context.setLineDash(isDown ? [5, 4] : []);
-  context.stroke();
-  context.setLineDash([]);
+  const ink = isBad ? colours.bad : isDown ? colours.soft : colours.ink;
+  paint(pen, null, ink, isBad ? 3.5 : look.touchedNode === node ? 2.6 : 1.4, isDown ? [5, 4] : []);
 }
 
 /**
- * Adds slanted lines within a box to a path of their own; those that would only cut its round corners are left out.
- * @param {Context} context
- * @param {import("./place.js").Rect} box
- * @param {number} radius
+ * Name and period, and below them the status if the box is high enough. A leader's head is inverted, and that of a
+ * Byzantine node is red.
+ * @param {Context} pen
+ * @param {Tile} tile
+ * @param {Rect} box
+ * @param {Scene} scene
+ * @param {Part} [tally] to be shown beside the status
  */
-function hatch(context, { x, y, w, h }, radius) {
-  const inset = 4;
-  const [left, top, right, bottom] = [x + inset, y + inset, x + w - inset, y + h - inset];
-  context.beginPath();
-  for (let sum = left + top + radius; sum < right + bottom - radius; sum += HATCH) {
-    const [ax, bx] = [Math.max(left, sum - bottom), Math.min(right, sum - top)];
-    if (bx - ax < 4) continue;
-    context.moveTo(ax, sum - ax);
-    context.lineTo(bx, sum - bx);
+export function drawHead(pen, tile, box, scene, tally) {
+  const { frame, layout, colours, look, nowMs } = scene;
+  const { em, small } = layout;
+  const { words } = look;
+  const node = frame.nodes[tile.node];
+  const [isDown, { isByzantine }] = [node.status === "down", tile];
+  const leads = !isDown && (tile.leads ?? node.view.shape === "double");
+  const isFilled = leads || (isByzantine && !isDown);
+  if (isFilled) {
+    roundRect(pen, box.x, box.y, box.w, box.h, RADIUS);
+    paint(pen, isByzantine || look.badNode === tile.node ? colours.bad : colours.ink);
   }
-}
+  const ink = isFilled ? colours.bg : isDown ? colours.soft : colours.ink;
+  const pad = box.w < 7 * em ? 6 : PAD * em;
+  const [left, right] = [box.x + pad, box.x + box.w - pad];
+  // A narrow head has its period on a third line.
+  const rows = box.h < 2.9 * em ? 1 : box.w < 7.6 * em && box.h >= 4.6 * em ? 3 : 2;
+  const step = Math.min(1.55 * em, (box.h - 6) / rows);
+  const rowY = (/** @type {number} */ row) => box.y + box.h / 2 + (row - (rows - 1) / 2) * step;
 
-/**
- * The term, ballot, view or version, in its colour.
- * @param {Context} context
- * @param {NodeState} node
- * @param {number} right
- * @param {number} y
- * @param {number} room
- * @param {{layout: Layout, colours: Colours, look: Look}} scene
- * @returns {number} where it begins
- */
-function drawPeriod(context, node, right, y, room, { layout, colours, look }) {
-  const { em, tier } = layout;
+  let x = left + write(pen, node.name, left, rowY(0), { size: em * 1.2, weight: 700, colour: ink, room: right - left });
+  const sign = (/** @type {string} */ name, colour = ink) => {
+    if (x + 1.3 * em > right) return;
+    drawIcon(pen, name, x + 0.8 * em, rowY(0), 1.1 * em, colour, 1.8);
+    x += 1.3 * em;
+  };
+  if (isByzantine) sign("mask");
+  else if (leads) sign("crown");
+  if (isDown && rows === 1) sign("cross", colours.bad);
+  if (node.status === "paused") sign("pause");
+  if (node.diskHeld) sign("disk", isFilled ? ink : colours.bad);
+  if (node.clockRate !== 1000) sign("clock");
+
   const { period } = node.view;
-  if (look.words.period === "") return right;
-  const style = font(em * 0.83);
-  const long = `${look.words.period} ${period}`;
-  const pad = 0.48 * em;
-  const isLong = tier === "full" && textWidth(context, long, style) + 2 * pad <= room;
-  const text = isLong ? long : `${look.words.periodLetter}${period}`;
-  const w = Math.ceil(textWidth(context, text, style) + 2 * pad);
-  const h = Math.round(1.4 * em);
-  roundRect(context, right - w, y - h / 2, w, h, 0.4 * em);
-  context.fillStyle = colourOfPeriod(colours, period);
-  context.fill();
-  context.lineWidth = 1;
-  context.strokeStyle = colours.ink;
-  context.stroke();
-  context.fillStyle = colours.ink;
-  context.font = style;
-  context.textAlign = "center";
-  context.fillText(text, right - w / 2, y + 0.5);
-  context.textAlign = "left";
-  return right - w - 0.4 * em;
+  const chips = tile.chip ?? (words.period && [`${words.period} ${period}`, `${words.periodLetter}${period}`]);
+  const fits = (/** @type {string} */ text, /** @type {number} */ room) => textWidth(pen, text, font(small)) <= room;
+  const chip = [chips].flat().find((text) => text && fits(text, right - (rows === 3 ? left : x + 4) - 10));
+  if (chip) {
+    const [w, y] = [textWidth(pen, chip, font(small)) + 10, rowY(rows === 3 ? 2 : 0)];
+    const from = rows === 3 ? left : right - w;
+    roundRect(pen, from, y - 0.72 * small, w, 1.44 * small, 5);
+    paint(pen, colourOfPeriod(colours, tile.chip === null ? period : tile.colour), colours.soft, 1);
+    write(pen, chip, from + 5, y, { size: small, colour: colours.ink });
+  }
+  if (rows === 1) return;
+
+  const counted = tally?.size && !isDown ? `${tally.cells.length}/${tally.size}` : "";
+  const timers = node.timers.filter(({ dueMs }) => dueMs !== null);
+  let end = right;
+  if (counted) {
+    end -= write(pen, counted, end, rowY(1), { size: small, weight: 700, colour: ink, align: "right" }) + 6;
+  } else if (timers.length > 0 && !isDown && box.w >= 9 * em) {
+    const first = timers.reduce((one, other) => ((other.dueMs ?? 0) < (one.dueMs ?? 0) ? other : one));
+    const part = ((first.dueMs ?? 0) - nowMs) / Math.max(1, first.spanMs);
+    drawDial(pen, end - 0.5 * em, rowY(1), 0.5 * em, part, isFilled ? ink : colours.client, look.nextNode === tile.node);
+    end -= em + 4;
+  }
+  const rate = node.clockRate === 1000 ? "" : ` ×${node.clockRate / 1000}`;
+  const said = tile.status ?? node.card.activity;
+  const texts = isDown ? [words.down] : node.status === "paused" ? [words.paused] : [said + rate, said, node.view.role];
+  const status = texts.find((text) => text.trim() && fits(text, end - left)) ?? (node.view.role || said);
+  const colour = isDown ? colours.bad : isFilled ? ink : colours.soft;
+  write(pen, status, left, rowY(1), { size: small, colour, room: end - left });
 }
 
 /**
- * A node's unusual conditions, beside its name.
- * @param {Context} context
- * @param {NodeState} node
+ * A timer: full when it was just armed.
+ * @param {Context} pen
  * @param {number} x
  * @param {number} y
- * @param {number} em
- * @param {Colours} colours
- * @param {boolean} isWordless whether nothing else says that it stands still
- * @returns {number} where they end
+ * @param {number} r
+ * @param {number} part what is left of it
+ * @param {string} colour
+ * @param {boolean} isNext
  */
-function drawSigns(context, node, x, y, em, colours, isWordless) {
-  const put = (/** @type {string} */ name, /** @type {string} */ colour) => {
-    drawIcon(context, name, x + em * 0.5, y, em, colour, 1.7);
-    x += 1.2 * em;
-  };
-  if (node.status === "down" && isWordless) put("cross", colours.bad);
-  if (node.status === "paused") put("pause", colours.ink);
-  if (node.diskHeld) put("disk", colours.bad);
-  if (node.clockRate === 1000) return x;
-  put("clock", colours.ink);
-  // A card without other words has no room for the rate.
-  if (isWordless) return x;
-  const text = `×${node.clockRate / 1000}`;
-  const style = font(em * 0.8);
-  context.font = style;
-  context.fillStyle = colours.ink;
-  context.fillText(text, x - 0.1 * em, y);
-  return x + textWidth(context, text, style) + 0.3 * em;
-}
-
-/** @typedef {{count: number, needed: number}} Tally */
-
-/** @param {Context} context @param {Tally} tally @param {number} em */
-function tallyWidth(context, { count, needed }, em) {
-  return needed <= TALLY_DOTS_MAX
-    ? Math.max(needed, 1) * TALLY.apart * em
-    : textWidth(context, `${count}/${needed}`, font(em * 0.9, 600));
+function drawDial(pen, x, y, r, part, colour, isNext) {
+  pen.beginPath();
+  pen.moveTo(x, y);
+  for (let point = 0; point <= DIAL_POINTS; point++) {
+    const angle = (2 * Math.PI * Math.min(1, Math.max(0, part)) * point) / DIAL_POINTS;
+    pen.lineTo(x - r * Math.sin(angle), y - r * Math.cos(angle));
+  }
+  pen.globalAlpha = 0.55;
+  paint(pen, colour);
+  pen.globalAlpha = 1;
+  circle(pen, x, y, r);
+  paint(pen, null, colour, isNext ? 2.6 : 1.3);
 }
 
 /**
- * The answers a node has, of those it needs.
- * @param {Context} context
- * @param {Tally} tally
- * @param {number} x
- * @param {number} y
- * @param {number} em
- * @param {Colours} colours
+ * Who has answered, and an empty place for each answer that is still needed.
+ * @param {Context} pen
+ * @param {Part} tally
+ * @param {Rect} box
+ * @param {Scene} scene
  */
-function drawTally(context, { count, needed }, x, y, em, colours) {
-  if (needed > TALLY_DOTS_MAX) {
-    context.font = font(em * 0.9, 600);
-    context.fillStyle = colours.ink;
-    context.fillText(`${count}/${needed}`, x, y);
-    return;
+function drawTally(pen, { name, size, cells }, { x, y, w, h }, { frame, layout: { small }, colours }) {
+  if (size === 0) return;
+  const places = Math.max(size, cells.length);
+  const [middle, colour] = [y + h / 2, cells.length >= size ? colours.ok : colours.vote];
+  const count = `${cells.length}/${size}`;
+  const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
+  const named = Math.max(h, wide("n9", 700) + 5) + 1;
+  // Short of room the count goes first, then the names of the nodes.
+  const hasNames = places * named + wide(name) + 6 <= w;
+  const hasCount = !hasNames || places * named + wide(name) + wide(count, 700) + 10 <= w;
+  const from = x + write(pen, name, x, middle, { size: small, colour: colours.soft, room: w * 0.6 }) + 6;
+  if (hasCount) write(pen, count, x + w, middle, { size: small, weight: 700, colour, align: "right" });
+  const apart = hasNames ? named : Math.min(16, (x + w - from - wide(count, 700) - 4) / places);
+  for (let place = 0; place < places && apart >= 6; place++) {
+    const [cell, at] = [cells[place], from + (place + 0.5) * apart];
+    circle(pen, at, middle, apart / 2 - 1);
+    paint(pen, cell ? colour : null, cell ? null : colours.soft, 1.3, [2, 3]);
+    if (!cell || !hasNames) continue;
+    write(pen, frame.nodes[cell.at].name, at, middle, { size: small, weight: 700, colour: colours.bg, align: "center" });
   }
-  for (let answer = 0; answer < needed; answer++) {
-    context.beginPath();
-    context.arc(x + (answer + 0.5) * TALLY.apart * em, y, TALLY.r * em, 0, 2 * Math.PI);
-    context.fillStyle = answer < count ? colours.ink : colours.panel;
-    context.fill();
-    context.lineWidth = 1.4;
-    context.strokeStyle = colours.ink;
-    context.stroke();
-  }
-}
-
-/**
- * The timer that runs out first: full when it was just armed.
- * @param {Context} context
- * @param {NodeState} node
- * @param {NodePlace} place
- * @param {number} nowMs
- * @param {number} em
- * @param {Colours} colours
- * @param {boolean} isNext whether that is what happens next
- */
-function drawTimer(context, node, place, nowMs, em, colours, isNext) {
-  const armed = node.timers.filter(({ dueMs }) => dueMs !== null);
-  if (armed.length === 0) return;
-  const { dueMs, spanMs } = armed.reduce((one, other) => ((other.dueMs ?? 0) < (one.dueMs ?? 0) ? other : one));
-  const left = Math.min(1, Math.max(0, ((dueMs ?? 0) - nowMs) / Math.max(1, spanMs)));
-  const from = place.x - place.w / 2 + PAD * em;
-  const room = place.w - 2 * PAD * em;
-  const y = place.y + place.h / 2 - 0.36 * em;
-  const line = (/** @type {string} */ colour, /** @type {number} */ length) => {
-    context.beginPath();
-    context.moveTo(from, y);
-    context.lineTo(from + length, y);
-    context.strokeStyle = colour;
-    context.stroke();
-  };
-  context.lineCap = "round";
-  context.lineWidth = isNext ? 3.5 : 2.5;
-  line(colours.line, room);
-  if (left > 0.01) line(isNext ? colours.ink : colours.soft, room * left);
 }

@@ -1,87 +1,37 @@
-// Draws the clients: who they are, and beside them what they asked last and were told. Pure: context, frame, layout.
+// Draws the clients: who they are, what they asked last, and what they were told.
 
-import { fitText, font, textWidth } from "./pen.js";
+import { circle, font, paint, textWidth, write } from "./pen.js";
 
-/**
- * @typedef {import("./pen.js").Context} Context
- * @typedef {import("../core/types.js").ClientState} ClientState
- * @typedef {import("./scene.js").Look["words"]} Words
- */
-
-const FONT = font(13);
 /** The least room in which words are drawn. */
 const ROOM_LEAST = 24;
 
-/**
- * The words beside a client.
- * @param {ClientState} client
- * @param {Words} words
- */
-function told({ open, last }, words) {
-  if (open) return words.waits(open.brief);
-  if (last) return words.told(last.brief, last.outcome ?? words.noAnswer);
-  return words.ask;
-}
-
-/**
- * Their width.
- * @param {Context} context
- * @param {ClientState[]} clients
- * @param {Words} words
- */
-export const toldWidths = (context, clients, words) =>
-  clients.map((client) => Math.ceil(textWidth(context, told(client, words), FONT)));
-
-/**
- * @param {Context} context
- * @param {ClientState[]} clients
- * @param {import("./layout.js").Layout} layout
- * @param {import("./pen.js").Colours} colours
- * @param {import("./scene.js").Look} look
- */
-export function drawClients(context, clients, layout, colours, look) {
-  clients.forEach((client, index) => {
-    const place = layout.clients[index];
-    if (!place) return;
-    const { x, y, r } = place;
-    const circle = (/** @type {number} */ radius) => {
-      context.beginPath();
-      context.arc(x, y, radius, 0, 2 * Math.PI);
-    };
+/** @type {import("./layout.js").Draw} */
+export function drawClients(pen, { frame, layout, colours, look }) {
+  const { words } = look;
+  const size = Math.min(14, layout.small);
+  frame.clients.forEach(({ name, open, last }, index) => {
+    if (!layout.clients[index]) return;
+    const { x, y, r, left, w, h } = layout.clients[index];
     if (look.selectedClient === index) {
-      circle(r + 4);
-      context.lineWidth = 2;
-      context.strokeStyle = colours.accent;
-      context.stroke();
+      circle(pen, x, y, r + 4);
+      paint(pen, null, colours.append, 3);
     }
-    circle(r);
-    context.fillStyle = colours.panel;
-    context.fill();
-    context.lineWidth = client.open ? 2.4 : 1.5;
-    context.strokeStyle = colours.ink;
-    context.stroke();
-    context.textAlign = "center";
-    context.textBaseline = "middle";
-    context.font = font(Math.min(14, r * 1.1), 700);
-    context.fillStyle = colours.ink;
-    context.fillText(client.name, x, y + 0.5);
-    const room = place.w - 2 * r - 8;
-    const words = told(client, look.words);
-    if (room < ROOM_LEAST || words === "") return;
-    const isInvited = !client.open && !client.last;
-    const fitted = fitText(context, words, FONT, room + 1);
-    const text = isInvited && fitted !== words ? fitText(context, look.words.askShort, FONT, room + 1) : fitted;
-    const left = x + r + 8;
-    context.textAlign = "left";
-    context.font = FONT;
-    context.fillStyle = client.last && !client.open && client.last.outcome === null ? colours.bad : colours.ink;
-    context.fillText(text, left, y + 0.5);
-    if (!isInvited) return;
-    context.beginPath();
-    context.moveTo(left, y + 9);
-    context.lineTo(left + textWidth(context, text, FONT), y + 9);
-    context.lineWidth = 1;
-    context.strokeStyle = colours.soft;
-    context.stroke();
+    circle(pen, x, y, r);
+    paint(pen, colours.panel, colours.ink, open ? 2.4 : 1.5);
+    write(pen, name, x, y, { size, weight: 700, colour: colours.ink, align: "center" });
+
+    const isBelow = h > 3 * r;
+    const room = isBelow ? w : left + w - x - r - 5;
+    if (room < ROOM_LEAST) return;
+    const operation = open ?? last;
+    const fitting = (/** @type {string[]} */ texts, weight = 400) =>
+      texts.find((text) => textWidth(pen, text, font(size, weight)) <= room) ?? texts[texts.length - 1];
+    const asked = operation ? fitting([operation.text, operation.brief], 700) : "";
+    const told = open ? words.waits : last ? `→ ${last.outcome ?? words.noAnswer}` : fitting(words.ask);
+    const colour = open || !last ? colours.soft : last.outcome === null ? colours.bad : colours.ink;
+    const style = { size, room, align: /** @type {CanvasTextAlign} */ (isBelow ? "center" : "left") };
+    const [from, line] = isBelow ? [x, y + r + 12] : [x + r + 5, y - (asked && h >= 28 ? 7.5 : 0)];
+    write(pen, asked, from, line, { ...style, weight: 700, colour: colours.ink });
+    if (!asked || isBelow || h >= 28) write(pen, told, from, line + (asked ? size + 3 : 0), { ...style, colour });
   });
 }

@@ -35,7 +35,7 @@ export function lookOf(sheet, kind) {
 }
 
 /** The font of labels. @param {Layout} layout */
-export const pillFont = (layout) => font(layout.em * 0.9, 600);
+export const pillFont = (layout) => font(layout.small, 600);
 
 /**
  * @param {Context} context
@@ -70,10 +70,10 @@ export function drawWays(context, placed, layout, colours, focus) {
   const few = placed.length <= LANES_MAX;
   context.lineCap = "round";
   for (const message of placed) {
-    const { id, from, to, part, lost } = message;
+    const { id, from, to, kind, part, lost } = message;
     const inFocus = id === focus.hovered || id === focus.selected || from === focus.node || to === focus.node;
     if (!few && !inFocus) continue;
-    const lane = laneBetween(layout, from, to);
+    const lane = laneBetween(layout, from, to, kind);
     if (!lane) continue;
     context.strokeStyle = context.fillStyle = inFocus ? colours.ink : colours.soft;
     context.lineWidth = inFocus ? 2.2 : 1.5;
@@ -195,10 +195,10 @@ function drawPoints(context, placed, colours) {
 export function drawGhosts(context, ghosts, layout, colours, measure, placed) {
   const taken = placed.filter(({ text }) => text !== "").map(pillOf);
   for (const ghost of ghosts) {
-    const lane = laneBetween(layout, ghost.from, ghost.to);
+    const lane = laneBetween(layout, ghost.from, ghost.to, ghost.kind);
     if (!lane) continue;
     const [w, h] = [ghost.text === "" ? 0 : pillWidth(measure(ghost.text), layout), pillHeight(layout)];
-    const span = w > 0 ? spanFor(layout, lane, ghost.from, ghost.to, w, h) : null;
+    const span = w > 0 ? spanFor(lane, w, h) : null;
     const part = span ? span.start + (span.end - span.start) * ghost.progress : partOf(lane, ghost.progress);
     const { x, y } = pointAt(lane, part);
     const alpha = ghost.dropped ? 1 - ghost.part : 1;

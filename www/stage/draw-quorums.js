@@ -15,7 +15,7 @@ const COLOURS = /** @type {const} */ (["accent", "vote", "append", "client"]);
  */
 export function drawQuorums(context, quorums, layout, colours) {
   if (!quorums) return;
-  const dot = layout.tier === "dot";
+  const dot = layout.isDots ?? false;
   context.save();
   context.lineWidth = 2;
   context.lineCap = "round";

@@ -2,12 +2,15 @@
 // and clients are real buttons over the canvas, so their clicks come from there.
 
 import { CLIENT_BASE } from "../core/types.js";
-import { healActions, isInside } from "./cuts.js";
+import { drawingCode } from "./drawing-code.js";
+import { isInside } from "./place.js";
 
 /** @typedef {{x: number, y: number}} Point */
 
 const LONG_PRESS_MS = 500;
 const DRAG_FROM_PX = 10;
+/** A node that is dragged so far outwards is cut off. */
+const OUTSIDE_PX = 24;
 const TOLERANCE_MOUSE = 13;
 const TOLERANCE_TOUCH = 22;
 
@@ -51,12 +54,14 @@ export class Gestures {
   }
 
   /**
-   * The node or client whose button is under the event, as an endpoint number.
-   * @param {Event} event
+   * The node or client under the event, as an endpoint number. A node's second tile has no button.
+   * @param {MouseEvent} event
    */
   #endpoint(event) {
     const button = event.target instanceof Element ? event.target.closest("[data-endpoint]") : null;
-    return button instanceof HTMLElement ? Number(button.dataset.endpoint) : -1;
+    if (button instanceof HTMLElement) return Number(button.dataset.endpoint);
+    const tile = this.stage.tileAt(this.#point(event), 0);
+    return tile < this.stage.layout.count ? -1 : this.stage.nodeOfTile(tile);
   }
 
   /** @param {Event} event */
@@ -152,18 +157,20 @@ export class Gestures {
   #dropNode(node, point) {
     const { app } = this;
     const { layout } = this.stage;
-    const target = layout.nodes.findIndex(
-      ({ x, y, w, h }) => Math.abs(point.x - x) < w / 2 + 6 && Math.abs(point.y - y) < h / 2 + 6,
-    );
+    const target = this.stage.nodeOfTile(this.stage.tileAt(point, 6));
     if (target === node) return;
     if (target >= 0) {
       const action = { type: "cut", from: [node], to: [target] };
       app.run.act(action);
       return;
     }
-    const { centre, rx, ry } = layout;
-    const outside = Math.hypot((point.x - centre.x) / rx, (point.y - centre.y) / ry) > 1.12;
-    if (outside) app.run.act({ type: "partition", side: [node] });
+    const span = (/** @type {"x" | "y"} */ axis) => layout.nodes.map((place) => place[axis]);
+    const isBeyond = (/** @type {"x" | "y"} */ axis) =>
+      point[axis] < Math.min(...span(axis)) - OUTSIDE_PX || point[axis] > Math.max(...span(axis)) + OUTSIDE_PX;
+    const middle = { x: (layout.box.left + layout.box.right) / 2, y: (layout.box.top + layout.box.bottom) / 2 };
+    const away = (/** @type {Point} */ { x, y }) => Math.hypot(x - middle.x, y - middle.y);
+    const isOutside = isBeyond("x") || isBeyond("y") || away(point) > away(layout.nodes[node]) + OUTSIDE_PX;
+    if (isOutside) app.run.act({ type: "partition", side: [node] });
   }
 
   /**
@@ -180,13 +187,13 @@ export class Gestures {
     for (let at = 1; at < points.length; at++)
       length += Math.hypot(points[at].x - points[at - 1].x, points[at].y - points[at - 1].y);
     const closed = Math.hypot(last.x - first.x, last.y - first.y) < length * 0.35;
-    const side = layout.nodes.flatMap((place, node) => {
+    const side = layout.nodes.slice(0, layout.count).flatMap((place, node) => {
       const taken = closed
         ? isInside(place, points)
         : (last.x - first.x) * (place.y - first.y) - (last.y - first.y) * (place.x - first.x) > 0;
       return taken ? [node] : [];
     });
-    if (side.length === 0 || side.length === layout.nodes.length) {
+    if (side.length === 0 || side.length === layout.count) {
       app.toast(app.t("partition.missed"), "bad");
       return;
     }
@@ -224,7 +231,7 @@ export class Gestures {
     if (message) return this.controls.openMessage(message);
     const cut = stage.cutAt(point, touch ? TOLERANCE_TOUCH : TOLERANCE_MOUSE);
     if (cut) {
-      for (const action of healActions(cut, stage.cuts)) app.run.act(action);
+      for (const action of drawingCode("parts")?.healActions(cut, stage.cuts) ?? []) app.run.act(action);
       return;
     }
     this.controls.overlays.close();

@@ -102,7 +102,7 @@ export class Inboxes {
    * @param {boolean} visible
    */
   update(layout, visible) {
-    if (!visible || layout.nodes.length > NODES_MAX) {
+    if (!visible || layout.count > NODES_MAX) {
       if (this.host.childElementCount > 0) fill(this.host);
       return;
     }
@@ -160,7 +160,7 @@ export class Inboxes {
   #chip(layout, receiver, items) {
     const box = endpointBox(layout, receiver);
     if (!box) return null;
-    const isAbove = receiver < CLIENT_BASE && box.y < layout.centre.y;
+    const isAbove = receiver < CLIENT_BASE && box.y < (layout.box.top + layout.box.bottom) / 2;
     const x = Math.min(box.x + box.halfW - CHIP.w / 2 - 8, layout.width - CHIP.w - 2);
     const y = isAbove ? Math.max(0, box.y - box.halfH - CHIP.h + 7) : box.y + box.halfH - 7;
     const chip = this.#moreButton(receiver, items, String(items.length));

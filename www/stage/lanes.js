@@ -6,7 +6,8 @@ import { CLIENT_BASE } from "../core/types.js";
 /**
  * A quadratic curve, and the part of it that lies outside both ends' outlines.
  * @typedef {{ax: number, ay: number, qx: number, qy: number, bx: number, by: number,
- *   start: number, end: number, length: number, spans: Map<number, {start: number, end: number} | null>}} Lane
+ *   start: number, end: number, length: number, spans: Map<number, {start: number, end: number} | null>,
+ *   ends?: Outline[]}} Lane `ends` stand for the outlines, where those are not the ends' own
  * @typedef {{x: number, y: number, halfW: number, halfH: number}} Outline
  */
 
@@ -34,7 +35,7 @@ const LABEL = { w: 2.6, h: 0.85 };
 export function endpointBox(layout, endpoint) {
   if (endpoint >= CLIENT_BASE) {
     const client = layout.clients[endpoint - CLIENT_BASE];
-    return client ? { x: client.left + client.w / 2, y: client.y, halfW: client.w / 2, halfH: client.h / 2 } : null;
+    return client ? { x: client.left + client.w / 2, y: client.top + client.h / 2, halfW: client.w / 2, halfH: client.h / 2 } : null;
   }
   const node = layout.nodes[endpoint];
   return node ? { x: node.x, y: node.y, halfW: node.w / 2, halfH: node.h / 2 } : null;
@@ -44,19 +45,24 @@ export function endpointBox(layout, endpoint) {
  * @param {import("./layout.js").Layout} layout
  * @param {number} from
  * @param {number} to
+ * @param {number} [kind] of the message, which decides between the tiles of a node that has several
  * @returns {Lane | null} null when an end is not on the stage
  */
-export function laneBetween(layout, from, to) {
+export function laneBetween(layout, from, to, kind = -1) {
+  [from, to] = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
   const key = from * LANE_KEY + to;
   const known = layout.lanes.get(key);
   if (known) return known;
   const a = endpointBox(layout, from);
   const b = endpointBox(layout, to);
   if (!a || !b) return null;
-  const lane = from === to ? loop(a) : layout.tier === "dot" ? bowed(a, b, 0) : freeLane(layout, a, b, from, to);
-  const margin = layout.tier === "dot" ? 3 : MARGIN;
-  lane.start = leaves(lane, a, margin, margin, 0, 0.5);
-  lane.end = leaves(lane, b, margin, margin, 1, 0.5);
+  const lane =
+    layout.route?.(layout, from, to) ??
+    (from === to ? loop(a) : layout.isDots ? bowed(a, b, 0) : freeLane(layout, a, b, from, to));
+  const margin = layout.isDots || layout.route ? 3 : MARGIN;
+  lane.ends ??= [a, b];
+  lane.start = leaves(lane, lane.ends[0], margin, margin, 0, 0.5);
+  lane.end = leaves(lane, lane.ends[1], margin, margin, 1, 0.5);
   layout.lanes.set(key, lane);
   return lane;
 }
@@ -76,7 +82,7 @@ function loop(a) {
  * @param {number} by how far its control point lies beside the straight way
  * @returns {Lane}
  */
-function bowed(a, b, by) {
+export function bowed(a, b, by) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = Math.hypot(dx, dy) || 1;
   const [qx, qy] = [(a.x + b.x) / 2 - (dy / length) * by, (a.y + b.y) / 2 + (dx / length) * by];
@@ -234,19 +240,14 @@ export const partOf = (lane, progress) => lane.start + (lane.end - lane.start) *
 
 /**
  * The part of a lane on which a label of a size is clear of the cards at both ends; null where they stand too near.
- * @param {import("./layout.js").Layout} layout
  * @param {Lane} lane
- * @param {number} from
- * @param {number} to
  * @param {number} w
  * @param {number} h
  */
-export function spanFor(layout, lane, from, to, w, h) {
+export function spanFor(lane, w, h) {
   const known = lane.spans.get(w);
   if (known !== undefined) return known;
-  const a = endpointBox(layout, from);
-  const b = endpointBox(layout, to);
-  if (!a || !b) return null;
+  const [a, b] = lane.ends ?? [];
   const [marginX, marginY] = [w / 2 + AIR, h / 2 + AIR];
   const label = { ...pointAt(lane, 0.5), halfW: w / 2, halfH: h / 2 };
   const span = [a, b].some((box) => overlap(label, box, AIR - 1))

@@ -14,6 +14,8 @@ const GHOSTS_MAX = 60;
 const REST = 0.56;
 const REST_STEP = 0.17;
 const APPROACH_MS = 150;
+/** The time that a card takes to a new place. */
+const MOVE_MS = 350;
 
 export class Motion {
   /** The last drawn positions, by message. @type {Map<number, Seen>} */
@@ -61,6 +63,36 @@ export class Motion {
   }
 
   #restAtOnce = true;
+  /** @type {{from: import("./layout.js").Place[], sinceMs: number} | null} */
+  #move = null;
+
+  /**
+   * Lets cards glide to their new places, if only the figure has changed.
+   * @param {import("./layout.js").Layout} former
+   * @param {import("./layout.js").Layout} layout
+   * @param {number} wallMs
+   */
+  layoutChanged(former, layout, wallMs) {
+    const isAlike = former.width === layout.width && former.height === layout.height && !former.drawNodes;
+    const hasMoved = layout.nodes.some(({ x, y }, tile) => x !== former.nodes[tile]?.x || y !== former.nodes[tile].y);
+    const glides = isAlike && hasMoved && former.nodes.length === layout.nodes.length && !prefersReducedMotion();
+    this.#move = glides ? { from: former.nodes, sinceMs: wallMs } : null;
+  }
+
+  /**
+   * The places of the cards while they glide.
+   * @param {import("./layout.js").Layout} layout
+   * @param {number} wallMs
+   */
+  movingCards(layout, wallMs) {
+    const move = this.#move;
+    if (!move || wallMs - move.sinceMs >= MOVE_MS) return undefined;
+    const rest = 1 - ease(Math.max(0, wallMs - move.sinceMs) / MOVE_MS);
+    return layout.nodes.map((to, tile) => {
+      const from = move.from[tile];
+      return { ...to, x: to.x + (from.x - to.x) * rest, y: to.y + (from.y - to.y) * rest };
+    });
+  }
 
   /**
    * The progress of every message in a by-hand run, in the order of the picture.

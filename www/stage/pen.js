@@ -12,7 +12,7 @@ import { ICON_PATHS } from "../lib/dom.js";
 const FAMILY =
   'system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "Noto Sans CJK SC", "PingFang SC", "Microsoft YaHei", sans-serif';
 /** The smallest letters that are drawn. */
-const SMALLEST = 11;
+const SMALLEST = 12;
 /** The least share of its width that a condensed text keeps. */
 const CLOSEST = 0.87;
 
@@ -26,7 +26,7 @@ export const font = (px, weight = 400) =>
 export const FONT = {
   name: font(14, 650),
   text: font(12),
-  small: font(11),
+  small: font(12),
 };
 
 /** @type {Map<string, number>} */
@@ -65,21 +65,52 @@ export function fitText(context, text, font, room) {
 }
 
 /**
- * Writes a text where there may be too little room: smaller, then closer, before anything of it is left out.
- * @param {Context} context which says how it is aligned
+ * Writes a line of text around a height. Short of room it is condensed before anything of it is left out.
+ * @param {Context} context
  * @param {string} text
- * @param {{x: number, y: number, size: number, room: number, colour: string}} where
+ * @param {number} x
+ * @param {number} y
+ * @param {{size: number, colour: string, weight?: number, align?: CanvasTextAlign, room?: number}} style
  * @returns {number} how wide it has become
  */
-export function writeFitting(context, text, { x, y, size, room, colour }) {
-  let style = font(size);
-  for (let px = size - 0.5; px >= SMALLEST && textWidth(context, text, style) > room; px -= 0.5) style = font(px);
-  const shown = fitText(context, text, style, room / CLOSEST);
+export function write(context, text, x, y, { size, colour, weight, align = "left", room = 1e4 }) {
+  if (text === "") return 0;
+  const style = font(size, weight);
+  const shown = fitText(context, text, style, room / CLOSEST + 0.01);
   const width = Math.min(room, textWidth(context, shown, style));
   context.font = style;
   context.fillStyle = colour;
+  context.textAlign = align;
+  context.textBaseline = "middle";
   context.fillText(shown, x, y + 0.5, room);
   return width;
+}
+
+/**
+ * Fills the present path, strokes it, or both.
+ * @param {Context} context
+ * @param {string | null} fill
+ * @param {string | null} [stroke]
+ * @param {number} [width]
+ * @param {number[]} [dash]
+ */
+export function paint(context, fill, stroke, width = 1, dash = []) {
+  if (fill) {
+    context.fillStyle = fill;
+    context.fill();
+  }
+  if (!stroke) return;
+  context.strokeStyle = stroke;
+  context.lineWidth = width;
+  context.setLineDash(dash);
+  context.stroke();
+  context.setLineDash([]);
+}
+
+/** Begins a path with a circle. @param {Context} context @param {number} x @param {number} y @param {number} r */
+export function circle(context, x, y, r) {
+  context.beginPath();
+  context.arc(x, y, r, 0, 2 * Math.PI);
 }
 
 /** @type {Map<string, Path2D>} */
@@ -128,4 +159,33 @@ function iconPath(name) {
 export function roundRect(context, x, y, w, h, r) {
   context.beginPath();
   context.roundRect(x, y, w, h, Math.max(0, Math.min(r, w / 2, h / 2)));
+}
+
+/**
+ * Breaks a text into lines: between words, and between any two characters of writing without spaces.
+ * @param {Context} pen
+ * @param {string} text
+ * @param {string} font
+ * @param {number} room
+ * @param {number} most lines; the last one says where something is left out
+ */
+export function wrap(pen, text, font, room, most) {
+  const pieces =
+    text.match(/[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]|[^\s\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]+|\s+/gu) ?? [];
+  /** @type {string[]} */
+  const lines = [];
+  let line = "";
+  for (const piece of pieces) {
+    // Closing punctuation never begins a line.
+    const isClosing = /^[\u3001\u3002\uff01\uff09\uff0c\uff1a\uff1b\uff1f\u201d\u300d]$/.test(piece);
+    if (line !== "" && !isClosing && textWidth(pen, (line + piece).trimEnd(), font) > room) {
+      lines.push(line.trimEnd());
+      line = piece.trimStart();
+    } else {
+      line += line === "" ? piece.trimStart() : piece;
+    }
+  }
+  if (line.trim() !== "") lines.push(line.trimEnd());
+  if (lines.length > most) lines.splice(most - 1, Infinity, `${lines.slice(most - 1).join(" ")}`);
+  return lines.map((one) => fitText(pen, one, font, room));
 }

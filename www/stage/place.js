@@ -1,6 +1,6 @@
 // Decides for every message where it is drawn and where its label stands: labels never lie on each other, on a
-// node or on a client. One that has no room moves a little along its way; equal ones share a label; what is left
-// is a dot.
+// node or on a client. One that has no room moves a little along its way; copies from one sender to one receiver
+// share a label; what is left is a dot.
 
 import { endpointBox, laneBetween, partOf, pointAt, spanFor } from "./lanes.js";
 import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
@@ -69,7 +69,7 @@ export function placeMessages(input) {
     const alpha = lost ? Math.max(0.7, 1 - done * 0.5) : 1;
     const from = messages[at + MESSAGE.from];
     const to = messages[at + MESSAGE.to];
-    const lane = laneBetween(layout, from, to);
+    const lane = laneBetween(layout, from, to, messages[at + MESSAGE.kind]);
     if (!lane) continue;
     if (lost) done = Math.min(done, stopOn(lane, cuts) ?? LOST_REACH);
     const id = messages[at + MESSAGE.id];
@@ -97,10 +97,10 @@ export function placeMessages(input) {
 }
 
 /** @param {import("./layout.js").Layout} layout */
-export const pillHeight = (layout) => Math.round(Math.max(20, layout.em * 1.62));
+export const pillHeight = (layout) => Math.round(Math.max(20, layout.small * 1.7));
 
 /** The padding of a label around its text. @param {number} text @param {import("./layout.js").Layout} layout */
-export const pillWidth = (text, layout) => Math.ceil(text + Math.max(14, layout.em * 1.25));
+export const pillWidth = (text, layout) => Math.ceil(text + (layout.narrow ? 10 : layout.em * 1.15));
 
 /**
  * @param {Placed[]} placed
@@ -108,10 +108,10 @@ export const pillWidth = (text, layout) => Math.ceil(text + Math.max(14, layout.
  */
 function giveLabels(placed, { layout, labelOf, measure, before, wanted, obstacles }) {
   const moved = new Map();
-  const isCrowd = placed.length > LABELS_MAX || layout.nodes.length > NODES_MAX || layout.tier === "dot";
+  const isCrowd = placed.length > LABELS_MAX || layout.count > NODES_MAX || layout.isDots;
   const ends = [...layout.nodes.keys(), ...layout.clients.map((_, client) => CLIENT_BASE + client)];
   /** @type {Rect[]} */
-  const fixed = [...obstacles, ...(layout.tier === "dot" ? [] : ends.map((end) => rectOf(layout, end)))];
+  const fixed = [...obstacles, ...(layout.isDots ? [] : ends.map((end) => rectOf(layout, end)))];
   /** @type {Placed[]} */
   const labelled = [];
   const rank = (/** @type {Placed} */ { id, isNext }) => (isNext ? 0 : wanted.has(id) ? 1 : before.has(id) ? 2 : 3);
@@ -125,9 +125,9 @@ function giveLabels(placed, { layout, labelOf, measure, before, wanted, obstacle
    * @param {number[]} offsets
    */
   const put = (message, text, offsets) => {
-    const lane = laneBetween(layout, message.from, message.to);
+    const lane = laneBetween(layout, message.from, message.to, message.kind);
     const w = pillWidth(measure(text), layout);
-    const span = lane && spanFor(layout, lane, message.from, message.to, w, message.h);
+    const span = lane && spanFor(lane, w, message.h);
     if (!lane || !span) return false;
     const former = before.get(message.id);
     const gap = former === undefined ? GAP.new : GAP.old;
@@ -150,25 +150,22 @@ function giveLabels(placed, { layout, labelOf, measure, before, wanted, obstacle
     return false;
   };
   /**
-   * Lets an equal message's label stand for this one, too.
+   * Lets the label of an equal message stand for this one, too. Both have one sender and one receiver: a count on a
+   * way must not claim what goes along another.
    * @param {Placed} message
    * @param {string} short
-   * @param {boolean} isNear whether both must come from one node, or go to one
    */
-  const share = (message, short, isNear) =>
+  const share = (message, short) =>
     labelled.some((host) => {
-      if (labelOf(host.id).short !== short || host.lost !== message.lost) return false;
-      if (isNear && host.from !== message.from && host.to !== message.to) return false;
-      if (!put(host, `${short} ×${host.count + 1}`, isNear ? NEAR : [...NEAR, ...FAR])) return false;
+      if (host.from !== message.from || host.to !== message.to || host.lost !== message.lost) return false;
+      if (labelOf(host.id).short !== short || !put(host, `${short} ×${host.count + 1}`, NEAR)) return false;
       host.count++;
       return true;
     });
 
   for (const message of queue) {
     const { short } = labelOf(message.id);
-    const isPut =
-      put(message, short, NEAR) ||
-      (!share(message, short, true) && (put(message, short, FAR) || share(message, short, false)));
+    const isPut = put(message, short, NEAR) || (!share(message, short) && put(message, short, FAR));
     if (isPut && message.text !== "") labelled.push(message);
   }
   return moved;
@@ -223,4 +220,20 @@ function meet(a, b, c, d) {
  */
 export function touches(a, b, gap) {
   return a.x < b.x + b.w + gap && b.x < a.x + a.w + gap && a.y < b.y + b.h + gap && b.y < a.y + a.h + gap;
+}
+
+/**
+ * True if a point lies inside a closed outline.
+ * @param {Point} point
+ * @param {Point[]} outline
+ */
+export function isInside(point, outline) {
+  let inside = false;
+  for (let at = 0, before = outline.length - 1; at < outline.length; before = at++) {
+    const a = outline[at];
+    const b = outline[before];
+    if (a.y > point.y !== b.y > point.y && point.x < ((b.x - a.x) * (point.y - a.y)) / (b.y - a.y) + a.x)
+      inside = !inside;
+  }
+  return inside;
 }

@@ -1,12 +1,13 @@
 // One picture of a run, in the order in which things lie on each other. The stage draws it on its canvas, and
 // what is saved is drawn by the same calls: a pen is anything that has a canvas context's methods.
 
-import { drawCuts } from "./cuts.js";
-import { drawClients, toldWidths } from "./draw-clients.js";
+import { drawAnnotations } from "./annotations.js";
+import { drawCard } from "./draw-card.js";
+import { drawClients } from "./draw-clients.js";
 import { drawGhosts, drawMessages, drawWays, pillFont } from "./draw-messages.js";
-import { drawNodes } from "./draw-nodes.js";
-import { drawQuorums } from "./draw-quorums.js";
-import { computeLayout } from "./layout.js";
+import { drawRace } from "./draw-race.js";
+import { drawingCode } from "./drawing-code.js";
+import { partOfKind } from "./figure.js";
 import { textWidth } from "./pen.js";
 
 /**
@@ -16,12 +17,14 @@ import { textWidth } from "./pen.js";
  *
  * @typedef {object} Scene
  * @property {import("../core/types.js").Frame} frame
+ * @property {import("./figure.js").Figure} figure
  * @property {number} nowMs
  * @property {import("./layout.js").Layout} layout
+ * @property {import("./layout.js").Place[]} [moving] the places of cards that are on their way to the layout's
  * @property {import("../lib/theme.js").Colours} colours
  * @property {import("./cuts.js").CutShape[]} cuts
- * @property {string} cutWords
  * @property {import("./cuts.js").CutShape | null} hoveredCut
+ * @property {import("./annotations.js").Annotation[]} annotations
  * @property {import("./place.js").Placed[]} placed
  * @property {{hovered: number, selected: number, node: number}} focus
  * @property {ReturnType<import("./motion.js").Motion["liveGhosts"]>} ghosts
@@ -29,32 +32,23 @@ import { textWidth } from "./pen.js";
  * @property {import("../core/quorums.js").QuorumSets | null} quorums
  */
 
-/**
- * @param {import("./pen.js").Context} pen
- * @param {Scene} scene
- */
+/** @type {import("./layout.js").Draw} */
 export function drawScene(pen, scene) {
-  const { frame, nowMs, layout, colours, cuts, cutWords, hoveredCut, placed, focus, ghosts, look, quorums } = scene;
-  drawCuts(pen, cuts, layout, colours, cutWords, hoveredCut);
+  const { figure, layout, colours, cuts, placed, focus, ghosts, quorums, moving = layout.nodes } = scene;
+  const track = partOfKind(figure, "track");
+  layout.drawBehind?.(pen, scene);
+  drawRace(pen, scene);
+  if (track && layout.banner) drawingCode("parts")?.drawTrack(pen, track, layout.banner, scene);
+  if (!layout.drawNodes && partOfKind(figure, "group")) drawingCode("parts")?.drawGroups(pen, scene);
   drawWays(pen, placed, layout, colours, focus);
-  drawNodes(pen, frame.nodes, layout, nowMs, colours, look);
-  drawClients(pen, frame.clients, layout, colours, look);
-  drawQuorums(pen, quorums, layout, colours);
+  if (layout.drawNodes) layout.drawNodes(pen, scene);
+  else moving.forEach((place, tile) => drawCard(pen, figure.tiles[tile], place, scene));
+  if (cuts.length > 0) drawingCode("parts")?.drawCuts(pen, scene);
+  drawClients(pen, scene);
+  if (quorums) drawingCode("parts")?.drawQuorums(pen, quorums, layout, colours);
+  drawAnnotations(pen, scene);
   drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
   drawMessages(pen, placed, layout, colours, focus);
-}
-
-/**
- * The layout of a picture of that size.
- * @param {import("./pen.js").Context} pen
- * @param {import("../core/types.js").Frame} frame
- * @param {Look["words"]} words
- * @param {number} width
- * @param {number} height
- */
-export function layoutOf(pen, { nodes, clients }, words, width, height) {
-  const filled = nodes.map(({ card }) => card.cells.length > 0);
-  return computeLayout({ filled, told: toldWidths(pen, clients, words), width, height });
 }
 
 /**
@@ -80,10 +74,9 @@ export function stageWords(t, sheet, isOpen = false) {
     down: t("node.down"),
     paused: t("node.paused"),
     noAnswer: t("client.noAnswer"),
-    ask: isOpen && sheet.operations.length > 0 ? t("client.ask") : "",
-    askShort: t("bar.ask"),
-    waits: (/** @type {string} */ what) => t("client.waiting", { what }),
-    told: (/** @type {string} */ what, /** @type {string} */ outcome) => `${what} → ${outcome}`,
+    /** The longer one first. */
+    ask: isOpen && sheet.operations.length > 0 ? [t("client.ask"), t("bar.ask")] : [""],
+    waits: t("client.open"),
     nothing: t("stage.nothing"),
     has: (/** @type {string} */ what, /** @type {number} */ count, /** @type {number} */ of) =>
       t("stage.has", { what, count, of }),

@@ -3,11 +3,13 @@
 
 import { h } from "../lib/dom.js";
 import { prefersReducedMotion, readColours } from "../lib/theme.js";
-import { captionsOf, cutAt, cutShapes, placeCaption } from "./cuts.js";
+import { annotate } from "./annotations.js";
+import { codeListeners, drawingCode } from "./drawing-code.js";
+import { cardHeight, figureOf } from "./figure.js";
 import { computeLayout } from "./layout.js";
 import { Motion } from "./motion.js";
 import { NO_LABEL, placeMessages } from "./place.js";
-import { drawScene, labelWidth, layoutOf, stageWords } from "./scene.js";
+import { drawScene, labelWidth, stageWords } from "./scene.js";
 
 /** @import { Key } from "../locale/keys.js" */
 
@@ -16,6 +18,8 @@ import { drawScene, labelWidth, layoutOf, stageWords } from "./scene.js";
  * @property {import("../core/types.js").Frame} frame null while there is none
  * @property {Pick<import("../core/types.js").Sheet, "title" | "period" | "letter" | "operations" | "timers">} sheet
  * @property {import("../core/types.js").Selection} selection
+ * @property {import("./figure.js").View} [view]
+ * @property {import("./annotations.js").Callout[]} [callouts]
  * @property {boolean} byHand true if no time passes by itself
  * @property {import("../core/types.js").NextAction | null} next the action to mark as the next
  * @property {(id: number) => import("./place.js").Label | null} label of a message in flight
@@ -25,8 +29,10 @@ import { drawScene, labelWidth, layoutOf, stageWords } from "./scene.js";
 const PIXEL_RATIO_MAX = 3;
 
 export class Stage {
-  /** @type {import("./layout.js").Layout} */
-  layout = computeLayout({ filled: [], told: [], width: 300, height: 300 });
+  figure = figureOf(/** @type {any} */ ({ nodes: [] }));
+  layout = /** @type {import("./layout.js").Layout} */ (
+    computeLayout({ figure: this.figure, count: 0, clients: 0, width: 300, height: 300 })
+  );
   /** @type {import("./place.js").Placed[]} */
   placed = [];
   /** @type {import("./cuts.js").CutShape[]} */
@@ -48,6 +54,10 @@ export class Stage {
   /** By how much labels stand beside their messages. @type {ReadonlyMap<number, number>} */
   #moved = new Map();
   #layoutKey = "";
+  /** False while the drawing code of the frame's figure is on its way. */
+  #isArranged = false;
+  /** @type {Omit<ReturnType<typeof annotate>, "cuts">} */
+  #annotated = { annotations: [], obstacles: [] };
   /** @type {import("./scene.js").Look["words"] | null} */
   #words = null;
 
@@ -76,6 +86,13 @@ export class Stage {
     host.append(this.area);
     this.context = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d"));
     this.#watchSize();
+    const onCode = (/** @type {unknown} */ error) => {
+      if (error) page.reportNotFetched(error);
+      this.#layoutKey = "";
+      page.changed();
+    };
+    codeListeners.add(onCode);
+    this.#closing.signal.addEventListener("abort", () => codeListeners.delete(onCode));
     page.on("refresh", ({ source: changed, kind, former }) => {
       if (changed !== source) return;
       if (kind === "jump") this.#labels.clear();
@@ -155,14 +172,20 @@ export class Stage {
 
   #arrange() {
     const { width, height } = this.area.getBoundingClientRect();
-    const { frame } = this.source;
-    // Cards grow with what they hold, and lanes begin beside what is told to clients.
-    const held = frame.nodes.map(({ card }) => (card.cells.length > 0 ? 1 : 0)).join("");
-    const told = frame.clients.map(({ open, last }) => [open?.brief, last?.brief, last?.outcome]);
-    const key = JSON.stringify([held, told, width, height, this.page.language, this.watched]);
+    const { frame, view } = this.source;
+    const figure = (this.figure = figureOf(frame, view));
+    const input = { count: frame.nodes.length, clients: frame.clients.length, width, height };
+    const shapeOf = (/** @type {{parts: import("./figure.js").Part[]}} */ { parts }) =>
+      parts.map(({ kind, size }) => (kind === "table" ? size : kind === "group" || kind === "mark" ? "" : kind)).join("");
+    const tiles = figure.tiles.map((tile) => [tile.node, tile.tier, shapeOf(tile), cardHeight(tile, this.layout)]);
+    const key = JSON.stringify([input, figure.arrangement, figure.tiers, figure.routes, shapeOf(figure), tiles]);
     if (key === this.#layoutKey || width < 1) return;
+    const layout = computeLayout({ figure, ...input });
+    this.#isArranged = layout !== null;
     this.#layoutKey = key;
-    this.layout = layoutOf(this.context, frame, this.words, width, height);
+    if (!layout) return;
+    this.#motion.layoutChanged(this.layout, layout, performance.now());
+    this.layout = layout;
     this.page.emit("layout");
   }
 
@@ -180,8 +203,10 @@ export class Stage {
 
   #frameChanged() {
     this.#arrange();
-    this.cuts = cutShapes(this.source.frame.cuts, this.layout);
-    placeCaption(this.context, this.cuts, this.layout, this.#cutWords);
+    if (!this.#isArranged) return;
+    const { frame, callouts = [] } = this.source;
+    const what = { figure: this.figure, frame, callouts, cutWords: this.#cutWords };
+    ({ cuts: this.cuts, ...this.#annotated } = annotate(this.context, this.layout, what));
   }
 
   /**
@@ -207,7 +232,7 @@ export class Stage {
     const { frame } = source;
     const colours = this.colours;
     const { layout } = this;
-    if (layout.nodes.length !== frame.nodes.length) return false;
+    if (!this.#isArranged || layout.count !== frame.nodes.length) return false;
     const selection = source.selection;
     const selectedMessage = selection?.type === "message" ? selection.id : -1;
 
@@ -225,7 +250,7 @@ export class Stage {
       wanted: new Set([selectedMessage, this.hoveredMessage, page.playback.beat?.message ?? -1]),
       next: this.source.next?.message ?? -1,
       cuts: this.cuts,
-      obstacles: captionsOf(this.cuts),
+      obstacles: this.#annotated.obstacles,
     });
     this.placed = placed;
     this.#moved = moved;
@@ -234,6 +259,7 @@ export class Stage {
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
     context.clearRect(0, 0, layout.width, layout.height);
     const ghosts = this.#motion.liveGhosts(wallMs);
+    const moving = this.#motion.movingCards(layout, wallMs);
     drawScene(context, {
       frame,
       nowMs: page.playback.viewMs,
@@ -241,14 +267,16 @@ export class Stage {
       colours,
       cuts: this.cuts,
       hoveredCut: this.hoveredCut,
-      cutWords: this.#cutWords,
+      figure: this.figure,
+      annotations: this.#annotated.annotations,
+      moving,
       placed,
       focus: { hovered: this.hoveredMessage, selected: selectedMessage, node: this.hoveredNode },
       ghosts,
       look: this.#look(),
       quorums: this.#quorums,
     });
-    return ghosts.length > 0 || (resting?.moving ?? false);
+    return ghosts.length > 0 || moving !== undefined || (resting?.moving ?? false);
   }
 
   #remember() {
@@ -303,6 +331,22 @@ export class Stage {
    * @param {number} tolerance
    */
   cutAt(point, tolerance) {
-    return cutAt(this.cuts, this.layout, point, tolerance);
+    return (this.cuts.length > 0 && drawingCode("parts")?.cutAt(this.cuts, this.layout, point, tolerance)) || null;
+  }
+
+  /**
+   * The tile under a point, or -1.
+   * @param {{x: number, y: number}} point
+   * @param {number} tolerance
+   */
+  tileAt(point, tolerance) {
+    return this.layout.nodes.findIndex(
+      ({ x, y, w, h }) => Math.abs(point.x - x) < w / 2 + tolerance && Math.abs(point.y - y) < h / 2 + tolerance,
+    );
+  }
+
+  /** @param {number} tile */
+  nodeOfTile(tile) {
+    return this.figure.tiles[tile]?.node ?? tile;
   }
 }

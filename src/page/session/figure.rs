@@ -4,6 +4,7 @@ use super::Session;
 use super::opening::SLICE_WORK;
 use crate::model::action::ActionKind;
 use crate::model::figure::Figure;
+use crate::model::ids::NodeId;
 use crate::protocol::observation::{Observed, RecentSteps};
 use crate::scenario::{Scenario, Step};
 use crate::timeline::BranchId;
@@ -54,7 +55,11 @@ impl Session {
         for world in worlds.iter() {
             steps.push(world);
         }
-        world.figure(RecentSteps { steps: &steps, keys: recent.keys })
+        let mut figure = world.figure(RecentSteps { steps: &steps, keys: recent.keys });
+        for node in (0..world.config().nodes).filter(|node| world.is_liar(NodeId(*node))) {
+            figure.byzantine.push(node);
+        }
+        figure
     }
 }
 

@@ -1,11 +1,15 @@
 // A moment of a run as a picture to keep: title, what the stage shows, what is being said, and which moment it
 // is. Drawn with any pen, on a canvas or as SVG, in a browser or in Node.
 
-import { captionsOf, cutShapes, placeCaption } from "../../stage/cuts.js";
+import { calloutsOf } from "../../i18n/i18n.js";
+import "../../stage/all-drawing-code.js";
+import { annotate } from "../../stage/annotations.js";
+import { figureOf } from "../../stage/figure.js";
+import { computeLayout } from "../../stage/layout.js";
 import { Motion } from "../../stage/motion.js";
-import { fitText, FONT, textWidth } from "../../stage/pen.js";
+import { fitText, FONT, textWidth, wrap } from "../../stage/pen.js";
 import { NO_LABEL, placeMessages } from "../../stage/place.js";
-import { drawScene, labelWidth, layoutOf, stageWords } from "../../stage/scene.js";
+import { drawScene, labelWidth, stageWords } from "../../stage/scene.js";
 
 /**
  * @typedef {import("../../stage/pen.js").Context} Pen
@@ -19,6 +23,7 @@ import { drawScene, labelWidth, layoutOf, stageWords } from "../../stage/scene.j
  * @property {Float64Array | null} progress how far messages have come, where that does not follow the clock
  * @property {ReadonlyMap<number, number>} [before] by how much labels were moved in the picture before
  * @property {import("../../core/types.js").Selection} [selection]
+ * @property {import("../../stage/figure.js").View} [view]
  *
  * @typedef {object} Style how it is to be seen
  * @property {number} width
@@ -144,14 +149,15 @@ export function drawStage(pen, moment, style) {
  */
 export function sceneOf(
   pen,
-  { frame, sheet, labelOf, nowMs, progress, before = new Map(), selection = null },
-  { width, height, colours, t },
+  { frame, sheet, labelOf, nowMs, progress, before = new Map(), selection = null, view },
+  { width, height, colours, t, language },
 ) {
   const words = stageWords(t, sheet);
-  const layout = layoutOf(pen, frame, words, width, height);
-  const cuts = cutShapes(frame.cuts, layout);
-  const cutWords = t("timeline.cut");
-  placeCaption(pen, cuts, layout, cutWords);
+  const figure = figureOf(frame, view);
+  const counts = { count: frame.nodes.length, clients: frame.clients.length };
+  const layout = /** @type {import("../../stage/layout.js").Layout} */ (computeLayout({ figure, ...counts, width, height }));
+  const callouts = calloutsOf(language, frame.note);
+  const { cuts, annotations, obstacles } = annotate(pen, layout, { figure, frame, callouts, cutWords: t("timeline.cut") });
   const chosen = selection?.type === "message" ? selection.id : -1;
   const touched = frame.last.touched ?? -1;
   const { placed, moved } = placeMessages({
@@ -165,7 +171,7 @@ export function sceneOf(
     wanted: new Set([chosen]),
     next: frame.next?.message ?? -1,
     cuts,
-    obstacles: captionsOf(cuts),
+    obstacles,
   });
   const scene = {
     frame,
@@ -174,7 +180,8 @@ export function sceneOf(
     colours,
     cuts,
     hoveredCut: null,
-    cutWords,
+    figure,
+    annotations,
     placed,
     focus: { hovered: -1, selected: chosen, node: -1 },
     ghosts: [],
@@ -213,33 +220,4 @@ export function momentWords({ frame: { cursor }, about }, t, language) {
     length: number(cursor.length),
     ms: number(cursor.nowMs),
   });
-}
-
-/**
- * Breaks a text into lines: between words, and between any two characters of writing without spaces.
- * @param {Pen} pen
- * @param {string} text
- * @param {string} font
- * @param {number} room
- * @param {number} most lines; the last one says where something is left out
- */
-export function wrap(pen, text, font, room, most) {
-  const pieces =
-    text.match(/[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]|[^\s\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]+|\s+/gu) ?? [];
-  /** @type {string[]} */
-  const lines = [];
-  let line = "";
-  for (const piece of pieces) {
-    // Closing punctuation never begins a line.
-    const isClosing = /^[\u3001\u3002\uff01\uff09\uff0c\uff1a\uff1b\uff1f\u201d\u300d]$/.test(piece);
-    if (line !== "" && !isClosing && textWidth(pen, (line + piece).trimEnd(), font) > room) {
-      lines.push(line.trimEnd());
-      line = piece.trimStart();
-    } else {
-      line += line === "" ? piece.trimStart() : piece;
-    }
-  }
-  if (line.trim() !== "") lines.push(line.trimEnd());
-  if (lines.length > most) lines.splice(most - 1, Infinity, `${lines.slice(most - 1).join(" ")}`);
-  return lines.map((one) => fitText(pen, one, font, room));
 }

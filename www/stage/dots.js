@@ -1,10 +1,7 @@
-// Draws the nodes: cards, or dots in the colour of the newest that each of them has, with a line that says what
-// these colours are. Pure: context, frame, layout, time.
+// Nodes as dots, where cards have no room: each in the colour of the newest that it has, with a legend.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { drawCard, PAD } from "./draw-card.js";
-import { showsNumbers } from "./draw-cells.js";
-import { KEY_HEIGHT } from "./layout.js";
+import { ringPlaces } from "./circle.js";
 import { drawIcon, font, textWidth } from "./pen.js";
 
 /**
@@ -14,6 +11,7 @@ import { drawIcon, font, textWidth } from "./pen.js";
  * @typedef {import("../core/types.js").LogCell} LogCell
  * @typedef {import("./layout.js").Layout} Layout
  * @typedef {import("./scene.js").Look} Look
+ * @typedef {import("./layout.js").Box} Box
  */
 
 /** The outlines of roles where no word says them. @type {Record<string, number[]>} */
@@ -22,24 +20,82 @@ const DASHES = { plain: [], double: [], dashed: [4, 2.5], dotted: [1, 2.5] };
 const NUMBER_FROM = 10;
 const KEY_GAP = 16;
 
+/** The way along the ring that a small node's name needs. */
+const NAME_ROOM = 34;
+/** Dots on a ring are at least this far apart; more of them stand in rows. */
+const DOT_ROOM = 17;
+/** The room for a name at the beginning of a row. */
+const ROW_NAME = 36;
+/** The line below dots that says what their colours are. */
+const KEY_HEIGHT = 26;
+
 /**
- * @param {Context} context
- * @param {NodeState[]} nodes
- * @param {Layout} layout
- * @param {number} nowMs
- * @param {Colours} colours
- * @param {Look} look
+ * @param {import("./layout.js").Room} room
+ * @returns {import("./layout.js").Arranged}
  */
-export function drawNodes(context, nodes, layout, nowMs, colours, look) {
-  if (layout.tier === "dot") {
-    nodes.forEach((node, index) => drawDot(context, node, index, layout, colours, look));
-    drawKey(context, nodes, layout, colours, look);
-    return;
-  }
-  const room = layout.nodes[0].w - 2 * PAD * layout.em;
-  const cards = nodes.map(({ card }) => card);
-  const areNumbers = showsNumbers(context, cards, room, layout);
-  nodes.forEach((node, index) => drawCard(context, node, index, { layout, nowMs, colours, look, areNumbers }));
+export function dotLayout({ count, box, ems }) {
+  const nodes = dots(count, { ...box, bottom: box.bottom - KEY_HEIGHT });
+  return { nodes, em: Math.min(...ems), lines: -1, isDots: true, drawNodes: drawDots };
+}
+
+/**
+ * Dots on a ring with their names outside, or in rows where there are too many for that.
+ * @param {number} count
+ * @param {Box} box
+ */
+function dots(count, box) {
+  const outside = 30;
+  const ring = ringPlaces(count, { w: 2 * outside, h: 2 * outside }, box, false);
+  const { centre, rx, ry } = ring;
+  const apart = (Math.PI * (3 * (rx + ry) - Math.sqrt((3 * rx + ry) * (rx + 3 * ry)))) / Math.max(1, count);
+  if (apart < DOT_ROOM) return rows(count, box);
+  const size = Math.min(38, apart * 0.62);
+  const every = Math.ceil(NAME_ROOM / apart);
+  const nodes = ring.places.map(({ x, y }, node) => {
+    const angle = Math.atan2((y - centre.y) / ry, (x - centre.x) / rx);
+    const away = size / 2 + 13;
+    return {
+      x,
+      y,
+      w: size,
+      h: size,
+      nameX: x + Math.cos(angle) * away,
+      nameY: y + Math.sin(angle) * away * 0.9,
+      isNamed: node % every === 0,
+    };
+  });
+  return nodes;
+}
+
+/**
+ * Rows of dots, of which the first one of each has its name beside it.
+ * @param {number} count
+ * @param {Box} whole
+ */
+function rows(count, whole) {
+  const box = { ...whole, left: whole.left + ROW_NAME };
+  const [wide, high] = [box.right - box.left, box.bottom - box.top];
+  let room = Math.sqrt((wide * high) / count);
+  while (Math.floor(wide / room) * Math.floor(high / room) < count) room *= 0.99;
+  const across = Math.floor(wide / room);
+  const size = Math.min(18, room * 0.7);
+  const left = box.left + (wide - across * room) / 2;
+  const top = box.top + (high - Math.ceil(count / across) * room) / 2;
+  const nodes = Array.from({ length: count }, (_, node) => {
+    const x = left + ((node % across) + 0.5) * room;
+    const y = top + (Math.floor(node / across) + 0.5) * room;
+    const isNamed = node % across === 0;
+    // Others say their name when one points at them.
+    const name = isNamed ? { nameX: x - size / 2 - ROW_NAME / 2, nameY: y } : { nameX: x, nameY: y - size / 2 - 8 };
+    return { x, y, w: size, h: size, ...name, isNamed };
+  });
+  return nodes;
+}
+
+/** @type {import("./layout.js").Draw} */
+function drawDots(context, { frame: { nodes }, layout, colours, look }) {
+  nodes.forEach((node, index) => drawDot(context, node, index, layout, colours, look));
+  drawKey(context, nodes, layout, colours, look);
 }
 
 /** The newest of what a node has. @param {NodeState} node @returns {LogCell | undefined} */
@@ -88,16 +144,16 @@ function drawDot(context, node, index, layout, colours, look) {
   else if (node.status === "paused") drawIcon(context, "pause", place.x, place.y, Math.min(14, r * 1.5), colours.ink);
   else if (newest && newest.period > 0 && r >= NUMBER_FROM) {
     const text = String(newest.period);
-    if (textWidth(context, text, font(11, 600)) < 2 * r - 4) {
-      context.font = font(11, 600);
+    if (textWidth(context, text, font(12, 600)) < 2 * r - 4) {
+      context.font = font(12, 600);
       context.fillStyle = colours.ink;
       context.fillText(text, place.x, place.y + 0.5);
     }
   }
   if (!place.isNamed && !isFocused) return;
-  context.font = font(11);
+  context.font = font(12);
   context.fillStyle = isDown ? colours.soft : colours.ink;
-  context.fillText(node.name, place.nameX, place.nameY);
+  context.fillText(node.name, place.nameX ?? place.x, place.nameY ?? place.y);
 }
 
 /**

@@ -1,0 +1,129 @@
+// Words that stand free in a figure: a scenario's callouts, the names of groups, the caption of a cut. Each gets the
+// free spot that is nearest to what it speaks of.
+
+import { CLIENT_BASE } from "../core/types.js";
+import { drawingCode } from "./drawing-code.js";
+import { partOfKind } from "./figure.js";
+import { font, paint, roundRect, textWidth, wrap, write } from "./pen.js";
+import { rectOf, touches } from "./place.js";
+
+/**
+ * @typedef {import("./place.js").Rect} Rect
+ * @typedef {object} Label
+ * @property {string} title in bold
+ * @property {string} text
+ * @property {Rect} near what it speaks of
+ * @property {keyof import("./pen.js").Colours} colour
+ * @property {boolean} [isCallout] in a box, with a line to what it speaks of
+ * @typedef {Label & {rect: Rect, lines: string[], bold: number}} Annotation `bold` counts the lines of the title
+ * @typedef {{node: number, text: string}} Callout
+ */
+
+const PAD = 7;
+/** The widths that are tried, in font sizes. */
+const WIDTHS = [14, 10.5, 29];
+const GRID = 8;
+
+/**
+ * @param {import("./pen.js").Context} pen
+ * @param {import("./layout.js").Layout} layout
+ * @param {{figure: import("./figure.js").Figure, frame: import("../core/types.js").Frame, callouts: Callout[],
+ *   cutWords: string}} what
+ */
+export function annotate(pen, layout, { figure, frame, callouts, cutWords }) {
+  const isCut = frame.cuts.some((row) => row.length > 0);
+  const code = isCut || partOfKind(figure, "group") ? drawingCode("parts") : null;
+  const cuts = code?.cutShapes(frame.cuts, layout, figure) ?? [];
+  const line = cuts.find((cut) => cut.kind === "line");
+  /** @type {Label[]} */
+  const labels = [
+    ...(code?.groupLabels(figure, layout) ?? []),
+    ...callouts.flatMap(({ node, text }) => {
+      // The first sentence of several is the title.
+      const [, title = "", rest = text] = /^(.+?(?:[.?:] |[。？：]))(.+)$/.exec(text) ?? [];
+      const colour = /** @type {const} */ ("ink");
+      return node < layout.count ? [{ title, text: rest, near: rectOf(layout, node), colour, isCallout: true }] : [];
+    }),
+  ];
+  if (line) labels.push({ title: "", text: cutWords, near: { ...line.points[0], w: 0, h: 0 }, colour: "bad" });
+  const ends = [...layout.nodes.keys(), ...layout.clients.map((_, client) => CLIENT_BASE + client)];
+  const obstacles = [layout.race ?? [], layout.banner ?? [], layout.reserved ?? []].flat();
+  /** @type {Annotation[]} */
+  const annotations = [];
+  for (const label of labels) {
+    const taken = [...obstacles, ...ends.map((end) => rectOf(layout, end))];
+    const placed = place(pen, layout, label, taken, JSON.stringify([label, obstacles]));
+    if (!placed) continue;
+    annotations.push(placed);
+    obstacles.push(placed.rect);
+    if (line && label === labels.at(-1)) line.caption = placed.rect;
+  }
+  return { cuts, annotations, obstacles };
+}
+
+/**
+ * @param {import("./pen.js").Context} pen
+ * @param {import("./layout.js").Layout} layout
+ * @param {Label} label
+ * @param {Rect[]} taken
+ * @param {string} key
+ * @returns {Annotation | undefined} undefined where it has no room
+ */
+function place(pen, layout, label, taken, key) {
+  const { small, spots } = layout;
+  for (const most of WIDTHS) {
+    const [title, text] = [label.title, label.text].map((words, at) =>
+      wrap(pen, words, font(small, at ? 400 : 700), most * small, 9),
+    );
+    const lines = [...title, ...text];
+    const wide = lines.map((line, at) => textWidth(pen, line, font(small, at < title.length ? 700 : 400)));
+    const size = { w: Math.max(...wide) + 2 * PAD, h: lines.length * 1.3 * small + PAD };
+    if (spots.size > 200) spots.clear();
+    if (!spots.has(key + most)) spots.set(key + most, freeSpot(layout, size, label.near, taken));
+    const rect = spots.get(key + most);
+    if (rect) return { ...label, rect, lines, bold: title.length };
+  }
+  return undefined;
+}
+
+/**
+ * @param {import("./layout.js").Layout} layout
+ * @param {{w: number, h: number}} size
+ * @param {Rect} near
+ * @param {Rect[]} taken
+ */
+function freeSpot({ width, height, box }, { w, h }, near, taken) {
+  let [best, least] = [/** @type {Rect | null} */ (null), Infinity];
+  for (let y = 4; y + h <= height - 4; y += GRID) {
+    for (let x = 4; x + w <= width - 4; x += GRID) {
+      const [dx, dy] = [Math.abs(x + w / 2 - near.x - near.w / 2), Math.abs(y + h / 2 - near.y - near.h / 2)];
+      const gap = Math.hypot(Math.max(0, dx - (w + near.w) / 2), Math.max(0, dy - (h + near.h) / 2));
+      // Messages fly through the middle.
+      const outside = Math.hypot(x + w / 2 - (box.left + box.right) / 2, y + h / 2 - (box.top + box.bottom) / 2);
+      const cost = gap + 0.4 * dy + 0.05 * dx - 0.12 * outside;
+      if (cost < least && !taken.some((other) => touches({ x, y, w, h }, other, 10))) [best, least] = [{ x, y, w, h }, cost];
+    }
+  }
+  return best;
+}
+
+/** @type {import("./layout.js").Draw} */
+export function drawAnnotations(pen, { annotations, layout: { small }, colours }) {
+  const within = (/** @type {Rect} */ { x, y, w, h }, /** @type {number[]} */ [px, py]) =>
+    /** @type {[number, number]} */ ([Math.max(x, Math.min(x + w, px)), Math.max(y, Math.min(y + h, py))]);
+  for (const { rect, near, lines, bold, colour, isCallout } of annotations) {
+    if (isCallout) {
+      const tip = within(near, [rect.x + rect.w / 2, rect.y + rect.h / 2]);
+      pen.beginPath();
+      pen.moveTo(...tip);
+      pen.lineTo(...within(rect, tip));
+      paint(pen, null, colours.client, 2);
+    }
+    roundRect(pen, rect.x, rect.y, rect.w, rect.h, 8);
+    paint(pen, isCallout ? colours.mark : colours.bg, isCallout ? colours.client : null, 1);
+    lines.forEach((line, at) => {
+      const style = { size: small, weight: at < bold ? 700 : 400, colour: colours[colour] };
+      write(pen, line, rect.x + PAD, rect.y + PAD / 2 + (at + 0.5) * 1.3 * small, style);
+    });
+  }
+}

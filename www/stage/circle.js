@@ -1,0 +1,123 @@
+// The circle: the arrangement of a protocol that has no other, and of any that finds no room.
+
+import { cardHeight, linesWanted } from "./figure.js";
+
+/** @typedef {import("./layout.js").Box} Box */
+
+/** The widths of a card that are tried, in em, the best first; and that of a card without parts. */
+const WIDTHS = [14.5, 13, 11.6, 10.4],
+  WIDTHS_BRIEF = [9.4, 8.4, 7.2];
+const CARDS_MAX_NARROW = 9;
+/** From this many nodes on they stand at equal distances along the ring, not at equal angles. */
+const MANY = 7;
+
+/**
+ * @param {import("./layout.js").Room} room
+ * @returns {import("./layout.js").Arranged | null} null if cards do not fit
+ */
+export function circleLayout({ figure, count, box, narrow, ems }) {
+  const tiles = figure.tiles.slice(0, count);
+  if (tiles.length < count || (narrow && count > CARDS_MAX_NARROW)) return null;
+  for (let lines = linesWanted(tiles); lines >= -1; lines--) {
+    for (const wide of lines > 1 ? WIDTHS.slice(0, 3) : [...WIDTHS, ...WIDTHS_BRIEF].slice(0, lines > 0 ? 5 : 7)) {
+      for (const em of ems) {
+        const card = { w: Math.round(wide * em), h: cardHeight(null, { em, lines }) };
+        const { places } = ringPlaces(count, card, box, narrow);
+        if (card.h > box.bottom - box.top || !hasRoom(places, card.w, card.h, em, narrow)) continue;
+        const nodes = places.map((place, node) => ({ ...place, ...card, h: cardHeight(tiles[node], { em, lines }) }));
+        return { nodes, em, lines };
+      }
+    }
+  }
+  return null;
+}
+
+/**
+ * Places on a ring that touches all four sides of the box.
+ * @param {number} count
+ * @param {{w: number, h: number}} card
+ * @param {Box} box
+ * @param {boolean} narrow
+ */
+export function ringPlaces(count, { w, h }, box, narrow) {
+  const high = Math.max(0, box.bottom - box.top - h);
+  const wide = Math.max(
+    0,
+    Math.min(box.right - box.left, (box.bottom - box.top) * (count < MANY ? 1.9 : 2.35) + 60) - w,
+  );
+  const middle = Math.max(box.left + (wide + w) / 2, Math.min((box.left + box.right) / 2, box.right - (wide + w) / 2));
+  const units = narrow && count >= MANY ? columns(count) : around(count, wide, high);
+  const span = (/** @type {number[]} */ values) => {
+    const [low, top] = [Math.min(...values), Math.max(...values)];
+    return { low, size: top - low || 1, isFlat: top - low < 1e-6 };
+  };
+  const across = span(units.map(({ x }) => x));
+  const down = span(units.map(({ y }) => y));
+  const rx = across.isFlat ? wide / 2 : wide / across.size;
+  const ry = down.isFlat ? high / 2 : high / down.size;
+  const centre = {
+    x: across.isFlat ? middle : middle - wide / 2 - across.low * rx,
+    y: down.isFlat ? (box.top + box.bottom) / 2 : box.top + h / 2 - down.low * ry,
+  };
+  const places = units.map(({ x, y }) => ({
+    x: Math.round(centre.x + (across.isFlat ? 0 : x * rx)),
+    y: Math.round(centre.y + (down.isFlat ? 0 : y * ry)),
+  }));
+  return { places, centre, rx: Math.max(20, rx), ry: Math.max(20, ry) };
+}
+
+/**
+ * Points on the unit circle, clockwise from the top; of many, at equal distances along the ellipse that they make.
+ * @param {number} count
+ * @param {number} wide
+ * @param {number} high
+ */
+function around(count, wide, high) {
+  const first = count === 2 ? Math.PI : -Math.PI / 2;
+  const angles = Array.from({ length: count }, (_, at) => first + (at * 2 * Math.PI) / count);
+  if (count >= MANY) {
+    const steps = 40 * Math.ceil(Math.max(20, count) / 20) * 20;
+    const along = [0];
+    for (let step = 1; step <= steps; step++) {
+      const angle = first + ((step - 0.5) * 2 * Math.PI) / steps;
+      along.push(along[step - 1] + Math.hypot(wide * Math.sin(angle), high * Math.cos(angle)));
+    }
+    let step = 0;
+    for (let at = 0; at < count; at++) {
+      while (along[step] < (along[steps] * at) / count - 1e-9) step++;
+      angles[at] = first + (step * 2 * Math.PI) / steps;
+    }
+  }
+  return angles.map((angle) => ({ x: Math.cos(angle), y: Math.sin(angle) }));
+}
+
+/** Two columns, clockwise from the top right: where it is high and narrow, a ring wastes its corners. @param {number} count */
+function columns(count) {
+  const right = Math.floor(count / 2);
+  return Array.from({ length: count }, (_, at) =>
+    at < right
+      ? { x: 1, y: (2 * (at + 0.5)) / right - 1 }
+      : { x: -1, y: 1 - (2 * (at - right + 0.5)) / (count - right) },
+  );
+}
+
+/**
+ * True if messages find room between cards of that size.
+ * @param {{x: number, y: number}[]} places
+ * @param {number} w
+ * @param {number} h
+ * @param {number} em
+ * @param {boolean} narrow
+ */
+function hasRoom(places, w, h, em, narrow) {
+  const air = narrow ? 0.8 * em : 1.6 * em;
+  const label = narrow ? 6 * em : 8.5 * em;
+  return places.every((one, a) =>
+    places.slice(a + 1).every((other, more) => {
+      const apart = more + 1;
+      const areNeighbours = places.length > 2 && (apart === 1 || apart === places.length - 1);
+      const [dx, dy] = [Math.abs(one.x - other.x) - w, Math.abs(one.y - other.y) - h];
+      return dy >= air || dx >= (areNeighbours ? air : label);
+    }),
+  );
+}

@@ -1,0 +1,103 @@
+// Draws groups of nodes, such as quorums: a coloured hull around each, so that their overlap is seen.
+
+import { paint, roundRect } from "./pen.js";
+import { isInside, rectOf } from "./place.js";
+
+/**
+ * @typedef {import("./figure.js").Figure} Figure
+ * @typedef {import("./figure.js").Part} Part
+ * @typedef {import("./layout.js").Layout} Layout
+ * @typedef {{x: number, y: number}} Point
+ */
+
+const COLOURS = /** @type {const} */ (["append", "vote", "client"]);
+/** Between a card and the hull of the first group; each further one lies outside it. */
+const MARGIN = 5,
+  MARGIN_STEP = 4;
+
+/** @param {Figure} figure @param {Layout} layout */
+function groupsOf({ parts, tiles }, layout) {
+  const groups = layout.isDots ? [] : parts.filter(({ kind }) => kind === "group");
+  return groups.flatMap((group, place) => {
+    const members = group.cells.map(({ at }) => {
+      const tile = tiles.findIndex(({ node, tier }) => node === at && tier === group.size);
+      return layout.nodes[tile] ? tile : at;
+    });
+    return members.length > 0 ? [{ group, members, place, colour: COLOURS[place % COLOURS.length] }] : [];
+  });
+}
+
+/**
+ * The groups' names, each beside a member that no other group has.
+ * @param {Figure} figure
+ * @param {Layout} layout
+ * @returns {import("./annotations.js").Label[]}
+ */
+export function groupLabels(figure, layout) {
+  const groups = groupsOf(figure, layout);
+  return groups.map(({ group, members, colour }) => {
+    const own = members.find((tile) => groups.every((other) => other.group === group || !other.members.includes(tile)));
+    // Between rows the label stands beside the middle one.
+    const tile = layout.route ? members[members.length >> 1] : (own ?? members[0]);
+    return { title: group.name, text: group.note, near: rectOf(layout, tile), colour };
+  });
+}
+
+/** @type {import("./layout.js").Draw} */
+export function drawGroups(pen, { figure, layout, colours }) {
+  for (const { members, place, colour } of groupsOf(figure, layout)) {
+    const away = MARGIN + place * MARGIN_STEP;
+    const boxes = members.map((tile) => rectOf(layout, tile));
+    const outline = hull(boxes.flatMap((box) => corners(box, away)));
+    const fill = () => {
+      pen.globalAlpha = 0.13;
+      paint(pen, colours[colour]);
+      pen.globalAlpha = 1;
+      paint(pen, null, colours[colour], 2);
+    };
+    // A hull must not take in a node that is no member.
+    if (layout.nodes.some((other, tile) => !members.includes(tile) && isInside(other, outline))) {
+      for (const { x, y, w, h } of boxes) {
+        roundRect(pen, x - away, y - away, w + 2 * away, h + 2 * away, 10 + away);
+        fill();
+      }
+      continue;
+    }
+    pen.beginPath();
+    outline.forEach(({ x, y }, at) => (at === 0 ? pen.moveTo(x, y) : pen.lineTo(x, y)));
+    pen.closePath();
+    fill();
+  }
+}
+
+/** Points on the round corners of a box that has grown by a margin. @param {import("./place.js").Rect} box @param {number} away */
+function corners({ x, y, w, h }, away) {
+  const inset = 10;
+  return Array.from({ length: 20 }, (_, point) => {
+    const quarter = Math.floor(point / 5);
+    const angle = ((quarter + (point % 5) / 4) * Math.PI) / 2;
+    return {
+      x: (quarter === 0 || quarter === 3 ? x + w - inset : x + inset) + (inset + away) * Math.cos(angle),
+      y: (quarter < 2 ? y + h - inset : y + inset) + (inset + away) * Math.sin(angle),
+    };
+  });
+}
+
+/** The convex hull, by the monotone chain. @param {Point[]} points */
+function hull(points) {
+  const sorted = [...points].sort((a, b) => a.x - b.x || a.y - b.y);
+  const half = (/** @type {Point[]} */ along) => {
+    /** @type {Point[]} */
+    const chain = [];
+    for (const point of along) {
+      while (chain.length >= 2) {
+        const [a, b] = chain.slice(-2);
+        if ((b.x - a.x) * (point.y - a.y) - (b.y - a.y) * (point.x - a.x) > 0) break;
+        chain.pop();
+      }
+      chain.push(point);
+    }
+    return chain.slice(0, -1);
+  };
+  return [...half(sorted), ...half(sorted.reverse())];
+}

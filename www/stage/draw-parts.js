@@ -1,0 +1,141 @@
+// Draws the parts that are made of cells: tables, tracks, and the end of a log. Cells look alike in all of them.
+
+import { colourOfPeriod } from "../lib/theme.js";
+import { drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
+
+/**
+ * @typedef {import("./pen.js").Context} Context
+ * @typedef {import("./place.js").Rect} Rect
+ * @typedef {import("./figure.js").Part} Part
+ * @typedef {import("./figure.js").Cell} Cell
+ * @typedef {import("./scene.js").Scene} Scene
+ */
+
+const GAP = 3;
+/** @type {Partial<Record<Cell["state"], number[]>>} */
+const DASHES = { open: [5, 4], missing: [1.5, 4] };
+
+/**
+ * The ground and the outline of a cell.
+ * @param {Context} pen
+ * @param {Pick<Cell, "colour" | "state">} cell
+ * @param {Rect} box
+ * @param {import("./pen.js").Colours} colours
+ * @returns {string} the colour of its text
+ */
+export function drawCell(pen, { colour, state }, { x, y, w, h }, colours) {
+  const isRed = state === "bad" || state === "gone";
+  roundRect(pen, x, y, w, h, 5);
+  if (state !== "missing") {
+    pen.globalAlpha = state === "gone" ? 0.4 : 1;
+    paint(pen, state === "now" ? colours.ink : colourOfPeriod(colours, colour));
+    pen.globalAlpha = 1;
+  }
+  const line = isRed ? colours.bad : state === "open" ? colours.ink : colours.soft;
+  paint(pen, null, line, isRed ? 2 : state === "open" ? 1.4 : 1, DASHES[state]);
+  if (state === "gone") {
+    pen.beginPath();
+    pen.moveTo(x + 4, y + h - 4);
+    pen.lineTo(x + w - 4, y + 4);
+    paint(pen, null, colours.bad, 1.6);
+  }
+  return state === "now" ? colours.bg : state === "missing" ? colours.soft : state === "gone" ? colours.bad : colours.ink;
+}
+
+/**
+ * @param {Context} pen
+ * @param {Part} table
+ * @param {Rect} box
+ * @param {Scene} scene
+ * @param {number} rows how many there is room for; the last ones are shown
+ */
+export function drawTable(pen, { cells }, { x, y, w, h }, { layout: { small }, colours }, rows) {
+  const apart = (h + GAP) / rows;
+  cells.slice(-rows).forEach((cell, row) => {
+    const box = { x, y: y + row * apart, w, h: apart - GAP };
+    const colour = drawCell(pen, cell, box, colours);
+    const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" ? 400 : 700];
+    const more = row === 0 && cells.length > rows ? `+${cells.length - rows} ` : "";
+    let left = x + 7 + write(pen, more, x + 7, middle, { size: small, colour: colours.soft });
+    if (cell.state === "locked") {
+      drawIcon(pen, "lock", left + small / 2 - 1, middle, small * 1.1, colour, 1.7);
+      left += small + 3;
+    }
+    const right = x + w - 7;
+    // The remark has priority over the end of a long text, but not over its first half.
+    const note = textWidth(pen, cell.note, font(small));
+    const wide = textWidth(pen, cell.text, font(small, weight));
+    const hasNote = note > 0 && wide * 0.87 + note * 0.87 + 6 <= right - left;
+    const squeeze = hasNote ? Math.min(1, (right - left - 6) / (wide + note)) : 1;
+    write(pen, cell.text, left, middle, { size: small, weight, colour, room: hasNote ? wide * squeeze : right - left });
+    const remark = { size: small, colour: cell.state === "bad" ? colours.bad : colour, room: note * squeeze };
+    if (hasNote) write(pen, cell.note, right, middle, { ...remark, align: "right" });
+  });
+}
+
+/**
+ * Steps as chevrons. Short of room, only the present one has its name.
+ * @param {Context} pen
+ * @param {Part} track
+ * @param {Rect} box
+ * @param {Scene} scene
+ */
+export function drawTrack(pen, { cells }, { x, y, w, h }, { layout: { small }, colours }) {
+  const [tip, hasNotes] = [Math.min(12, h / 4), h >= 3 * small];
+  const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
+  const present = cells.findIndex(({ state }) => state === "now" || state === "bad");
+  const named = present >= 0 ? present : Math.max(0, cells.findLastIndex(({ state }) => state === "settled"));
+  let wanted = cells.map(({ text }, at) => wide(text, at === present || hasNotes ? 700 : 400) * 0.92 + 2 * tip + 2);
+  const sum = () => wanted.reduce((all, one) => all + one, 0);
+  const isWhole = sum() <= w + (cells.length - 1) * (tip - 2);
+  if (!isWhole) wanted = wanted.map((one, at) => (at === named ? one : 2 * tip + 2));
+  const spare = w + (cells.length - 1) * (tip - 2) - sum();
+  let left = x;
+  cells.forEach(({ text, note, state }, at) => {
+    const right = left + wanted[at] + (isWhole ? spare / cells.length : at === named ? spare : 0);
+    pen.beginPath();
+    pen.moveTo(left, y);
+    pen.lineTo(right - tip, y);
+    pen.lineTo(right, y + h / 2);
+    pen.lineTo(right - tip, y + h);
+    pen.lineTo(left, y + h);
+    pen.lineTo(left + (at === 0 ? 0 : tip), y + h / 2);
+    pen.closePath();
+    const ground = { settled: colours.t3, now: colours.ink, bad: colours.bad }[/** @type {"now"} */ (state)];
+    paint(pen, ground ?? colours.panel, ground ? null : colours.soft, 1, [1.5, 4]);
+    const colour = state === "now" || state === "bad" ? colours.bg : ground ? colours.ink : colours.soft;
+    const room = right - left - 2 * tip;
+    const style = { size: small, colour, room, align: /** @type {const} */ ("center") };
+    const hasNote = hasNotes && note !== "" && wide(note) * 0.87 <= room;
+    const [middle, line, weight] = [(left + right) / 2, y + h / 2, at === present || hasNotes ? 700 : 400];
+    if (isWhole || at === named) write(pen, text, middle, line - (hasNote ? 0.65 * small : 0), { ...style, weight });
+    if (hasNote) write(pen, note, middle, line + 0.65 * small, style);
+    left = right - tip + 2;
+  });
+}
+
+/**
+ * The end of a log, after the number of entries that are left out.
+ * @param {Context} pen
+ * @param {Part} log
+ * @param {Rect} box
+ * @param {Scene} scene
+ */
+export function drawLog(pen, log, { x, y, w, h }, { layout: { small }, colours }) {
+  const cells = log.cells.filter(({ state }) => state !== "gone");
+  const style = font(small);
+  const textOf = (/** @type {Cell} */ { text, at, to }) => (to > at ? `${at}–${to}` : text);
+  const widthOf = (/** @type {Cell} */ cell) => Math.max(1.6 * small, textWidth(pen, textOf(cell), style) + 10);
+  const leadOf = (/** @type {number} */ first) => (cells[first]?.at > 1 ? `+${cells[first].at - 1} ` : "");
+  const needed = (/** @type {number} */ first) =>
+    cells.slice(first).reduce((sum, cell) => sum + widthOf(cell) + GAP, textWidth(pen, leadOf(first), style) - GAP);
+  let first = 0;
+  while (first < cells.length - 1 && needed(first) > w) first++;
+  let left = x + write(pen, leadOf(first), x, y + h / 2, { size: small, colour: colours.soft });
+  for (const cell of cells.slice(first)) {
+    const box = { x: left, y, w: Math.min(widthOf(cell), x + w - left), h };
+    const colour = drawCell(pen, cell, box, colours);
+    write(pen, textOf(cell), left + box.w / 2, y + h / 2, { size: small, colour, room: box.w - 4, align: "center" });
+    left += box.w + GAP;
+  }
+}

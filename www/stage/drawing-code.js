@@ -1,0 +1,42 @@
+// Drawing code that the first picture does not need. It is fetched when a figure first asks for it.
+
+const MODULES = {
+  rows: () => import("./rows.js"),
+  tiers: () => import("./tiers.js"),
+  parts: () => import("./parts.js"),
+};
+/** After a failure, so long until the next attempt. */
+const RETRY_MS = 5000;
+
+/** @typedef {{[Name in keyof typeof MODULES]?: Awaited<ReturnType<(typeof MODULES)[Name]>>}} DrawingCode */
+
+/** @type {DrawingCode} */
+export const loadedCode = {};
+/** Those that are asked for: true once that has failed. @type {Map<string, boolean>} */
+const requests = new Map();
+/** Called when a module has arrived, or with the reason why it has not. @type {Set<(error?: unknown) => void>} */
+export const codeListeners = new Set();
+
+/**
+ * A module; undefined while it is on its way, and null if it cannot be fetched.
+ * @template {keyof DrawingCode} Name
+ * @param {Name} name
+ * @returns {DrawingCode[Name] | null}
+ */
+export function drawingCode(name) {
+  if (loadedCode[name]) return loadedCode[name];
+  if (!requests.has(name)) {
+    requests.set(name, false);
+    MODULES[name]()
+      .then(
+        (module) => void Object.assign(loadedCode, { [name]: module }),
+        (error) => {
+          requests.set(name, true);
+          setTimeout(() => requests.delete(name), RETRY_MS);
+          return error;
+        },
+      )
+      .then((error) => codeListeners.forEach((listener) => listener(error)));
+  }
+  return requests.get(name) ? null : undefined;
+}

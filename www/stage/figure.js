@@ -1,0 +1,101 @@
+// The figure of a frame, ready to be drawn: the protocol's own, or else one of the nodes' cards.
+
+/**
+ * @typedef {import("../../src/page/types.js").Part} Part
+ * @typedef {import("../../src/page/types.js").Cell} Cell
+ * @typedef {import("../../src/page/types.js").Tile & {isByzantine?: boolean}} Tile
+ * @typedef {import("../../src/page/types.js").Figure} Figure
+ * @typedef {import("../core/types.js").Frame} Frame
+ * @typedef {"figure" | "circle" | "lanes"} View
+ */
+
+/** With more nodes than this, all are dots. */
+export const CARDS_MAX = 24;
+
+/**
+ * @param {Frame} frame
+ * @param {View} [view]
+ * @returns {Figure}
+ */
+export function figureOf({ figure, nodes }, view) {
+  if (!figure?.tiles.length) {
+    const tiles = nodes.length > CARDS_MAX ? [] : nodes.map((state, node) => tileOf(state, node, figure?.byzantine));
+    return { arrangement: "circle", tiers: [], tiles, parts: [], routes: [], byzantine: [], summary: "" };
+  }
+  if (view !== "circle" || figure.arrangement === "circle") return figure;
+  const tiles = nodes.map((_, node) => ({
+    ...figure.tiles[node],
+    parts: figure.tiles.flatMap((tile) => (tile.node === node ? tile.parts : [])),
+  }));
+  return { ...figure, arrangement: "circle", tiles, routes: [], parts: [] };
+}
+
+/**
+ * @param {import("../core/types.js").NodeState} state
+ * @param {number} node
+ * @param {number[]} [byzantine]
+ * @returns {Tile}
+ */
+function tileOf({ card: { tally, cells, skipped } }, node, byzantine) {
+  const part = (/** @type {Part["kind"]} */ kind, /** @type {number} */ size, /** @type {Partial<Cell>[]} */ some) =>
+    /** @type {Part} */ ({ kind, size, name: "", note: "", state: "settled", cells: some });
+  const entries = cells.map(({ period, text }, at) => {
+    const state = /** @type {Cell["state"]} */ (text === "" && period === 0 ? "missing" : "settled");
+    return { at: skipped + at + 1, to: skipped + at + 1, text, note: "", colour: period, state };
+  });
+  // A card's tally does not say who has answered.
+  const answers = Array.from({ length: tally?.count ?? 0 }, () => ({ at: -1 }));
+  const parts = [part("log", 0, entries), ...(tally ? [part("tally", tally.needed, answers)] : [])];
+  return { node, tier: 0, status: null, chip: null, colour: 0, leads: null, parts, isByzantine: byzantine?.includes(node) };
+}
+
+/** The figure's part of a kind. @param {{parts: Part[]}} holder @param {Part["kind"]} kind */
+export const partOfKind = ({ parts }, kind) => parts.find((part) => part.kind === kind);
+
+/** The heights on a card, in em. */
+export const HEIGHTS = Object.freeze({ edge: 0.35, title: 1.7, status: 1.35, line: 1.95 });
+
+/** The lines that a part wants. @param {Part} part */
+const linesOf = ({ kind, size }) => (kind === "table" ? size : 1);
+
+/** The most lines that a tile wants. A tally that does not name its nodes needs none. @param {Tile[]} tiles */
+export const linesWanted = (tiles) =>
+  Math.max(0, ...tiles.map(({ parts }) => parts.reduce((sum, part) => sum + (isAnonymous(part) ? 0 : linesOf(part)), 0)));
+
+/** @param {Part} part */
+const isAnonymous = ({ kind, name }) => kind === "tally" && name === "";
+
+/**
+ * The parts that get lines of their own, where a card has only so many. Tables shrink first, then a tally moves
+ * beside the status, then parts are left out from the end.
+ * @param {Tile} tile
+ * @param {number} most
+ */
+export function partsWithin({ parts }, most) {
+  const shown = parts.filter((part) => !isAnonymous(part)).map((part) => ({ part, lines: linesOf(part) }));
+  while (shown.reduce((sum, { lines }) => sum + lines, 0) > Math.max(0, most)) {
+    const [long, tally] = [shown.find(({ lines }) => lines > 1), shown.findIndex(({ part }) => part.kind === "tally")];
+    if (long && long.lines > 2) long.lines--;
+    else if (tally >= 0) shown.splice(tally, 1);
+    else if (long) long.lines--;
+    else shown.pop();
+  }
+  return shown;
+}
+
+/**
+ * The height of a card. Empty parts at its end take no room.
+ * @param {Tile | null} tile null for the highest that a card may get
+ * @param {{em: number, lines: number}} size -1 lines: no status either
+ */
+export function cardHeight(tile, { em, lines }) {
+  const shown = tile ? partsWithin(tile, lines) : [];
+  while (shown.at(-1)?.part.cells.length === 0 && shown.at(-1)?.part.kind !== "table") {
+    const { kind, size } = shown[shown.length - 1].part;
+    if (kind === "tally" && size > 0) break;
+    shown.pop();
+  }
+  const used = tile ? shown.reduce((sum, part) => sum + part.lines, 0) : Math.max(0, lines);
+  const { edge, title, status, line } = HEIGHTS;
+  return Math.round((2 * edge + title + (lines < 0 ? 0 : status) + used * line + (used > 0 ? 0.3 : 0)) * em);
+}
