@@ -1,7 +1,7 @@
 // Bundles the page: `node xtask/bundle.mjs GLUE OUT` writes into OUT what index.html and compare.html
 // load; with `embed` after it, what embed/index.html and the pages of others load to embed a run, and with
-// `programs` what programs.html loads. GLUE is the JavaScript that wasm-bindgen has just written, which pkg/ need not
-// hold yet. The three share no file, so that none costs another anything.
+// `programs` or `consistency` what the page of that name loads. GLUE is the JavaScript that wasm-bindgen has just
+// written, which pkg/ need not hold yet. The bundles share no file, so that none costs another anything.
 //
 // The same sources give the same bytes in every folder.
 
@@ -14,6 +14,7 @@ const [gluePath, out, what = "page"] = process.argv.slice(2);
 const isEmbed = what === "embed";
 /** The page of people's own programs has no core: its runs come from elsewhere. */
 const isPrograms = what === "programs";
+const isPage = what === "page";
 /** The scripts of a frame, and the way to the root, as its first script has them. */
 const AHEAD = ["frame.js", "player.js"],
   UP = "../";
@@ -66,18 +67,20 @@ const ENTRIES = isEmbed
     }
   : isPrograms
     ? { scripts: ["www/programs.js"], workers: ["www/pages/programs/traces-worker.js"], styles: ["www/programs.css"] }
-    : {
-        scripts: ["www/main.js", "www/compare.js"],
-        workers: ["www/features/history/history-worker.js", "www/core/search/search-worker.js"],
-        styles: ["www/main.css", "www/compare.css", ...LAZY_STYLES.map((path) => `www/${path}`)],
-      };
+    : !isPage
+      ? { scripts: ["www/pages/consistency/main.js"], workers: [], styles: ["www/pages/consistency/main.css"] }
+      : {
+          scripts: ["www/main.js", "www/compare.js"],
+          workers: ["www/features/history/history-worker.js", "www/core/search/search-worker.js"],
+          styles: ["www/main.css", "www/compare.css", ...LAZY_STYLES.map((path) => `www/${path}`)],
+        };
 const scripts = await build({
   ...shared,
   entryPoints: ENTRIES.scripts,
   format: "esm",
   splitting: true,
   chunkNames: "[name]-[hash]",
-  plugins: isEmbed || isPrograms ? [replace] : [beside, replace, later],
+  plugins: isPage ? [beside, replace, later] : [replace],
 });
 // Whole in itself, so that what the page shares does not fall into more pieces for its sake.
 const workers = await build({
@@ -89,7 +92,7 @@ const workers = await build({
 });
 const libraries = await build({
   ...shared,
-  entryPoints: isEmbed || isPrograms ? [] : VENDOR,
+  entryPoints: isPage ? VENDOR : [],
   entryNames: "[name]",
   format: "esm",
 });

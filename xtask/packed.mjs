@@ -1,5 +1,5 @@
 // Makes the playground one HTML file that works from a disk: `node xtask/packed.mjs OUT [SITE]`. All of it
-// lies inside, compressed: page and comparison, the core and every protocol, the scenarios, the workers. SITE
+// lies inside, compressed: page, comparison and the figure of consistency, the core and every protocol, the scenarios, the workers. SITE
 // is the address of a playground that others can open, for its links; without it links are but their text.
 
 import { readFileSync, writeFileSync } from "node:fs";
@@ -44,12 +44,14 @@ const script = await whole("www/single-file/main.js", {
       .map(([name, text]) => `export const ${name} = ${JSON.stringify(text)};`)
       .join("\n"),
   "www/lib/root.js": () => `const site = ${JSON.stringify(site)}; export const SITE = site ? new URL(site) : null;
-    const isComparing = new URLSearchParams(location.search).get("view") === "compare";
-    export const pageAddress = () => (SITE ? new URL(isComparing ? "compare.html" : "./", SITE).href : "");`,
+    const view = new URLSearchParams(location.search).get("view");
+    const file = ["compare", "consistency"].includes(view) ? view + ".html" : "./";
+    export const pageAddress = () => (SITE ? new URL(file, SITE).href : "");`,
 });
 
 const page = read("www/index.html"),
-  comparison = read("www/compare.html");
+  comparison = read("www/compare.html"),
+  figure = read("www/consistency.html");
 const body = (html) => /<body[^>]*>([^]*?)\s*(?:<noscript|<script)/.exec(html)[1];
 const className = (html) => /<body class="([^"]*)"/.exec(html)?.[1] ?? "";
 const head = /<head>([^]*?)<\/head>/
@@ -68,12 +70,15 @@ ${notice()}
   ${head}
   <style data-view="page">${inside(await whole("www/main.css"), "style")}</style>
   <style data-view="comparison">${inside(await whole("www/compare.css"), "style")}</style>
+  <style data-view="figure">${inside(await whole("www/pages/consistency/main.css"), "style")}</style>
 </head>
 <body>
   ${/<noscript>.*<\/noscript>/.exec(page)[0]}
   <template id="page" class="${className(page)}">${body(page)}
   </template>
   <template id="comparison" class="${className(comparison)}">${body(comparison)}
+  </template>
+  <template id="figure" class="${className(figure)}">${body(figure)}
   </template>
 ${[...packedFiles()]
   .map(lettersOf)

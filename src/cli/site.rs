@@ -18,8 +18,14 @@ static WWW: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/www");
 static WORDS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/words");
 static PKG: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/pkg");
 
-/// The folders of scripts and styles as the pages name them; the sources have the same names.
-const BUNDLES: [&str; 3] = ["../pkg/page/", "../pkg/embed/", "../pkg/programs/"];
+/// The folders of scripts and styles as the pages name them, each with the way from its page to the sources, which
+/// have the same names.
+const BUNDLES: [(&str, &str); 4] = [
+    ("../pkg/page/", ""),
+    ("../pkg/embed/", ""),
+    ("../pkg/programs/", ""),
+    ("../pkg/consistency/", "pages/consistency/"),
+];
 
 /// The folders that are served under their own names. Every other path is below www/.
 const FOLDERS: [&str; 4] = ["pkg", "scenarios", "course", "words"];
@@ -153,7 +159,8 @@ impl Site {
         let content = self.read(path)?;
         if path.ends_with(".html") {
             let page = String::from_utf8_lossy(&content).into_owned();
-            let page = BUNDLES.iter().fold(page, |page, bundle| page.replace(bundle, ""));
+            let page =
+                BUNDLES.iter().fold(page, |page, (bundle, sources)| page.replace(bundle, sources));
             return Some(page.into_bytes().into());
         }
         // A browser finds no npm package by its name. So a script that imports one only re-exports from it,
@@ -278,6 +285,7 @@ mod tests {
             for (folder, name, loads) in [
                 ("/", "index", 3),
                 ("/", "compare", 3),
+                ("/", "consistency", 3),
                 ("/", "programs", 3),
                 ("/embed/", "index", 3),
             ] {
@@ -288,7 +296,7 @@ mod tests {
                 let parts: Vec<&str> = parts.collect();
                 assert_eq!(parts.len(), loads, "{folder}{name}.html loads {parts:?}");
                 for part in parts {
-                    let is_bundled = BUNDLES.iter().any(|bundle| part.starts_with(bundle));
+                    let is_bundled = BUNDLES.iter().any(|(bundle, _)| part.starts_with(bundle));
                     assert_eq!(is_bundled, is_bundle, "{folder}{name}.html loads {part}");
                     let path = part.strip_prefix("../").map(|below| format!("/{below}"));
                     let path = path.unwrap_or_else(|| format!("{folder}{part}"));

@@ -1,6 +1,8 @@
 //! Everything that exists for the browser alone.
 
 #[cfg(any(test, target_arch = "wasm32"))]
+mod bands;
+#[cfg(any(test, target_arch = "wasm32"))]
 mod fields;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod history;

@@ -127,6 +127,120 @@ handout: string | null,
 };
 
 /**
+ * The whole figure.
+ */
+export type Bands = {
+/**
+ * The script as an address has it.
+ */
+script: string,
+/**
+ * True for the script that the figure opens with.
+ */
+isFirst: boolean, endMs: number, callMsMax: number, partitionMsMin: number, replicas: Array<string>,
+/**
+ * Each client's name, and its replica.
+ */
+clients: Array<[string, number]>,
+/**
+ * The names of the values; the first is the one from before the figure.
+ */
+values: Array<string>, partition: BandsPartition | null, calls: Array<BandsCall>, panels: [BandsPanel, BandsPanel, BandsPanel], headline: Array<BandsClaim>,
+};
+
+/**
+ * An operation that a client is to send.
+ */
+export type BandsCall = { client: number, isWrite: boolean, atMs: number,
+};
+
+/**
+ * A sentence of the headline.
+ */
+export type BandsClaim = { "claim": "noOperations" } | { "claim": "noWrites" } | { "claim": "strongWaits", client: number,
+} | { "claim": "strongTakes", ms: number,
+} | { "claim": "strongUnanswered", ms: number,
+} | { "claim": "weakStale" } | { "claim": "weakDiverges" } | { "claim": "weakFresh" } | { "claim": "othersFresh", ms: number,
+} | { "claim": "othersUnread", ms: number,
+} | { "claim": "eventualStale", too: boolean, until: boolean,
+} | { "claim": "eventualConverges", ms: number,
+} | { "claim": "eventualNotYet", ms: number,
+};
+
+/**
+ * How the replicas stand at the end of the figure.
+ */
+export type BandsEnding = "unchanged" | "converged" | "never" | "masked" | "notYet";
+
+/**
+ * A replica holds a value for a while.
+ */
+export type BandsHeld = { value: number, fromMs: number, toMs: number,
+};
+
+/**
+ * What became of a call.
+ */
+export type BandsOperation = {
+/**
+ * Later than the script says if its client was still waiting; null if it waited to the end.
+ */
+sentMs: number | null, answeredMs: number | null,
+/**
+ * The value that it writes, or that it has read.
+ */
+value: number | null,
+/**
+ * True if it takes longer than any operation of the same script does without the partition.
+ */
+waits: boolean,
+/**
+ * For a read that missed a write which was acknowledged before it was sent: when its replica answered.
+ */
+staleAtMs: number | null,
+/**
+ * True for a stale read after the partition has healed, by a client that had one before.
+ */
+isStillStale: boolean,
+};
+
+/**
+ * One run in the figure. Times are milliseconds of the figure; what happens after its end is left out.
+ */
+export type BandsPanel = {
+/**
+ * `strong`, `weak` or `eventual`.
+ */
+id: string,
+/**
+ * The same run as a link of the playground.
+ */
+link: string,
+/**
+ * For each replica, its values one after the other.
+ */
+bands: Array<Array<BandsHeld>>,
+/**
+ * One for each call of the script, in its order.
+ */
+operations: Array<BandsOperation>,
+/**
+ * The times at which replicas that differed came to hold the same value.
+ */
+agreements: Array<number>, ending: BandsEnding,
+/**
+ * Where replicas differ at the end: the one that differs from both others.
+ */
+oddReplica: number | null,
+};
+
+/**
+ * One replica is cut off from the other two for a while. Its client still reaches it.
+ */
+export type BandsPartition = { replica: number, fromMs: number, toMs: number,
+};
+
+/**
  * A branch.
  */
 export type BranchView = {

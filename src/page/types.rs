@@ -36,6 +36,7 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<session::LastView>();
     types.visit::<session::leaders::LeaderSpans>();
     types.visit::<session::setup::Setup>();
+    types.visit::<super::bands::Bands>();
     types.visit::<super::history::HistoryFiles>();
     types.visit::<super::search::SearchPlan>();
     types.visit::<super::search::KnownCounterexample>();

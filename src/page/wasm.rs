@@ -5,6 +5,7 @@
 //! starts afresh at the next call; objects of before answer that they are stale, and the page
 //! rebuilds them from their link.
 
+mod bands;
 mod course;
 mod editing;
 mod explorer;
@@ -87,7 +88,7 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 5] = ["more", "judge", "explore", "course", "qr"];
+const PARTS: [&str; 6] = ["more", "judge", "explore", "course", "qr", "bands"];
 
 /// Tells that the code that judges histories is there from now on.
 #[wasm_bindgen(js_name = judgeLoaded)]

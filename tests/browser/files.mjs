@@ -48,6 +48,6 @@ async function bundledCheckout() {
     await promisify(execFile)(process.execPath, [join(ROOT, "xtask/bundle.mjs"), glue, out, name]);
     cpSync(out, join(mirror, "pkg", name), { recursive: true });
   };
-  await Promise.all(["page", "embed", "programs"].map(bundle));
+  await Promise.all(["page", "embed", "programs", "consistency"].map(bundle));
   return mirror;
 }

@@ -9,6 +9,7 @@ const PKG = new URL("../../pkg/", import.meta.url);
 /** Kilobytes of 1,000 bytes after `gzip -9`. */
 const CEILINGS = {
   "consensus_playground_bg.wasm": 138,
+  "part_bands.wasm": 58,
   "part_course.wasm": 46,
   "part_judge.wasm": 257,
   "part_explore.wasm": 117,

@@ -1,6 +1,8 @@
 // The words of the course, in English. Its lessons bring their own.
 
 export default {
+  "course.figure": "Strong, weak, eventual",
+  "course.figureAbout": "One write, three guarantees, in one picture. Drag the partition, and all three answer.",
   "course.title": "Course",
   "course.about":
     "Short lessons, one caption and one movement at a time. You can always pause, rewind, or do something else yourself.",

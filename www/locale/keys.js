@@ -4,6 +4,7 @@
  * The keys of all English tables. A new table gets a line here.
  * @typedef {(
  *   | keyof typeof import("./en.compare.js").default
+ *   | keyof typeof import("./en.consistency.js").default
  *   | keyof typeof import("./en.course.js").default
  *   | keyof typeof import("./en.embed.js").default
  *   | keyof typeof import("./en.explore.js").default

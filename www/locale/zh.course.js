@@ -2,6 +2,8 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.course.js").default>} */
 export default {
+  "course.figure": "强一致、弱一致、最终一致",
+  "course.figureAbout": "同一次写入，三种保证，一张图看清。拖动分区，三者同时给出结果。",
   "course.title": "课程",
   "course.about": "简短的讲解，一次一句话、一个动作。随时可以暂停、倒退，或自己动手做别的。",
   "course.done": "已完成 {done} / {all}。",

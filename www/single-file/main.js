@@ -1,21 +1,30 @@
-// The playground as one file: page and comparison lie in it as templates, and which of them is seen the
-// address says. Links between the two go by names of files that are none here.
+// The playground as one file: its pages lie in it as templates, and which of them is seen the address says. Links
+// between them go by names of files that are none here.
 
-const COMPARISON = "compare.html";
-const VIEW = "view",
-  COMPARING = "compare";
+const VIEW = "view";
+/** The main page has no name in the address. */
+const MAIN = { name: null, file: "./", template: "page", load: () => import("../main.js") };
+const VIEWS = [
+  MAIN,
+  { name: "compare", file: "compare.html", template: "comparison", load: () => import("../compare.js") },
+  {
+    name: "consistency",
+    file: "consistency.html",
+    template: "figure",
+    load: () => import("../pages/consistency/main.js"),
+  },
+];
 
-const isComparing = new URLSearchParams(location.search).get(VIEW) === COMPARING;
-show(isComparing ? "comparison" : "page");
+const shown = VIEWS.find(({ name }) => name === new URLSearchParams(location.search).get(VIEW)) ?? MAIN;
+show(shown.template);
 document.addEventListener("click", follow);
 for (const name of /** @type {const} */ (["pushState", "replaceState"])) {
   const change = history[name].bind(history);
-  // The comparison's address leaves out which view it is.
+  // A page's own address leaves out which view it is.
   history[name] = (state, unused, address) =>
-    change(state, unused, address == null ? address : inView(address, isComparing));
+    change(state, unused, address == null ? address : inView(address, shown.name));
 }
-if (isComparing) void import("../compare.js");
-else void import("../main.js");
+void shown.load();
 
 /** @param {string} id of a template */
 function show(id) {
@@ -32,9 +41,10 @@ function follow(event) {
   const link = /** @type {Element | null} */ (event.target)?.closest("a[href]");
   const address = link?.getAttribute("href") ?? "";
   if (event.defaultPrevented || event.button !== 0) return;
-  if (!address.startsWith(COMPARISON) && !address.startsWith("./")) return;
+  const view = VIEWS.find(({ file }) => address.startsWith(file));
+  if (!view) return;
   event.preventDefault();
-  const target = inView(address.replace(/^[^?#]*/, location.pathname), address.startsWith(COMPARISON));
+  const target = inView(address.replace(/^[^?#]*/, location.pathname), view.name);
   if (event.ctrlKey || event.metaKey || event.shiftKey) open(target);
   else if (target.href.split("#")[0] === location.href.split("#")[0]) location.hash = target.hash;
   else location.assign(target);
@@ -42,11 +52,11 @@ function follow(event) {
 
 /**
  * @param {string | URL} address
- * @param {boolean} comparing
+ * @param {string | null} name
  */
-function inView(address, comparing) {
+function inView(address, name) {
   const target = new URL(address, location.href);
-  if (comparing) target.searchParams.set(VIEW, COMPARING);
+  if (name) target.searchParams.set(VIEW, name);
   else target.searchParams.delete(VIEW);
   return target;
 }

@@ -10,7 +10,7 @@ import { fill, h, icon } from "../lib/dom.js";
 
 /**
  * @param {HTMLElement} host
- * @param {import("../run/page.js").Page & {engine: import("../core/errors.js").Engine}} page
+ * @param {import("../run/page.js").Page & {engine: Pick<import("../core/errors.js").Engine, "lastPanic">}} page
  * @param {object} notices what this kind of page says
  * @param {(error: import("../core/types.js").CoreError, message: string) => Notice} notices.refusal
  * @param {(message: HTMLElement) => Notice | Promise<Notice>} notices.panic

@@ -18,7 +18,8 @@ use crate::{lessons, npm, scenarios, setup};
 pub const FOLDER: &str = "dist";
 
 /// The pages, below www/ and in the site.
-const PAGES: [&str; 4] = ["index.html", "compare.html", "programs.html", "embed/index.html"];
+const PAGES: [&str; 5] =
+    ["index.html", "compare.html", "consistency.html", "programs.html", "embed/index.html"];
 
 mod page;
 mod version;

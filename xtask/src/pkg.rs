@@ -31,9 +31,9 @@ const PACKAGE: &str = "{\n  \"private\": true,\n  \"type\": \"module\"\n}\n";
 /// The core as Node imports it, with all its modules.
 const NODE: &str = include_str!("../npm/node.js");
 
-/// The folders in the package with the bundled page, with what is embedded elsewhere, and with the page of
-/// people's own programs. Nothing else may lie there.
-const BUNDLES: [&str; 3] = ["page", "embed", "programs"];
+/// The folders in the package with the bundled page, with what is embedded elsewhere, with the page of
+/// people's own programs, and with the figure of consistency. Nothing else may lie there.
+const BUNDLES: [&str; 4] = ["page", "embed", "programs", "consistency"];
 
 /// The parts that a page does not need to show a scenario and play it. The core knows them by their places:
 /// `PARTS` in src/page/wasm.rs.
@@ -136,6 +136,7 @@ const PARTS: &[Part] = &[
         ],
     },
     Part { id: "qr", exports: &["playground_qrModules"] },
+    Part { id: "bands", exports: &["bandsOf"] },
 ];
 
 /// File names, with `/` after a folder, and their bytes.

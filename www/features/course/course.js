@@ -11,6 +11,7 @@ import { callCoreAsync } from "../../core/engine.js";
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.course.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
+import { pageSettings } from "../../lib/query.js";
 import { addStyles } from "../../lib/workers.js";
 import { Quiz } from "./quiz.js";
 import { createStrip } from "./strip.js";
@@ -115,9 +116,10 @@ export async function openList(app, button, onError) {
   items = all.flatMap((chapter) => chapter.items);
   const known = items.filter(({ id }) => finished.has(id)).length;
   const sections = all.map(
-    (chapter) => html`
+    (chapter, index) => html`
       <section class="course-chapter" aria-label=${app.words(chapter.title)}>
         <h2>${app.words(chapter.title)}</h2>
+        ${index === 0 && figureEntry(app)}
         ${chapter.items.map((item) => entry(app, item, finished.has(item.id), onError))}
       </section>`,
   );
@@ -127,7 +129,7 @@ export async function openList(app, button, onError) {
     note(`${app.t("course.about")} ${app.t("course.done", { done: known, all: items.length })}`),
     nodesOf(html`<div class="course-list">${sections}</div>`),
   ]);
-  panel.addEventListener("keydown", (event) => moveFocus(event, panel, "[data-item]"));
+  panel.addEventListener("keydown", (event) => moveFocus(event, panel, ".scenario-entry"));
   standBelow(panel, button);
   const present = panel.querySelector("[aria-current]");
   if (present instanceof HTMLElement) {
@@ -154,4 +156,13 @@ function entry(app, item, isDone, onError) {
       </b>
       <span>${app.words(item.about)}</span>
     </button>`;
+}
+
+/** The course begins with a figure that has a page of its own. @param {App} app */
+function figureEntry(app) {
+  return html`
+    <a class="scenario-entry course-figure" href=${`consistency.html${pageSettings()}`} data-first>
+      <b>${app.t("course.figure")}</b>
+      <span>${app.t("course.figureAbout")}</span>
+    </a>`;
 }
