@@ -58,10 +58,11 @@ test("the pointer moves the partition and the operations, adds and removes them,
   await page.locator("[data-run=eventual] [data-client='1']").click();
   await page.getByRole("menuitem", { name: "Add a write" }).click();
   await hasScript(page, "cut-n1-600-900.A-write-140.A-read-400.B-write-500");
-  const before = await page.locator(".picture").innerHTML();
+  const before = await page.locator("#bands").ariaSnapshot();
+  assert.match(before, /n3 holds old from 0 ms, v1 from 180 ms, v2 from 520 ms/);
   await page.reload();
-  const drawn = (markup) => markup.replace(/<!--.*?-->/g, "");
-  assert.equal(drawn(await page.locator(".picture").innerHTML()), drawn(before));
+  await page.locator(".picture").waitFor();
+  assert.equal(await page.locator("#bands").ariaSnapshot(), before);
   calm();
   await page.close();
 });

@@ -185,6 +185,8 @@ test("after the first visit it needs no network: neither the pages, nor those of
     await page.locator(".lesson").waitFor();
     await page.goto(`${address}compare.html`);
     await comparisonReady(page);
+    await page.goto(`${address}consistency.html`);
+    await page.locator(".picture").getByText("never converges").waitFor();
     await page.goto(`${address}embed/?scenario=raft/figure-8`);
     await page.waitForFunction(() => document.querySelector("consensus-playground")?.state);
   } finally {

@@ -153,6 +153,24 @@ test("the comparison is in it, and the way back", async () => {
   await page.close();
 });
 
+test("the figure of consistency is in it, keeps its script, and opens its runs", async () => {
+  const { page, calm } = await visit("?lang=en");
+  await page.getByRole("button", { name: "Course" }).click();
+  await page.getByRole("link", { name: /^Strong, weak, eventual/ }).click();
+  await page.getByRole("slider", { name: /^partition/ }).press("Delete");
+  await page.waitForURL(/#s1\.A-write/);
+  await page.reload();
+  await page.getByRole("button", { name: "Share" }).click();
+  const link = await page.getByRole("textbox", { name: "Link to this script" }).inputValue();
+  assert.equal(link, `${LINKS}consistency.html?lang=en#s1.A-write-140.B-read-300.B-read-800.end`);
+  await page.keyboard.press("Escape");
+  await page.getByRole("link", { name: /^linearizable register/ }).click();
+  await ready(page);
+  assert.equal(await page.evaluate(() => probe.about.protocol), "abd");
+  calm();
+  await page.close();
+});
+
 test("it speaks Chinese, too", async () => {
   const { page, calm } = await visit("?lang=zh");
   assert.equal(await page.evaluate(() => document.documentElement.lang), "zh-Hans");

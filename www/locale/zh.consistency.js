@@ -11,7 +11,7 @@ export default {
   "bands.invitationMore": "点击客户端所在的行可添加操作，三次运行会同时给出结果。",
 
   "bands.strong": "强一致性",
-  "bands.strong.gist": "不读旧值，但可能等待",
+  "bands.strong.gist": "从不陈旧，但可能等待",
   "bands.strong.how": "线性一致的寄存器（ABD）",
   "bands.weak": "弱一致性",
   "bands.weak.gist": "快，可能一直陈旧",

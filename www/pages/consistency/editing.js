@@ -69,6 +69,8 @@ export function drag(page, press, handle, layout, rows) {
   };
   element.setPointerCapture(press.pointerId);
   element.addEventListener("pointermove", follow, { signal });
+  // The browser would take a quick drag for a fling, and the next tap for its end.
+  element.addEventListener("touchmove", (touch) => isDragged && touch.preventDefault(), { signal, passive: false });
   element.addEventListener("lostpointercapture", () => ended.abort(), { signal });
   // A menu that opened at the release would get a finger's click.
   element.onclick = (click) => void (isDragged || openMenuOf(page, handle, pointOf(click)));
