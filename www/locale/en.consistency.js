@@ -55,7 +55,7 @@ export default {
   "bands.ending.masked": "stays behind, but every read asks a majority",
   "bands.ending.notYet": "not converged by {ms} ms",
   "bands.short.never": "differs",
-  "bands.short.masked": "behind, but outvoted",
+  "bands.short.masked": "behind; no read shows it",
   "bands.short.notYet": "not yet",
   "bands.partition": "partition: {replica} is cut off",
   "bands.cutOff": "{replica} cut off",

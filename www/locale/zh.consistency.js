@@ -56,7 +56,7 @@ export default {
   "bands.ending.masked": "一直落后，但每次读取都询问多数节点",
   "bands.ending.notYet": "到 {ms} ms 尚未收敛",
   "bands.short.never": "不一致",
-  "bands.short.masked": "落后，但读取看多数",
+  "bands.short.masked": "落后，但不影响读取",
   "bands.short.notYet": "未收敛",
   "bands.partition": "分区：{replica} 被隔离",
   "bands.cutOff": "{replica} 被隔离",

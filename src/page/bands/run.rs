@@ -120,7 +120,8 @@ impl Run {
     }
 
     fn advance(&mut self, until_ms: u64) -> Result<(), String> {
-        self.scenario.steps.pop_if(|step| matches!(step, Step::At(_)));
+        // One step is enough for all the waiting between two acts. The playground opens at the origin.
+        self.scenario.steps.pop_if(|step| matches!(step, Step::At(ms) if *ms > ORIGIN_MS));
         self.step(Step::At(ORIGIN_MS + until_ms))
     }
 

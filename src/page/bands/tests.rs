@@ -154,6 +154,8 @@ fn each_link_opens_the_run_that_is_drawn_and_the_checker_agrees_with_its_marks()
             let branch = timeline.cursor().branch;
             let last = timeline.world_at(branch, timeline.length(branch));
             let mut world = timeline.world_at(branch, 0);
+            let opened = timeline.world_at(branch, timeline.scenario().open_at);
+            assert_eq!(opened.now_ms(), ORIGIN_MS, "{about}");
             let actions = (0..).map_while(|index| timeline.action(branch, index));
             let mut actions = actions.peekable();
             for ms in (0..=END_MS).step_by(10) {

@@ -166,7 +166,9 @@ function convergence({ page, layout, labels, nowMs }, { agreements, ending, oddR
   if (oddReplica !== null && nowMs >= endMs) {
     const row = replicas[oddReplica];
     const texts = [wordsOf(page, `ending.${ending}`, { ms: endMs }), wordsOf(page, `short.${ending}`)];
-    labels.inRow(row, texts, backAlong(row), { isBold: ending !== "masked", look: ending, padding: 6 });
+    // The beginning of the band is left to the name of its value.
+    const rest = span(layout, row, endMs / 4, endMs);
+    labels.inRow(row, texts, backAlong(rest), { isBold: ending !== "masked", look: ending, padding: 6 });
   }
   return lines;
 }
