@@ -18,8 +18,8 @@ static WWW: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/www");
 static WORDS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/words");
 static PKG: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/pkg");
 
-/// The folders of scripts and styles as the pages name them, each with the way from its page to the sources, which
-/// have the same names.
+/// The folders of scripts and styles as the pages name them, each with the way from its page to the
+/// sources, which have the same names.
 const BUNDLES: [(&str, &str); 4] = [
     ("../pkg/page/", ""),
     ("../pkg/embed/", ""),

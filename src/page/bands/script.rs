@@ -1,7 +1,7 @@
 //! The script that all three runs follow: a partition, and the clients' reads and writes.
 //!
 //! Its text is the fragment of the figure's address, so what one version writes every later one must read:
-//! `s1.cut-n3-100-500.A-write-140.B-read-300.end`. The last word tells a whole link from one that was cut off.
+//! `s1.cut-n3-100-500.A-write-140.B-read-300.end`. The last word shows that a link is whole.
 
 use std::fmt;
 
@@ -101,8 +101,9 @@ impl Script {
         script.within_bounds()
     }
 
-    /// The script after an edit. `set` with a partition or `no-cut` replaces the partition; `set 2 B-read-300`
-    /// replaces a call, `remove 2` removes it; `add B-read-300` adds one, `add B-read` where there is most room.
+    /// The script after an edit. `set` with a partition or `no-cut` replaces the partition;
+    /// `set 2 B-read-300` replaces a call, `remove 2` removes it; `add B-read-300` adds one, and
+    /// `add B-read` adds it where there is most room.
     pub fn edited(mut self, edit: &str) -> Result<Script, SessionError> {
         let wrong = || unreadable(edit);
         let count = self.calls.len();

@@ -1,3 +1,5 @@
+//! The figure is true of its runs, for chosen scripts and for seeded random ones.
+
 use std::collections::BTreeSet;
 
 use consistency::Model;
