@@ -144,7 +144,7 @@ fn an_event_that_recurs_at_one_moment_draws_other_numbers() {
 #[test]
 fn the_nodes_that_make_a_property_false_are_blamed() {
     let blamed = |found: Value| {
-        let (_, nodes) = why(&found).split_once(" But ").unwrap();
+        let (_, nodes) = why(&found).split_once(" State: ").unwrap();
         nodes.split("; ").map(|node| &node[..2]).collect::<Vec<_>>().join(" ")
     };
     // n1 has announced termination, and n3 is active.

@@ -67,7 +67,8 @@ fn a_violation_names_the_nodes_and_values_to_blame() {
     carry_out(&mut world, &scenario);
     assert_eq!(
         world.violations()[0].why,
-        "No two nodes lead in the same term. But n1: term 1, role leader; n2: term 1, role leader."
+        "No two nodes lead in the same term. This fails at n1 and n2. \
+         State: n1: term 1, role leader; n2: term 1, role leader."
     );
     assert_eq!(world.node_view(NodeId(0)).shape, Shape::Double);
 }

@@ -85,14 +85,27 @@ impl<'a> Checked<'a> {
             Some(_) if words.ends_with('.') => Phrase::Plain(words),
             Some(_) => Phrase::Plain(words + "."),
         };
-        Some(match has_culprit {
-            true => phrase!("{0} But {1}.", promise, nodes.join("; ")),
-            false => phrase!(
-                "{0} This is false, and no single node is to blame: {1}.",
-                promise,
-                nodes.join("; ")
-            ),
+        let sentence = match has_culprit {
+            true => phrase!("{0} This fails at {1}.", promise, self.names(&blamed)),
+            false => phrase!("{0} This is false, and no single node is to blame.", promise),
+        };
+        // The page knows this template (www/features/rules/violation.js), and folds the state away.
+        Some(match fields.is_empty() {
+            true => sentence,
+            false => phrase!("{0} State: {1}.", sentence, nodes.join("; ")),
         })
+    }
+
+    /// `n1, n2 and n4`, for places among the running nodes.
+    fn names(&self, places: &[usize]) -> Phrase {
+        let ids: Vec<NodeId> = places.iter().map(|place| self.running[*place].0).collect();
+        match ids.as_slice() {
+            _ if ids.len() > NAMED_MAX => phrase!("{0} nodes", ids.len()),
+            [others @ .., last] if !others.is_empty() => {
+                phrase!("{0} and {1}", Phrase::list(others), last)
+            }
+            _ => Phrase::list(&ids),
+        }
     }
 
     /// A meter for each thing that must hold in the end.

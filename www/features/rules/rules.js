@@ -6,7 +6,7 @@ import { addStyles } from "../../lib/workers.js";
 import { button, details, heading, icon, joined, link, quiet } from "../../ui/components.js";
 import { html, live, noChange, render, repeat } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
-import { invariantsOf } from "./violation.js";
+import { invariantsOf, reasonOf } from "./violation.js";
 
 /** @typedef {import("../../core/types.js").Sheet["rules"][number]} Rule */
 /** @typedef {{rule: string, count: number, at: number[]}} Missed the steps at which a rule would have applied */
@@ -60,7 +60,7 @@ export function create(host, app) {
             ${icon(violated ? "cross" : "check", 15)}
             <span>${text}<span class="unseen">${app.t(violated ? "timeline.violated" : "checks.holds")}</span></span>
           </summary>
-          ${violated && html`<p class="guarantee-why">${violated.why} ${since}</p>`}
+          ${violated && html`<p class="guarantee-why">${reasonOf(app, violated).why} ${since}</p>`}
           ${list(rules)}
           ${also && html`<p class="quiet guarantee-also">${app.t(rules.length > 0 ? "rules.also" : "rules.keptBy", { names: also })}</p>`}
         </details>`;

@@ -3,7 +3,7 @@
 // it says that the invariant holds.
 
 import { fetchMore } from "../../core/engine.js";
-import { button, icon } from "../../ui/components.js";
+import { button, details, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { lastViolation } from "./violation.js";
 
@@ -65,7 +65,7 @@ export function createCard(host, app) {
 
   /** @param {Violation} violation */
   function showViolation(violation) {
-    const { invariant, why, rule, prevention, formulas } = violation;
+    const { invariant, why, state, rule, prevention, formulas } = violation;
     if (CLOSED_PANELS.includes(app.panels.current)) app.panels.show("");
     app.run.setHeadline({ words: app.t("card.broken", { why }), mood: "bad" });
     host.className = "card";
@@ -76,6 +76,11 @@ export function createCard(host, app) {
       )
       .slice(0, CLIENTS_MAX)
       .join(" ");
+    // A reason that was made from source code begins with the invariant, which stands above. A note says more.
+    const { note } = app.run.frame;
+    const noted = state && !note?.isPast && !app.run.isModified && app.words(note);
+    const happened =
+      noted || (state && why.startsWith(invariant) && why.slice(invariant.length).replace(/^[.。]?\s*/, "")) || why;
     const when =
       prevention &&
       (prevention.at === null
@@ -93,7 +98,11 @@ export function createCard(host, app) {
     const view = html`
       <dl>
         <dt>${app.t("card.invariant")}</dt><dd class="quote">${invariant}</dd>
-        <dt>${app.t("card.happened")}</dt><dd>${why}${results && html`<small>${results}</small>`}</dd>
+        <dt>${app.t("card.happened")}</dt>
+        <dd>
+          ${happened}${results && html`<small>${results}</small>`}
+          ${state && details(app.t("card.state"), html`<small>${state}</small>`)}
+        </dd>
         <dt>${app.t(rule ? "card.ruleOff" : "card.noRule")}</dt>${cause}
       </dl>
       <div class="card-actions">

@@ -5,6 +5,7 @@ import { isMoreThere } from "../../core/engine.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Sheet} Sheet */
+/** @typedef {import("../../../src/page/types.js").Phrase} Phrase */
 /** @typedef {import("../../core/types.js").Formula} Formula */
 /** @typedef {Sheet["invariants"][number] & {violated: import("../../core/types.js").Check["violated"]}} Invariant */
 /**
@@ -13,9 +14,28 @@ import { isMoreThere } from "../../core/engine.js";
  * @typedef {{rule: string, from: number, at: number | null}} Prevention
  */
 /**
- * @typedef {{invariant: string, why: string, rule: Sheet["rules"][number] | undefined, prevention: Prevention | undefined,
- *   formulas: Formula[]}} Violation `formulas` are those that fail, if no rule was off
+ * @typedef {{invariant: string, why: string, state: string, rule: Sheet["rules"][number] | undefined,
+ *   prevention: Prevention | undefined, formulas: Formula[]}} Violation `formulas` are those that fail, if no rule was off
  */
+
+/** The template of a reason that is a sentence followed by the values of variables. */
+const WITH_STATE = "{0} State: {1}.";
+
+/** @param {Phrase} phrase @returns {string} */
+const english = (phrase) =>
+  typeof phrase === "string" ? phrase : phrase.template.replace(/\{(\d)\}/g, (_, hole) => english(phrase.values[hole]));
+
+/**
+ * Why an invariant is false: the sentence, and apart from it the state that it is about, if the reason has any.
+ * @param {Pick<App, "say">} app
+ * @param {Invariant["violated"] | undefined} violated
+ */
+export function reasonOf(app, violated) {
+  const said = violated?.said;
+  if (typeof said !== "object" || said.template !== WITH_STATE) return { why: violated?.why ?? "", state: "" };
+  const [why, state] = said.values.map((value) => app.say(english(value)));
+  return { why, state };
+}
 
 /** The violated ones come first. @param {App} app @returns {Invariant[]} */
 export function invariantsOf({ run: { sheet, frame } }) {
@@ -31,7 +51,7 @@ export function invariantsOf({ run: { sheet, frame } }) {
 export function lastViolation(app) {
   const { frame, sheet, playground } = app.run;
   const [id] = frame.last.violated;
-  const why = frame.checks.find((check) => check.id === id)?.violated?.why ?? "";
+  const { why, state } = reasonOf(app, frame.checks.find((check) => check.id === id)?.violated);
   const invariant = sheet.invariants.find((one) => one.id === id)?.text ?? "";
   /** @type {Prevention | undefined} */
   const prevention = isMoreThere() ? playground.preventions(id)[0] : undefined;
@@ -41,5 +61,5 @@ export function lastViolation(app) {
   );
   const formulas =
     rule || !isMoreThere() ? [] : playground.formulas().filter((/** @type {Formula} */ { holds }) => !holds);
-  return { invariant, why, rule, prevention, formulas };
+  return { invariant, why, state, rule, prevention, formulas };
 }
