@@ -5,16 +5,27 @@
  * @returns {import("./types.js").Frame}
  */
 export function frameOf(playground) {
+  const [cursor, note] = [playground.cursor(), playground.note()];
   return {
-    cursor: playground.cursor(),
+    cursor,
     nodes: playground.nodes(),
     clients: playground.clients(),
     messages: playground.messages(),
     cuts: playground.cuts(),
     last: playground.last(),
-    note: playground.note() ?? null,
+    note: note ? { ...note, isPast: note.index < cursor.index } : null,
     checks: playground.checks(),
     rules: playground.rules(),
     next: playground.next() ?? null,
   };
+}
+
+/**
+ * A note speaks of its own step. Afterwards it may be false, so it is shown as past.
+ * @param {import("./types.js").Note | null} note
+ * @param {{words: (words: import("./types.js").Words | null) => string, t: import("../locale/keys.js").Translate}} page
+ */
+export function noteWords(note, page) {
+  const words = page.words(note);
+  return words && note?.isPast ? page.t("sentence.past", { words }) : words;
 }

@@ -4,6 +4,7 @@
 import { prefersReducedMotion } from "../lib/theme.js";
 import { nodeName } from "../stage/names.js";
 import { isCoreError, isLost } from "../core/errors.js";
+import { noteWords } from "../core/frame.js";
 import { fill, h, icon } from "../lib/dom.js";
 import { callCoreAsync, isMoreThere } from "../core/engine.js";
 import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
@@ -388,7 +389,7 @@ export class Player {
     const { note, last, cursor } = app.run.frame;
     if (app.said) return app.said;
     const about = cursor.index <= app.run.about.openAt ? app.words(app.run.about.about) : "";
-    const told = app.isOwn ? "" : app.words(note) || about;
+    const told = app.isOwn ? "" : noteWords(note, app) || about;
     return { text: told || last.text, bad: last.violated.length > 0 };
   }
 

@@ -94,6 +94,7 @@ export default {
 
   "sentence.write": "Write a note for this step, or the title",
   "sentence.section": "What to watch",
+  "sentence.past": "Earlier: {words}",
   "sentence.nothing": "Watch the messages. Everything on the stage can be clicked.",
 
   "node.down": "crashed",
@@ -135,7 +136,7 @@ export default {
   "toast.endByHand": "Nothing more is recorded. Deliver a message or fire a timer yourself.",
   "toast.nothingRecorded": "Nothing is recorded here. Send a request, deliver a message or fire a timer yourself.",
   "toast.violated": "Violated: {what}. The run stands still.",
-  "toast.newBranch": "Branch {branch} begins here. The former future is kept.",
+  "toast.newBranch": "Branch {branch} begins here. The earlier branch keeps its steps.",
   "toast.oneBranch": "There is only one branch. Change something in the past to start another.",
   "toast.nothingDone": "There is nothing to take back.",
   "toast.selectNode": "Select a node first: ↑ ↓ or 1–9.",

@@ -91,6 +91,7 @@ export default {
 
   "sentence.write": "为这一步写旁白，或改标题",
   "sentence.section": "看点",
+  "sentence.past": "此前：{words}",
   "sentence.nothing": "请观察消息的传递。画面中的一切都可以点击。",
 
   "node.down": "已崩溃",
@@ -132,7 +133,7 @@ export default {
   "toast.endByHand": "记录到此为止。请自己送达消息或触发定时器。",
   "toast.nothingRecorded": "这里没有已记录的步骤。请自己以客户端身份发出请求、送达消息或触发定时器。",
   "toast.violated": "被违反：{what}。运行已停住。",
-  "toast.newBranch": "从这里开始分支 {branch}。原来的未来仍保留着。",
+  "toast.newBranch": "从这里开始分支 {branch}。原分支的后续步骤仍然保留。",
   "toast.oneBranch": "目前只有一个分支。回到过去做些改动，就会产生新的分支。",
   "toast.nothingDone": "没有可以撤销的操作。",
   "toast.selectNode": "请先用 ↑ ↓ 或 1–9 选择一个节点。",

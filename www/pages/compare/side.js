@@ -1,6 +1,7 @@
 // One side of the comparison: its protocol, settings and guarantee, the stage, the last action, the metrics, and the
 // invariants that are violated.
 
+import { noteWords } from "../../core/frame.js";
 import { h } from "../../lib/dom.js";
 import { throttle } from "../../lib/throttle.js";
 import { nodeName } from "../../stage/names.js";
@@ -103,7 +104,7 @@ export function createSide(host, page, side) {
       () => (page.playback.playing ? intervalMs : 0),
     );
   const readLast = whilePlaying(LAST_EVERY_MS, () => {
-    last = page.words(run.frame.note) || run.frame.last.text || page.t("compare.nothingYet");
+    last = noteWords(run.frame.note, page) || run.frame.last.text || page.t("compare.nothingYet");
   });
   const readNodes = whilePlaying(
     NODES_EVERY_MS,

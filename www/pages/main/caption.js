@@ -1,6 +1,7 @@
 // The sentence above the stage: the narration of the moment, or what to watch. Its letters get smaller where it is
 // long; its place stays as high as it is.
 
+import { noteWords } from "../../core/frame.js";
 import { actionWords } from "../../run/undo.js";
 import { fill, h, icon } from "../../lib/dom.js";
 
@@ -32,7 +33,7 @@ export function createCaption(host, app, overlays) {
     const isChanged = last !== null && (note === null || note.index < last.index);
     const told = isChanged
       ? actionWords(app, last.action)
-      : app.words(note) || app.words(app.run.about.about) || app.t("sentence.nothing");
+      : noteWords(note, app) || app.words(app.run.about.about) || app.t("sentence.nothing");
     const text = headline?.words ?? told;
     const className = `sentence-words ${headline?.mood ?? ""}`;
     if (words.className !== className) words.className = className;
