@@ -34,7 +34,10 @@ export function copyField(app, field, words, options) {
 export function budgetWords(app, budget) {
   const parts = budget.filter(([, number]) => number > 0);
   if (parts.length === 0) return app.t("explore.noSurprise");
-  return parts.map(([kind, number]) => `${kindWords(app, kind)} × ${number}`).join(app.t("page.and"));
+  const counted = parts.map(
+    ([kind, count]) => lookUp(app.language, `explore.count.${kind}`, { count }) ?? `${count} ${kind}`,
+  );
+  return counted.join(app.t("page.and"));
 }
 
 /** The name of a kind of event; the core may know kinds that the page does not. @param {App} app @param {string} kind */
