@@ -25,7 +25,8 @@ export function packedFiles() {
   // The page of people's own programs is not among them.
   const modules = files("pkg", ".wasm").filter((path) => !path.startsWith("pkg/programs/"));
   const packed = new Map(modules.map((path) => [path, readFileSync(join(root, path))]));
-  const others = [...files("course", ""), ...wordTables(), "words/terms.json", "pkg/scenarios.json"];
+  const lists = ["words/terms.json", "pkg/scenarios.json", "pkg/lessons.json", "pkg/thumbnails.json"];
+  const others = [...files("course", ""), ...wordTables(), ...lists];
   const texts = Object.fromEntries(others.map((path) => [path, readFileSync(join(root, path), "utf8")]));
   packed.set("texts.json", JSON.stringify({ ...scenarioTexts(), ...texts }));
   return packed;

@@ -12,7 +12,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
-import * as core from "../pkg/consensus_playground.js";
 import { addWords, fetchWords, pick, translate } from "../www/i18n/i18n.js";
 import pictureWords from "../www/locale/en.share.js";
 import { frameOf } from "../www/core/frame.js";
@@ -22,6 +21,9 @@ import { SvgPen } from "../www/features/share/svg-pen.js";
 import { writeSvg } from "../www/features/share/svg.js";
 
 const ROOT = new URL("../", import.meta.url);
+/** A build draws with the core that it has just made, before that is in pkg/. */
+const PKG = process.env.PLAYGROUND_PKG ? pathToFileURL(`${process.env.PLAYGROUND_PKG}/`) : new URL("pkg/", ROOT);
+const core = await import(new URL("consensus_playground.js", PKG));
 /** The limits of the search for a busy moment, and of a run without steps. */
 const BUSIEST_WITHIN = 400;
 const LIVE_ACTIONS = 60;
@@ -39,7 +41,7 @@ const there = new Set();
 
 /** Does something with the core, and puts the code into it that it asks for. */
 function withCore(make) {
-  if (there.size === 0) core.initSync({ module: readFileSync(new URL("pkg/consensus_playground_bg.wasm", ROOT)) });
+  if (there.size === 0) core.initSync({ module: readFileSync(new URL("consensus_playground_bg.wasm", PKG)) });
   there.add("core");
   for (;;) {
     try {
@@ -47,7 +49,7 @@ function withCore(make) {
     } catch (error) {
       if ((error.kind !== "protocol" && error.kind !== "part") || there.has(error.code)) throw error;
       there.add(error.code);
-      const code = readFileSync(new URL(`pkg/${error.kind}_${error.code}.wasm`, ROOT));
+      const code = readFileSync(new URL(`${error.kind}_${error.code}.wasm`, PKG));
       new WebAssembly.Instance(new WebAssembly.Module(code), { core: core.coreExports() });
       if (error.kind === "protocol") core.protocolLoaded(error.code);
       if (error.code === "judge") core.judgeLoaded();

@@ -40,7 +40,7 @@ for (const [look, options] of Object.entries(LOOKS)) {
       found.push(...(await faults(page, tab)));
     }
     for (const [name, button] of Object.entries({
-      chooser: page.locator(".chooser"),
+      gallery: page.locator(".chooser"),
       more: page.getByRole("button", { name: /^More/ }),
       pace: page.getByRole("button", { name: /speed$/ }),
       partition: page.getByRole("button", { name: "Cut…" }),
@@ -53,14 +53,14 @@ for (const [look, options] of Object.entries(LOOKS)) {
       // A node that is clicked is chosen; Enter opens its menu.
       if (["node", "inbox", "message"].includes(name)) await button.press("Enter");
       else await button.click();
-      await page.locator(".pop").waitFor();
+      await page.locator(".pop, .gallery").waitFor();
       if (name === "message") {
         await page.locator(".pop .inbox-item").first().click({ button: "right" });
         await page.locator(".pop [role=menuitem]").first().waitFor();
       }
       found.push(...(await faults(page, name)));
       await page.keyboard.press("Escape");
-      await page.locator(".pop").waitFor({ state: "detached" });
+      await page.locator(".pop, .gallery").waitFor({ state: "detached" });
     }
     assert.deepEqual(found, []);
     calm();

@@ -27,7 +27,7 @@ for (const [size, options] of Object.entries(SIZES)) {
 
     // Another one, chosen by hand.
     await page.locator(".chooser").click();
-    await page.locator(".chooser-search").fill("figure 7");
+    await page.locator(".gallery-search").fill("figure 7");
     await page.locator(".scenario-entry").first().click();
     await opened(page, "Figure 7");
     await seek(page, 5);
@@ -56,7 +56,10 @@ for (const [size, options] of Object.entries(SIZES)) {
     const friend = await open(browser, page.url(), "", options);
     assert.equal((await state(friend.page)).fingerprint, mine.fingerprint);
     await idle(friend.page);
-    assert.match(await friend.page.locator("#sentence").innerText(), /^From here on this run goes a way of its own/);
+    assert.match(
+      await friend.page.locator("#sentence").innerText(),
+      /^Earlier: From here on this run goes a way of its own/,
+    );
     assert.ok(await friend.page.locator(".play.invites").isVisible());
     await friend.page.locator(".play").click();
     await plays(friend.page);

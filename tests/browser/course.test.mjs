@@ -320,7 +320,7 @@ for (const colorScheme of ["light", "dark"]) {
       assert.doesNotMatch(words, /course\.[a-z]/);
       // The way to the list, where the header has no room for it.
       await page.locator(".chooser").click();
-      await page.locator(".chooser-list .scenario-entry").first().click();
+      await page.locator('[data-tile="course"]').click();
       await page.locator(".pop-course").waitFor();
       await screenshot(page, `phone-${colorScheme}-${lang}`);
       calm();

@@ -45,7 +45,6 @@ test("from the landing page to a changed rule, its broken promise and a link, an
   await page.getByRole("button", { name: "New run" }).click();
   const form = page.locator("dialog.new-run[open]");
   await form.getByRole("radio", { name: /^A protocol of your own/ }).check();
-  await form.getByLabel("Start from").selectOption({ label: "An election: one vote a term" });
   await form.getByRole("button", { name: "Start" }).click();
   await line(page, "is_free = ").waitFor(PATIENCE);
 

@@ -102,7 +102,7 @@ test("the first key opens the help, and a node's menu with the focus in it", asy
 
 test("the first touch opens each of them, at 390 px and in Chinese", async () => {
   const openers = [
-    [(page) => page.locator("#name .chooser"), ".pop-chooser"],
+    [(page) => page.locator("#name .chooser"), ".gallery"],
     [(page) => page.locator("#header [aria-haspopup=dialog]").last(), ".pop .menu"],
     [(page) => page.locator("#ask"), ".pop-form"],
     [(page) => page.locator("#cut"), ".pop-form"],
@@ -119,10 +119,10 @@ test("the first touch opens each of them, at 390 px and in Chinese", async () =>
     await button(page).tap();
     const panel = page.locator(wanted);
     await panel.waitFor();
-    const text = await page.locator(".pop").innerText();
+    const text = await page.locator(".pop, .gallery").innerText();
     noKeys(text);
     assert.match(text, /[\u4e00-\u9fff]/, wanted);
-    const box = await page.locator(".pop").boundingBox();
+    const box = await page.locator(".pop, .gallery").boundingBox();
     assert.ok(box.x >= 0 && box.x + box.width <= 390, `${wanted}: ${box.x} + ${box.width}`);
     calm();
     await close();

@@ -1,4 +1,4 @@
-// Every shipped scenario, opened in the page and taken to its end; and the chooser that finds one.
+// Every shipped scenario, opened in the page and taken to its end; and the gallery that finds one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
@@ -30,16 +30,24 @@ test("every shipped scenario opens and goes to its end without an error", async 
   await page.close();
 });
 
-test("the chooser opens the present protocol first and finds a scenario by a word", async () => {
-  const { page, calm } = await open(browser, server.address, "?scenario=quorum/stale-read");
+test("the gallery shows every subject's picture, opens a subject to its runs, and finds a scenario by a word", async () => {
+  const viewport = { width: 1280, height: 720 };
+  const { page, calm } = await open(browser, server.address, "?scenario=quorum/stale-read", { viewport });
   await page.locator(".chooser").click();
-  const groups = page.locator(".chooser-group");
-  assert.match(await groups.first().locator("summary").innerText(), /Quorum/);
-  assert.equal(await page.locator(".chooser-group[open]").count(), 1, "the other protocols are folded");
-  assert.ok(await page.locator("[aria-current]").first().isVisible());
+  await page.waitForFunction(() => document.querySelectorAll(".tile svg[viewBox]").length === 40);
+  assert.ok(await page.locator(".gallery").evaluate((all) => all.scrollHeight <= all.clientHeight), "all is in sight");
+  assert.match(
+    await page.getByRole("link", { name: "Strong, weak, eventual" }).getAttribute("href"),
+    /consistency\.html/,
+  );
+  const focused = () => page.locator(":focus").innerText();
+  await page.locator(".tile[aria-current]").click();
+  assert.match(await focused(), /^R \+ W ≤ N: a stale read/);
+  await page.keyboard.press("Escape");
+  assert.equal(await focused(), "Dynamo quorums");
 
   const search = page.getByRole("textbox", { name: "Search all scenarios" });
-  const found = page.locator(".chooser-list .scenario-entry");
+  const found = page.locator(".gallery-list .scenario-entry");
   await search.fill("zzz");
   assert.equal(await found.count(), 0);
   for (const [asked, first] of [
@@ -55,7 +63,12 @@ test("the chooser opens the present protocol first and finds a scenario by a wor
   await search.press("Enter");
   await page.waitForFunction(() => probe.scenarioId === "raft/joint-consensus");
   await idle(page);
-  assert.equal(await page.locator(".pop-chooser").count(), 0);
+  assert.equal(await page.locator(".gallery").count(), 0);
+
+  await page.locator(".chooser").click();
+  await search.fill("vector clock");
+  await found.filter({ hasText: "lesson" }).click();
+  await page.waitForURL(/lesson=vector-clocks/);
   calm();
   await page.close();
 });

@@ -1,4 +1,5 @@
-// The subjects that are written as texts: found in the chooser, and played with a liar.
+// The subjects that are written as texts: found in the gallery, started anew, played with a liar, and told in
+// sentences that stay true.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seek } from "./internals.mjs";
@@ -9,9 +10,9 @@ useBrowser();
 test("a run is chosen by its subject, and a person makes a node lie", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=written/counter");
   await page.locator(".chooser").click();
-  assert.match(await page.locator(".chooser-group[open] summary").innerText(), /CRDTs/);
-  await page.locator("summary", { hasText: "Byzantine nodes" }).click();
-  await page.getByRole("button", { name: /Four generals/ }).click();
+  assert.equal(await page.locator(".tile[aria-current]").innerText(), "Counter (CRDT)");
+  await page.getByRole("button", { name: "Generals" }).click();
+  await page.getByRole("button", { name: /^Byzantine generals: four/ }).click();
   await page.waitForFunction(() => probe.scenarioId === "written/four-generals");
   await seek(page, 0);
   for (const name of ["Make it Byzantine (a liar)", "Heard('retreat') n2"]) {
@@ -20,6 +21,32 @@ test("a run is chosen by its subject, and a person makes a node lie", async () =
   }
   const text = await page.evaluate(() => probe.core.text());
   assert.match(text, /\ncorrupt n3\nlie n3 n2 Heard\('retreat'\)\n/);
+  calm();
+  await page.close();
+});
+
+test("a note is past once its step is left, a violation is a sentence, and a new PBFT has four nodes", async () => {
+  const { page, calm } = await open(browser, server.address, "?scenario=written/unclean-election");
+  const caption = page.locator(".sentence-words");
+  await seek(page, 24);
+  await caption.getByText(/^n2 crashes\./).waitFor();
+  await seek(page, 25);
+  await caption.getByText(/^Earlier: n2 crashes\./).waitFor();
+
+  await seek(page, 27);
+  await caption.getByText(/^Invariant violated: .* This fails at n2 and n3\.$/).waitFor();
+  const card = page.locator("#card");
+  assert.match(await card.innerText(), /the new leader n3 does not have it/);
+  assert.doesNotMatch(await card.innerText(), /[[(]/);
+  await card.getByText("The nodes’ variables").click();
+  assert.match(await card.innerText(), /n3: epoch 3, role leader, log \[\]/);
+
+  await page.locator("#new-run").click();
+  await page.getByRole("radio", { name: "PBFT" }).check();
+  await page.getByText("All settings of PBFT").waitFor();
+  await page.getByRole("button", { name: "Start", exact: true }).click();
+  await page.getByRole("button", { name: /^Node n4/ }).waitFor();
+  assert.match(await page.locator(".chooser").innerText(), /PBFT, 4 nodes/);
   calm();
   await page.close();
 });

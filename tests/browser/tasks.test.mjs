@@ -96,7 +96,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     const { page, calm } = await open(browser, server.address, "", { ...options, reducedMotion: "reduce" });
     await page.locator(".chooser").click();
     await page.getByRole("textbox", { name: "Search all scenarios" }).fill("stale read");
-    await page.locator(".chooser-list .scenario-entry").first().click();
+    await page.locator(".gallery-list .scenario-entry").first().click();
     await page.getByText("Stale read: a leader").first().waitFor();
     await page.locator("#new-run").click();
     const form = page.locator("dialog.new-run[open]");
@@ -168,7 +168,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     const { page, calm } = await open(browser, server.address, "", { ...options, reducedMotion: "reduce" });
     await page.locator(".chooser").click();
     await page.getByRole("textbox", { name: "Search all scenarios" }).fill("lost write");
-    await page.locator(".chooser-list .scenario-entry").first().click();
+    await page.locator(".gallery-list .scenario-entry").first().click();
     await page.getByText("A log lost in a restart").first().waitFor();
 
     // This cluster without its script, and with time.

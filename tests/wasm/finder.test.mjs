@@ -1,38 +1,98 @@
-// People's own words find the runs that show them.
+// The gallery has every run under a subject with a picture, and people's own words find the runs that show them.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
+import { catalogueOf } from "../../www/features/scenarios/catalogue.js";
 import { finder } from "../../www/features/scenarios/finder.js";
+import { openPlayground } from "../../xtask/picture.mjs";
 
 const read = (path) => JSON.parse(readFileSync(new URL(`../../${path}`, import.meta.url), "utf8"));
-const entries = read("pkg/scenarios.json");
-const { protocols, subjects, terms } = read("words/terms.json");
-const find = finder(entries, terms);
+const [scenarios, table] = [read("pkg/scenarios.json"), read("words/terms.json")];
+const entries = catalogueOf(scenarios, read("pkg/lessons.json"), table.pages);
+const subjects = table.families.flatMap((family) => family.subjects);
+const find = finder(entries, table);
 const ids = (asked) => find(asked).map(({ id }) => id);
+const runsOf = (...names) => scenarios.filter(({ subject }) => names.includes(subject)).map(({ id }) => id);
 
-test("every run that the table names is there, and every protocol has a few words", () => {
+test("all that the table names is there, and every run and built-in source has a subject", () => {
   const known = new Set(entries.map(({ id }) => id));
-  for (const { said, shown } of terms) assert.deepEqual([said, shown.filter((id) => !known.has(id))], [said, []]);
-  const all = new Set(entries.map(({ protocol }) => protocol));
-  assert.deepEqual(Object.keys(protocols).sort(), [...all].sort());
-  for (const { en, zh } of Object.values(protocols)) assert.ok(en.length <= 30 && /\p{Script=Han}/u.test(zh), en);
+  for (const { said, shown } of table.terms) assert.deepEqual([said, shown.filter((id) => !known.has(id))], [said, []]);
+  const listed = subjects.map(({ protocol, id }) => `${protocol} ${id}`).sort();
+  assert.deepEqual(listed, [...new Set(scenarios.map(({ protocol, subject }) => `${protocol} ${subject}`))].sort());
+  const sources = readdirSync(new URL("../../src/protocols/written/texts/", import.meta.url));
+  assert.equal(subjects.filter(({ nodes }) => nodes).length, sources.length);
+  for (const { name, about } of subjects) assert.ok(name.en.length <= 18 && /\p{Script=Han}/u.test(about.zh), name.en);
 });
 
-test("every subject has three runs or more, and a lesson about one of them", () => {
-  const text = (name) => readFileSync(new URL(`../../course/${name}`, import.meta.url), "utf8");
-  const course = text("ORDER")
-    .trim()
-    .split("\n")
-    .map((name) => text(`${name}.txt`))
-    .join("");
-  assert.ok(subjects.length >= 13);
-  for (const { title, runs } of subjects) {
-    assert.ok(runs.length >= 3 && runs.every((run) => entries.some(({ id }) => id === run)), title.en);
-    assert.ok(
-      runs.some((run) => course.includes(`\nscenario ${run}\n`)),
-      title.en,
-    );
+test("every subject's thumbnail is a step of one of its runs, without text and in the theme's colours", () => {
+  const thumbnails = read("pkg/thumbnails.json");
+  assert.ok(JSON.stringify(thumbnails).length < 250_000);
+  for (const { id, picture } of subjects) {
+    assert.ok(runsOf(id).includes(picture.scenario), id);
+    assert.ok(picture.at <= openPlayground(picture.scenario).cursor().length, id);
+    assert.match(thumbnails[id], /var\(--/, id);
+    assert.doesNotMatch(thumbnails[id], /<text|="#|undefined|NaN/, id);
   }
+});
+
+test("a description says what happens, not only which rule is off", () => {
+  assert.deepEqual(
+    scenarios.filter(({ about }) => /^What the rule /.test(about.en)).map(({ id }) => id),
+    [],
+  );
+});
+
+test("the field's names and whole questions find the best run first", () => {
+  for (const [asked, ...first] of [
+    ["Chandy", "written/money-counted"],
+    ["Chandy-Lamport", "written/money-counted", "lesson/consistent-cut"],
+    ["bully", "written/highest-leads"],
+    ["fencing", "written/late-holder", "lesson/fencing-token"],
+    ["fenc", "written/late-holder"],
+    ["Ricart", "written/one-inside"],
+    ["OR-set", "written/cart-agrees"],
+    ["ISR", "written/replicas-in-sync"],
+    ["SWIM", "written/slow-node-objects"],
+    ["FLP", "written/always-one-more-round"],
+    ["Byzantine", "written/four-generals"],
+    ["vector clock", "written/question-and-answer", "lesson/vector-clocks"],
+    ["weak consistency", "page/consistency", "quorum/stale-read", "lesson/copies"],
+    ["弱一致性", "page/consistency", "quorum/stale-read", "lesson/copies"],
+    ["强一致性", "page/consistency", "abd/write-then-read"],
+    ["主从", "primary_backup/five-steps", "lesson/five-steps"],
+    ["2pc blocks", "two_phase_commit/coordinator-crash-blocks", "lesson/blocked"],
+    ["Why does 2PC block?", "two_phase_commit/coordinator-crash-blocks"],
+    ["2pc阻塞", "two_phase_commit/coordinator-crash-blocks"],
+    ["两阶段提交为什么会阻塞", "two_phase_commit/coordinator-crash-blocks"],
+    ["kafka loses acknowledged write", "written/unclean-election", "lesson/unclean-election"],
+    ["kafka 为什么会丢数据", "written/unclean-election"],
+    ["how does raft elect a leader", "raft/leader-election"],
+    ["what happens when the leader crashes in raft", "raft/leader-crash"],
+    ["redis failover loses data", "primary_backup/lost-when-asynchronous"],
+    ["什么是拜占庭将军问题", "written/four-generals"],
+  ])
+    assert.deepEqual(ids(asked).slice(0, first.length), first, asked);
+});
+
+test("a name finds all runs of its subjects, before any other run", () => {
+  for (const [asked, ...names] of [
+    ["CRDT", "counter", "cart", "shared-text"],
+    ["PBFT", "pbft"],
+    ["HotStuff", "hotstuff"],
+    ["Chandy-Lamport", "snapshot"],
+  ]) {
+    const own = runsOf(...names);
+    const runs = find(asked).filter(({ kind }) => kind === "run");
+    assert.deepEqual(new Set(runs.slice(0, own.length).map(({ id }) => id)), new Set(own), asked);
+  }
+  for (const { id, name, said } of subjects)
+    for (const asked of [name.en, name.zh, ...said])
+      assert.ok(
+        find(asked)
+          .slice(0, 3)
+          .some(({ subject }) => subject === id),
+        asked,
+      );
 });
 
 test("what people say finds a run that shows it first", () => {
@@ -43,8 +103,8 @@ test("what people say finds a run that shows it first", () => {
     ["split brain", /split-brain$/],
     ["Split-Brain", /split-brain$/],
     ["etcd", /^raft\/leader-election$/],
-    ["kafka", /^primary_backup\/isr-of-one$/],
-    ["kafak", /^primary_backup\/isr-of-one$/],
+    ["kafka", /^written\/replicas-in-sync$/],
+    ["kafak", /^written\/replicas-in-sync$/],
     ["mongodb", /^primary_backup\/lost-when-asynchronous$/],
     ["mongo", /^primary_backup\/lost-when-asynchronous$/],
     ["elction", /^raft\/leader-election$/],

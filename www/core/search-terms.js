@@ -1,24 +1,41 @@
-// The table of what people say: a few words on each protocol and on texts to begin with, and what finds which run.
+// The table of subjects and of what people say: the subjects by family in the order in which they are best met, and
+// which words find which runs.
 
 import { textOf } from "../lib/files.js";
 
 /**
  * @typedef {{en: string, zh: string}} Few
- * @typedef {{said: string[], shown: string[]}} Term
- * @typedef {{title: Few, runs: string[]}} Subject runs that are listed together, whatever their protocols
- * @typedef {{protocols: Record<string, Few>, texts: Record<string, Record<string, Few>>, subjects: Subject[],
- *   terms: Term[]}} Terms `texts` are those that a protocol is best begun with, by their names
+ * @typedef {{said: string[], shown: string[]}} Term people's words, and the ids of what shows them, the best first
+ * @typedef {object} Subject a protocol, or a built-in source of the protocol that runs source code
+ * @property {string} id the protocol's, or the source's name
+ * @property {string} protocol
+ * @property {Few} name
+ * @property {Few} about
+ * @property {string[]} said its other names
+ * @property {number} [nodes] of a new run, for a source: it does not say itself how many it needs
+ * @property {{scenario: string, at?: number}} picture the step that its thumbnail shows
+ * @typedef {{name: Few, said: string[], subjects: Subject[]}} Family
+ * @typedef {{id: string, title: Few, about: Few}} Page one of the site, named without `.html`
+ * @typedef {{families: Family[], pages: Page[], own: {protocol: string, subject: string}, terms: Term[]}} Terms `own`
+ *   is the source that a user's protocol starts from
  */
 
 /** @type {Promise<Terms> | null} */
 let coming = null;
 
-/** @returns {Promise<Terms>} the protocols stand in the order in which they are best met */
+/** @returns {Promise<Terms>} */
 export function termTable() {
-  coming ??= textOf("words/terms.json").then((text) => {
-    if (text === null) throw new Error("words/terms.json is missing");
-    return JSON.parse(text);
-  });
+  coming ??= jsonOf("words/terms.json");
   coming.catch(() => (coming = null));
   return coming;
 }
+
+/** @param {string} path below the root */
+export async function jsonOf(path) {
+  const text = await textOf(path);
+  if (text === null) throw new Error(`${path} is missing`);
+  return JSON.parse(text);
+}
+
+/** The name of a subject's source; empty for a built-in protocol. @param {Subject} subject */
+export const sourceOf = ({ id, protocol }) => (id === protocol ? "" : id);

@@ -15,7 +15,7 @@
 /** @typedef {import("../../src/page/types.js").LastView} LastAction */
 /** @typedef {import("../../src/page/types.js").CheckState} Check */
 /** @typedef {import("../../src/page/types.js").RuleState} RuleState */
-/** @typedef {import("../../src/page/types.js").NoteView} Note */
+/** @typedef {import("../../src/page/types.js").NoteView & {isPast?: boolean}} Note */
 /** @typedef {import("../../src/page/types.js").LabelView} MessageLabel */
 /** @typedef {import("../../src/page/types.js").Tone} Tone */
 /** @typedef {import("../../src/page/types.js").MessageKind} MessageKind */
@@ -47,7 +47,8 @@
 /**
  * In another language than English with the letter of its periods, and with what ids are called.
  * @typedef {Omit<SheetOfRust, "settings"> & {settings: Setting[], letter?: string, names?: Record<string, string>}} Sheet
- * @typedef {{id: string, protocol: string, protocolTitle: string, title: Words, about: Words}} ScenarioEntry
+ * @typedef {{id: string, protocol: string, protocolTitle: string, subject: string, title: Words,
+ *   about: Words}} ScenarioEntry
  * @typedef {{type: string, [key: string]: any}} Action
  */
 

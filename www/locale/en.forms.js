@@ -2,9 +2,9 @@
 
 export default {
   "new.own": "A protocol of your own",
-  "new.text": "Start from",
-  "new.text.own": "The source code of the open run",
-  "new.text.about": "You change it beside the run.",
+  "new.yours": "Yours",
+  "new.own.present": "The source code of the open run. You change it beside the run.",
+  "new.own.about": "A short election in Python to start from. You change it beside the run.",
   "new.title": "New run",
   "new.protocol": "Protocol",
   "new.start": "Start",
@@ -46,6 +46,7 @@ export default {
   "card.broken": "Invariant violated: {why}",
   "card.invariant": "What must always hold",
   "card.happened": "What happened",
+  "card.state": "The nodes’ variables",
   "card.told": "Client {name} sent “{text}” and got the answer “{outcome}”.",
   "card.ruleOff": "The rule that was switched off",
   "card.noRule": "No rule was switched off",

@@ -3,9 +3,9 @@
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.forms.js").default>} */
 export default {
   "new.own": "自己的协议",
-  "new.text": "起点",
-  "new.text.own": "当前运行的源代码",
-  "new.text.about": "在运行旁边修改它。",
+  "new.yours": "自定义",
+  "new.own.present": "当前运行的源代码，可以在运行旁边修改。",
+  "new.own.about": "从一个简短的 Python 选举协议开始，可以在运行旁边修改。",
   "new.title": "新的运行",
   "new.protocol": "协议",
   "new.start": "开始",
@@ -47,6 +47,7 @@ export default {
   "card.broken": "不变式被违反：{why}",
   "card.invariant": "必须始终成立的条件",
   "card.happened": "发生了什么",
+  "card.state": "节点的变量",
   "card.told": "客户端 {name} 请求“{text}”，得到答复“{outcome}”。",
   "card.ruleOff": "被关闭的规则",
   "card.noRule": "没有关闭任何规则",

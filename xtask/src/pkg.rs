@@ -158,6 +158,7 @@ pub fn build_page(project: &Project, out: &Path) -> Result<()> {
         let content = project.shell.read_binary_file(folder.join(&name))?;
         files.entry(name).or_insert(content);
     }
+    files.extend(gallery(project, &files)?);
     write(project, &files, out)
 }
 
@@ -259,6 +260,7 @@ fn make(project: &Project) -> Result<Files> {
         }
     }
     files.extend(page(project, &bound)?);
+    files.extend(gallery(project, &files)?);
     for (name, content) in &files {
         remap.check(Path::new(name), content)?;
     }
@@ -277,6 +279,19 @@ fn page(project: &Project, bound: &Path) -> Result<Files> {
     files.insert("package.json".to_owned(), PACKAGE.into());
     files.insert("node.js".to_owned(), NODE.into());
     Ok(files)
+}
+
+/// The gallery's thumbnails and lessons, made by the core in `package`, which pkg/ need not hold yet.
+fn gallery(project: &Project, package: &Files) -> Result<Files> {
+    let shell = &project.shell;
+    let work = shell.create_temp_dir()?;
+    let folder = work.path();
+    for (name, content) in package.iter().filter(|(name, _)| !name.contains('/')) {
+        shell.write_file(folder.join(name), content)?;
+    }
+    cmd!(shell, "node xtask/gallery.mjs {folder}").env("PLAYGROUND_PKG", folder).run()?;
+    let read = |name: &str| Ok((name.to_owned(), shell.read_binary_file(folder.join(name))?));
+    ["thumbnails.json", "lessons.json"].into_iter().map(read).collect()
 }
 
 /// Reports the contents of the modules that were built last, or how a function got there.

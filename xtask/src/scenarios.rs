@@ -53,10 +53,13 @@ fn entry(
     let text = shell
         .read_file(folder.join(format!("{name}.txt")))
         .with_context(|| format!("{}/ORDER names {name}", folder.display()))?;
+    // `protocol written pbft` is about `pbft`, and `protocol raft` about `raft`.
+    let subject = text.lines().find_map(|line| line.strip_prefix("protocol "));
     Ok(json!({
         "id": format!("{protocol}/{name}"),
         "protocol": protocol,
         "protocolTitle": protocol_title,
+        "subject": subject.and_then(|names| names.split_whitespace().last()),
         "title": words(&text, "title"),
         "about": words(&text, "about"),
     }))

@@ -4,7 +4,7 @@
 import { protocolText } from "../../../pkg/consensus_playground.js";
 import { callCore } from "../../core/engine.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
-import { termTable } from "../../core/search-terms.js";
+import { sourceOf, termTable } from "../../core/search-terms.js";
 import { h } from "../../lib/dom.js";
 import { yieldToBrowser } from "../../run/page.js";
 import { sourcesOf } from "../../run/saved-runs.js";
@@ -35,7 +35,7 @@ export function create(host, app) {
   let problem = null;
   /** The source that runs; none if the protocol is built in. @type {string | undefined} */
   let running;
-  /** What a built-in protocol's panel offers instead: the sources to start from. @type {import("../../core/search-terms.js").Terms["texts"] | null} */
+  /** What a built-in protocol's panel offers instead: the sources to start from. @type {import("../../core/search-terms.js").Subject[] | null} */
   let examples = null;
   /** The number that was tapped. @type {import("./numbers.js").Literal | null} */
   let number = null;
@@ -158,10 +158,10 @@ export function create(host, app) {
   }
 
   async function loadExamples() {
-    examples ??= {};
+    examples ??= [];
     show();
-    const { texts } = await termTable();
-    examples &&= texts;
+    const { families } = await termTable();
+    examples &&= families.flatMap(({ subjects }) => subjects).filter(sourceOf);
     update();
   }
 
@@ -275,17 +275,15 @@ function savedAnswer({ savedRuns }, shown) {
   });
 }
 
-/** The sources that a user-defined protocol may start from. @param {App} app @param {import("../../core/search-terms.js").Terms["texts"]} examples */
+/** The sources that a user-defined protocol may start from. @param {App} app @param {import("../../core/search-terms.js").Subject[]} examples */
 function exampleList(app, examples) {
   const open = (/** @type {string} */ text) => app.run.openText(text).catch((error) => app.reportError(error));
   return html`
     <div class="protocol-starts">
       ${heading(app.t("protocol.own"))}
       <p>${app.t("protocol.builtIn", { title: app.run.sheet.title })}</p>
-      ${Object.entries(examples).map(([protocol, sources]) =>
-        Object.entries(sources).map(([name, title]) =>
-          button(app.words(title), () => open(`protocol ${protocol} ${name}\n`)),
-        ),
+      ${examples.map(({ id, protocol, name, about }) =>
+        button(app.words(name), () => open(`protocol ${protocol} ${id}\n`), { title: app.words(about) }),
       )}
     </div>`;
 }

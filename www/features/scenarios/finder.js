@@ -1,168 +1,163 @@
-// Finding runs by what people say: by the words of their names and descriptions, in either language and with a
-// slip of the finger, and by a table of what others call what they show.
+// Finding runs and lessons by a name or a whole question: by their own words, by the names of their subject, and by a
+// table of what people call what they show.
 
-/** @typedef {import("../../core/types.js").ScenarioEntry} ScenarioEntry */
-/**
- * People's own words, and the runs that show them, the best first.
- * @typedef {import("../../core/search-terms.js").Term} Term
- */
+import { likeness, piecesOf, wordsOf } from "./likeness.js";
+
+/** @typedef {import("./catalogue.js").Entry} Entry */
+/** @typedef {import("../../core/search-terms.js").Terms} Terms */
+/** How much another word is like one of the query. @typedef {(word: string) => number} Like */
+/** @typedef {{words: string[], shown: string[], weight: number}} Phrase */
 
 /** The weight of a word, by the place that it stands in. */
-const PLACES = { title: 6, id: 5, protocol: 4, about: 2 };
-/** A run that the table names comes before all that have the words alone, and before the next of its line. */
-const NAMED = 1000,
-  NEXT = 10;
+const PLACES = { subject: 7, title: 6, id: 5, term: 4, about: 2, family: 1 };
+/** What a phrase names comes before all that have the words alone. A term chooses better than a subject's name. */
+const NAMED = { term: 1000, subject: 900, family: 800 };
+/** Each place further down a phrase's list counts this much less, down to the last. */
+const NEXT = 10,
+  LAST_PLACE = 9;
 /** Whoever knows a run's own name means that run. */
 const CALLED = 20;
-/** Words of so many letters may hold one slip, and of so many two. */
-const SLIPS = [4, 8];
+/** Where a lesson fits about as well as a run, the run comes first. */
+const LESSON = 0.8;
 
 /**
- * Reads runs and table once; what comes back finds the runs that fit, the best first.
- * @param {ScenarioEntry[]} entries
- * @param {Term[]} terms
- * @param {(name: string) => string} [say] what protocols are called in the page's language
- * @returns {(query: string) => ScenarioEntry[]}
+ * Reads entries and table once; what comes back finds the entries that fit, the best first.
+ * @param {Entry[]} entries
+ * @param {Terms} table
+ * @returns {(query: string) => Entry[]}
  */
-export function finder(entries, terms, say = String) {
-  const phrases = terms.flatMap(({ said, shown }) => said.map((phrase) => ({ phrase: wordsOf(phrase), shown })));
-  const known = entries.map((entry) => ({ entry, counts: countsOf(entry, say(entry.protocolTitle)) }));
+export function finder(entries, table) {
+  const phrases = phrasesOf(entries, table);
+  const known = entries.map((entry) => ({ entry, weights: weightsOf(entry, table) }));
+  const vocabulary = new Set(known.flatMap(({ weights }) => [...weights.keys()]));
+  const text = [...vocabulary].join(" ");
   return (query) => {
-    const said = wordsOf(query);
-    const words = said.map(likenessTo);
-    if (words.length === 0) return entries;
-    const name = said.join("-");
-    /** @type {Map<string, number>} */
-    const named = new Map();
-    for (const { phrase, shown } of phrases) {
-      const likeness = likenessOf(words, phrase);
-      if (likeness === 0) continue;
-      shown.forEach((id, place) => {
-        named.set(id, Math.max(named.get(id) ?? 0, NAMED * likeness - NEXT * place));
-      });
-    }
-    return known
-      .map(({ entry, counts }) => {
-        const called = entry.id.endsWith(`/${name}`) ? CALLED : 0;
-        return { entry, worth: (named.get(entry.id) ?? 0) + worthOf(counts, words) + called };
-      })
-      .filter(({ worth }) => worth > 0)
+    if (query.trim() === "") return entries;
+    const said = wordsOf(query).flatMap((word) => piecesOf(word, text));
+    const likes = said.map((word) => likenessTo(word, !vocabulary.has(word)));
+    const named = namedBy(likes, phrases);
+    const name = `/${query.trim().toLowerCase().replaceAll(" ", "-")}`;
+    const scored = known.map(({ entry, weights }) => {
+      const worths = likes.map((like) => worthOf(weights, like));
+      const called = entry.kind === "run" && entry.id.endsWith(name) ? CALLED : 0;
+      const worth = (named.get(entry.id) ?? 0) + sum(worths) * (entry.kind === "lesson" ? LESSON : 1) + called;
+      return { entry, worth, met: worths.filter((one) => one > 0).length };
+    });
+    // A question may have words that nothing has; then most of them must do.
+    const needed = Math.max(Math.floor(said.length / 2) + 1, ...scored.map(({ met }) => met));
+    return scored
+      .filter(({ met }) => met >= needed)
       .sort((one, other) => other.worth - one.worth)
       .map(({ entry }) => entry);
   };
 }
 
+/** @param {number[]} numbers */
+const sum = (numbers) => numbers.reduce((all, number) => all + number, 0);
+
+/** @param {{name: {en: string, zh: string}, said: string[]}} named */
+const namesOf = ({ name, said }) => [name.en, name.zh, ...said];
+
 /**
- * The similarity of other words to one; runs have most of their words in common.
- * @param {string} query
- * @returns {(word: string) => number}
+ * The terms, and the names of subjects and families.
+ * @param {Entry[]} entries
+ * @param {Terms} table
+ * @returns {Phrase[]}
  */
-function likenessTo(query) {
+function phrasesOf(entries, { families, terms }) {
+  const of = (/** @type {{id: string}} */ { id }) =>
+    entries.filter(({ subject }) => subject === id).map((one) => one.id);
+  const withLessons = (/** @type {string} */ id) => [
+    id,
+    ...entries.filter(({ scenario }) => scenario === id).map((lesson) => lesson.id),
+  ];
+  /** @type {(said: string[], shown: string[], weight: number) => Phrase[]} */
+  const phrases = (said, shown, weight) => said.map((phrase) => ({ words: wordsOf(phrase), shown, weight }));
+  return [
+    ...terms.flatMap(({ said, shown }) => phrases(said, shown.flatMap(withLessons), NAMED.term)),
+    ...families.flatMap((family) => [
+      ...phrases(
+        namesOf(family),
+        family.subjects.map((subject) => of(subject)[0]),
+        NAMED.family,
+      ),
+      ...family.subjects.flatMap((subject) => phrases(namesOf(subject), of(subject), NAMED.subject)),
+    ]),
+  ];
+}
+
+/**
+ * The worth of what the phrases name that have all words of the query.
+ * @param {Like[]} query
+ * @param {Phrase[]} phrases
+ */
+function namedBy(query, phrases) {
+  /** @type {Map<string, number>} */
+  const named = new Map();
+  for (const { words, shown, weight } of phrases) {
+    const likes = query.map((like) => Math.max(0, ...words.map(like)));
+    if (likes.includes(0)) continue;
+    // “read” alone is less than “stale read”.
+    const share = sum(likes) / Math.max(query.length, words.length);
+    shown.forEach((id, place) => {
+      named.set(id, Math.max(named.get(id) ?? 0, weight * share - NEXT * Math.min(place, LAST_PLACE)));
+    });
+  }
+  return named;
+}
+
+/**
+ * The likeness of other words to one; entries have most of their words in common.
+ * @param {string} query
+ * @param {boolean} maySlip
+ * @returns {Like}
+ */
+function likenessTo(query, maySlip) {
   /** @type {Map<string, number>} */
   const known = new Map();
   return (word) => {
-    const like = known.get(word) ?? likeness(query, word);
+    const like = known.get(word) ?? likeness(query, word, maySlip);
     known.set(word, like);
     return like;
   };
 }
 
 /**
- * The score of a phrase of the table: by the whole query, or by its beginning.
- * @param {((word: string) => number)[]} query
- * @param {string[]} phrase
+ * The weight of each word of an entry.
+ * @param {Entry} entry
+ * @param {Terms} table
  */
-function likenessOf(query, phrase) {
-  const likes = query.map((like) => Math.max(...phrase.map(like)));
-  if (likes.includes(0)) return 0;
-  const average = likes.reduce((sum, like) => sum + like, 0) / likes.length;
-  // “read” alone is less than “stale read”.
-  return (average * Math.min(query.length, phrase.length)) / phrase.length;
-}
-
-/**
- * The weight of each word of a run.
- * @param {ScenarioEntry} entry
- * @param {string} called
- * @returns {Map<string, number>}
- */
-function countsOf({ id, protocolTitle, title, about }, called) {
-  const [protocol, name] = id.split("/");
+function weightsOf({ id, scenario, subject: subjectId, title, about }, { families, terms }) {
+  const family = families.find(({ subjects }) => subjects.some((one) => one.id === subjectId));
+  const subject = family?.subjects.find((one) => one.id === subjectId);
   /** @type {Record<keyof typeof PLACES, (string | null | undefined)[]>} */
   const places = {
-    about: [about.en, about.zh],
-    protocol: [...new Set([protocol, protocolTitle, called])],
-    id: [name],
+    subject: subject ? namesOf(subject) : [],
     title: [title.en, title.zh],
+    id: [id.split("/")[1]],
+    term: terms.filter(({ shown }) => shown.includes(scenario ?? id)).flatMap(({ said }) => said),
+    about: [about.en, about.zh],
+    family: family ? namesOf(family) : [],
   };
-  // The last that tells of a word counts for most.
-  return new Map(
-    Object.entries(places).flatMap(([place, texts]) => {
-      const count = PLACES[/** @type {keyof typeof PLACES} */ (place)];
-      const words = wordsOf(texts.join(" "));
+  /** @type {Map<string, number>} */
+  const weights = new Map();
+  for (const [place, texts] of Object.entries(places)) {
+    for (const words of texts.map((text) => wordsOf(text ?? ""))) {
       // “paxos” means Paxos rather than Multi-Paxos.
-      return words.map((word) => /** @type {[string, number]} */ ([word, count + 1 / words.length]));
-    }),
-  );
-}
-
-/**
- * All words must stand somewhere.
- * @param {Map<string, number>} counts
- * @param {((word: string) => number)[]} query
- */
-function worthOf(counts, query) {
-  let worth = 0;
-  for (const like of query) {
-    let best = 0;
-    for (const [word, count] of counts) best = Math.max(best, count * like(word));
-    if (best === 0) return 0;
-    worth += best;
-  }
-  return worth / query.length;
-}
-
-/**
- * From 0, nothing to do with each other, to 1, the same.
- * @param {string} query
- * @param {string} word
- */
-function likeness(query, word) {
-  if (query === word) return 1;
-  // Chinese has no blanks between words.
-  if (/\p{Script=Han}/u.test(query)) return word.includes(query) ? 0.9 : 0;
-  if (word.startsWith(query)) return 0.9;
-  if (query.length > 3 && word.includes(query)) return 0.6;
-  const slips = SLIPS.filter((letters) => query.length >= letters).length;
-  // Unfinished input may be the beginning of a word.
-  const begun = word.slice(0, query.length + 1);
-  return slips > 0 && Math.min(distance(query, word, slips), distance(query, begun, slips)) <= slips ? 0.5 : 0;
-}
-
-/**
- * The edit distance: letters left out, put in, replaced or swapped; more than `most` is only said to be more.
- * @param {string} one
- * @param {string} other
- * @param {number} most
- */
-function distance(one, other, most) {
-  if (Math.abs(one.length - other.length) > most) return most + 1;
-  let before = /** @type {number[]} */ ([]),
-    row = Array.from({ length: other.length + 1 }, (_, at) => at);
-  for (let i = 1; i <= one.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= other.length; j++) {
-      const isSame = one[i - 1] === other[j - 1];
-      next[j] = Math.min(row[j] + 1, next[j - 1] + 1, row[j - 1] + (isSame ? 0 : 1));
-      if (i > 1 && j > 1 && one[i - 1] === other[j - 2] && one[i - 2] === other[j - 1])
-        next[j] = Math.min(next[j], before[j - 2] + 1);
+      const weight = PLACES[/** @type {keyof typeof PLACES} */ (place)] + 1 / words.length;
+      for (const word of words) weights.set(word, Math.max(weights.get(word) ?? 0, weight));
     }
-    [before, row] = [row, next];
   }
-  return row[other.length];
+  return weights;
 }
 
-/** @param {string} text */
-function wordsOf(text) {
-  return text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+/**
+ * The worth of a query's word in an entry; 0 if it stands nowhere.
+ * @param {Map<string, number>} weights
+ * @param {Like} like
+ */
+function worthOf(weights, like) {
+  let best = 0;
+  for (const [word, weight] of weights) best = Math.max(best, weight * like(word));
+  return best;
 }

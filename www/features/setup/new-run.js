@@ -1,9 +1,9 @@
 // The dialog for a new run: protocol, nodes, clients, workload and network, each with its meaning in the core's words.
 // It starts from the setup of the open run, without its steps.
 
-import { fetchMore, scenarioList } from "../../core/engine.js";
+import { fetchMore } from "../../core/engine.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
-import { termTable } from "../../core/search-terms.js";
+import { sourceOf, termTable } from "../../core/search-terms.js";
 import { pageSettings } from "../../lib/query.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { button, details, icon, onSubmit, options, quiet, unlessTyping, withValue } from "../../ui/components.js";
@@ -15,6 +15,7 @@ import { Draft } from "./draft.js";
 import { protocolField, seedField } from "./setting-fields.js";
 
 /** @typedef {import("../../run/app.js").App} App */
+/** @typedef {import("../../core/search-terms.js").Subject} Subject */
 /** @typedef {import("../../ui/html.js").Content} Content */
 
 /** @type {HTMLDialogElement | null} */
@@ -26,12 +27,11 @@ let openDialog = null;
  */
 export async function openNewRun(app, onError) {
   closePopover();
-  const fetched = await Promise.all([scenarioList(), termTable(), fetchMore()]).catch((error) =>
+  const fetched = await Promise.all([termTable(), fetchMore()]).catch((error) =>
     app.fail(withRetry(error, () => openNewRun(app, onError))),
   );
   if (!fetched) return;
-  const [entries, { protocols, texts }] = fetched;
-  const titles = new Map(entries.map(({ protocol, protocolTitle }) => [protocol, protocolTitle]));
+  const [{ families, own }] = fetched;
   const comparison = comparisonAddress(app);
   const steps = { less: app.t("new.less"), more: app.t("new.more") };
   const draft = new Draft(app);
@@ -43,17 +43,19 @@ export async function openNewRun(app, onError) {
   let meaning = "";
   let problem = "";
   let ticket = 0;
+  /** @type {Subject | null} */
+  let chosen = null;
 
   /** Changes the draft, and asks the core what it means or why it is invalid. @param {Partial<Draft>} [changes] */
   async function change(changes) {
     Object.assign(draft, changes);
-    const own = ++ticket;
+    const mine = ++ticket;
     try {
       const words = await draft.meaning();
-      if (own !== ticket) return;
+      if (mine !== ticket) return;
       [meaning, problem] = [words, ""];
     } catch (error) {
-      if (own !== ticket) return;
+      if (mine !== ticket) return;
       if (!isCoreError(error)) {
         dialog.close();
         return app.fail(error);
@@ -63,17 +65,12 @@ export async function openNewRun(app, onError) {
     render(form(), dialog);
   }
 
-  /** The sources that a user-defined protocol may start from: the open run's, and the built-in ones. @param {string} protocol */
-  function sourcesOf(protocol) {
-    const own = protocol === draft.present.protocol ? [{ value: "", words: app.t("new.text.own") }] : [];
-    const builtIn = Object.entries(texts[protocol] ?? {}).map(([value, words]) => ({ value, words: app.words(words) }));
-    return [...own, ...builtIn].map((choice) => ({ ...choice, text: app.t("new.text.about") }));
-  }
-
-  /** @param {string} protocol @param {string} [source] */
-  async function choose(protocol, source = texts[protocol] ? sourcesOf(protocol)[0].value : "") {
-    await draft.choose(protocol, source);
-    await change();
+  /** @param {Subject | null} subject none for the user's own source: the open run's, if it has one */
+  async function choose(subject) {
+    chosen = subject;
+    if (subject) await draft.choose(subject.protocol, sourceOf(subject));
+    else await draft.choose(own.protocol, draft.present.protocol === own.protocol ? "" : own.subject);
+    await change(subject?.nodes && subject === chosen ? { nodes: subject.nodes } : {});
   }
 
   async function start() {
@@ -84,14 +81,14 @@ export async function openNewRun(app, onError) {
     try {
       if (!(await app.run.openText(text))) return;
       if (!prefersReducedMotion() && !app.run.byHand) app.playback.play();
-      if (texts[draft.protocol]) app.panels.show("protocol");
+      if (!chosen) app.panels.show("protocol");
     } catch (error) {
       if (isCoreError(error)) onError(error);
       else app.fail(error);
     }
   }
 
-  /** @param {"nodes" | "clients" | "text" | "asks" | "network"} name @param {Content} control @param {string} [about] */
+  /** @param {"nodes" | "clients" | "asks" | "network"} name @param {Content} control @param {string} [about] */
   const field = (name, control, about) => html`
     <div class="new-field">
       <label for="new-${name}">${app.t(`new.${name}`)}</label>
@@ -122,7 +119,7 @@ export async function openNewRun(app, onError) {
   }
 
   /**
-   * @param {"text" | "asks" | "network"} name
+   * @param {"asks" | "network"} name
    * @param {string} value
    * @param {import("./draft.js").Choice[]} choices
    * @param {(value: string) => void} commit
@@ -152,8 +149,16 @@ export async function openNewRun(app, onError) {
       </div>`;
   }
 
-  /** The part of a title after a colon is repeated in the description. @param {string} id */
-  const nameOf = (id) => (texts[id] ? app.t("new.own") : app.say(titles.get(id) ?? id).split(/[:：]/)[0]);
+  /** @param {Subject | null} subject */
+  const choice = (subject) => html`
+    <label class="new-subject">
+      <input type="radio" name="protocol" value=${subject?.id ?? ""} .checked=${subject === chosen}
+        aria-describedby="new-about" @change=${() => choose(subject)}>
+      ${subject ? app.words(subject.name) : app.t("new.own")}
+    </label>`;
+
+  const chosenAbout = () =>
+    chosen ? app.words(chosen.about) : app.t(draft.start ? "new.own.about" : "new.own.present");
 
   /** @param {"compare" | "programs"} name @param {string} href */
   const otherPage = (name, href) =>
@@ -168,21 +173,15 @@ export async function openNewRun(app, onError) {
       <div class="new-body">
         <div>
           <div class="new-kinds" role="radiogroup" aria-label=${app.t("new.protocol")}>
-            ${Object.entries(protocols).map(
-              ([id, words]) => html`
-                <label class="new-kind">
-                  <input type="radio" name="protocol" value=${id} .checked=${id === draft.protocol}
-                    @change=${() => choose(id)}>
-                  <b>${nameOf(id)}</b><small>${app.words(words)}</small>
-                </label>`,
-            )}
+            ${families.map(({ name, subjects }) => html`<b>${app.words(name)}</b><div>${subjects.map(choice)}</div>`)}
+            <b>${app.t("new.yours")}</b><div>${choice(null)}</div>
           </div>
           <div class="new-others">
             ${otherPage("compare", comparison)}${otherPage("programs", `programs.html${pageSettings()}`)}
           </div>
         </div>
         <div class="new-fields">
-          ${texts[draft.protocol] && select("text", draft.start, sourcesOf(draft.protocol), (source) => choose(draft.protocol, source))}
+          <p id="new-about">${chosenAbout()}</p>
           ${counter("nodes", draft.sheet.nodes_range[0], draft.sheet.nodes_range[1], meaning)}
           ${counter("clients", 0, Infinity)}
           ${select("asks", draft.workload, draft.workloads(), (workload) => change({ workload }))}
@@ -202,7 +201,7 @@ export async function openNewRun(app, onError) {
       </footer>
     </form>`;
 
-  await choose(draft.protocol);
+  await choose(families.flatMap(({ subjects }) => subjects).find(({ id }) => id === draft.protocol) ?? null);
   dialog.showModal();
   /** @type {HTMLElement | null} */ (dialog.querySelector(".new-kinds :checked"))?.focus();
 }

@@ -1,8 +1,10 @@
 // Everything on the main page that opens on request. It is loaded at the first sign of the user.
 
+import { openGallery } from "../../features/scenarios/gallery.js";
 import { fetchWords } from "../../i18n/i18n.js";
 import { addStyles } from "../../lib/workers.js";
 import { submits } from "../../ui/popover.js";
+import { openCourse, openLesson } from "./course-loader.js";
 import { createEditButton } from "./edit-button.js";
 
 /** @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./overlays.js")>} Overlays */
@@ -26,9 +28,17 @@ export async function forms(app) {
   return module;
 }
 
+/**
+ * The gallery, with its ways into the course.
+ * @param {import("../../run/app.js").App} app
+ * @param {HTMLElement} opener
+ * @param {(error: import("../../core/types.js").CoreError) => void} onError
+ */
+export const gallery = (app, opener, onError) =>
+  openGallery(app, onError, { list: () => openCourse(app, opener, onError), lesson: (id) => openLesson(app, id) });
+
 export * from "../../stage/menus-and-forms.js";
 export { createRunDiagram } from "../../diagram/run-source.js";
-export { openChooser } from "../../features/scenarios/chooser.js";
 export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { openPartitionForm } from "../../stage/partition-form.js";
 export { anchorOf, standBelow } from "../../ui/popover.js";

@@ -1,4 +1,4 @@
-// The name of the open run, above the stage: the protocol and the run's name, which opens the chooser.
+// The name of the open run, above the stage: the protocol and the run's name, which opens the gallery.
 
 import { fill, h, icon } from "../../lib/dom.js";
 
@@ -21,11 +21,7 @@ export function createRunName(host, app, overlays, onError) {
     title,
     icon("down", 14),
   );
-  chooser.addEventListener("click", () =>
-    overlays.open(({ openChooser, openCourse }) =>
-      openChooser(app, chooser, onError, () => openCourse(app, chooser, onError)),
-    ),
-  );
+  chooser.addEventListener("click", () => overlays.open(({ gallery }) => gallery(app, chooser, onError)));
   const undo = h("button", { type: "button", class: "plain with-icon undo", hidden: true });
   undo.addEventListener("click", () => void app.undo.pop());
   fill(host, chooser, undo);

@@ -1,0 +1,215 @@
+// The gallery, the way into everything: all subjects by family, each with its picture; a subject's runs and lessons; a
+// search over all of them; and the user's saved runs.
+
+import { scenarioList } from "../../core/engine.js";
+import { isCoreError, withRetry } from "../../core/errors.js";
+import { jsonOf, termTable } from "../../core/search-terms.js";
+import { pageSettings } from "../../lib/query.js";
+import { SITE } from "../../lib/root.js";
+import { button, details, icon, withValue } from "../../ui/components.js";
+import { createDialog } from "../../ui/dialog.js";
+import { html, keyed, render } from "../../ui/html.js";
+import { closePopover, moveFocus } from "../../ui/popover.js";
+import { catalogueOf } from "./catalogue.js";
+import { finder } from "./finder.js";
+import { showThumbnails } from "./thumbnails.js";
+
+/** @typedef {import("./catalogue.js").Entry} Entry */
+/** @typedef {import("../../core/search-terms.js").Subject} Subject */
+/** @typedef {import("../../ui/html.js").Content} Content */
+
+/** Saved runs beyond this number are folded away. */
+const SAVED_SHOWN = 3;
+
+/** @type {HTMLDialogElement | null} */
+let openDialog = null;
+
+/**
+ * @param {import("../../run/app.js").App} app
+ * @param {(error: import("../../core/types.js").CoreError) => void} onError
+ * @param {{list: () => unknown, lesson: (id: string) => unknown}} course what opens its list, and one of its lessons
+ */
+export async function openGallery(app, onError, course) {
+  closePopover();
+  const fetched = await Promise.all([scenarioList(), termTable(), jsonOf("pkg/lessons.json")]).catch((error) =>
+    app.fail(withRetry(error, () => openGallery(app, onError, course))),
+  );
+  if (!fetched) return;
+  const [scenarios, table, lessons] = fetched;
+  // The single HTML file has other pages only if it knows a site.
+  const entries = catalogueOf(scenarios, lessons, SITE ? table.pages : []);
+  const subjects = table.families.flatMap((family) => family.subjects);
+  const present = entries.find(({ id }) => id === (app.lesson.id ? `lesson/${app.lesson.id}` : app.run.scenarioId));
+  /** Made at the first letter. @type {((query: string) => Entry[]) | null} */
+  let find = null;
+  let query = "";
+  /** The subject whose runs are listed. @type {Subject | null} */
+  let chosen = null;
+
+  openDialog?.close();
+  const dialog = (openDialog = createDialog({ class: "gallery", "aria-labelledby": "gallery-title" }));
+  const resume = app.playback.hold();
+  dialog.addEventListener("close", resume);
+  const focus = (/** @type {string} */ selector) =>
+    /** @type {HTMLElement | null} */ (dialog.querySelector(selector))?.focus();
+
+  /** A listener that closes the gallery and opens something. @param {() => unknown} open */
+  const leaving = (open) => async () => {
+    // The event `close` comes later, when another run may be open.
+    resume();
+    dialog.close();
+    try {
+      await open();
+    } catch (error) {
+      if (isCoreError(error)) onError(error);
+      else app.fail(error);
+    }
+  };
+
+  const nameOf = (/** @type {Entry} */ { id }) => id.split("/")[1];
+  const addressOf = (/** @type {Entry} */ page) => `${SITE}${nameOf(page)}.html${pageSettings()}`;
+  const thumbnail = (/** @type {string} */ id) =>
+    keyed(id, html`<svg class="thumbnail" data-picture=${id} aria-hidden="true"></svg>`);
+
+  /** @param {Content} title @param {string} about @param {() => unknown} open @param {boolean} isCurrent @param {string} [look] */
+  const row = (title, about, open, isCurrent, look = "") => html`
+    <button type="button" class="scenario-entry ${look}" aria-current=${isCurrent} @click=${leaving(open)}>
+      <b>${title}</b><span>${about}</span>
+    </button>`;
+
+  /** A search result names its subject. @param {Entry} entry */
+  function entryRow(entry) {
+    const [title, about] = [app.words(entry.title), app.words(entry.about)];
+    if (entry.kind === "page")
+      return html`<a class="scenario-entry" href=${addressOf(entry)}><b>${title}</b><span>${about}</span></a>`;
+    const subject = query && subjects.find(({ id }) => id === entry.subject);
+    const words = subject ? `${app.words(subject.name)} · ${about}` : about;
+    if (entry.kind === "run") return row(title, words, () => app.run.openScenario(entry.id), entry === present);
+    const marked = [title, query && html`<i class="gallery-kind">${app.t("gallery.lesson")}</i>`];
+    return row(marked, words, () => course.lesson(nameOf(entry)), entry === present);
+  }
+
+  function savedRuns() {
+    const all = app.savedRuns.list().map((run) => {
+      const title = [icon("history", 14), app.words(run.title) || app.t("header.untitled")];
+      const date = new Date(run.savedAt).toLocaleString(app.language, { dateStyle: "medium", timeStyle: "short" });
+      return row(title, date, () => app.savedRuns.restore(run), app.savedRuns.name === run.name, "own-run");
+    });
+    if (all.length === 0) return null;
+    const rest = all.slice(SAVED_SHOWN);
+    const more = [icon("chevron", 12), app.t("header.yoursMore", { count: rest.length })];
+    return html`
+      <section class="gallery-saved">
+        <h3>${app.t("header.yours")}</h3>
+        <div class="gallery-list">${all.slice(0, SAVED_SHOWN)}</div>
+        ${rest.length > 0 && details(more, html`<div class="gallery-list">${rest}</div>`, { look: "fold" })}
+      </section>`;
+  }
+
+  /** @param {string} id @param {string} name @param {string} about @param {() => unknown} onclick */
+  const tile = (id, name, about, onclick) => html`
+    <button type="button" class="tile" data-tile=${id} title=${about} aria-current=${id === present?.subject}
+      @click=${onclick}>${thumbnail(id)}<span>${name}</span></button>`;
+
+  /** @param {string} name @param {Content[]} tiles */
+  const family = (name, tiles) =>
+    html`<section class="family" .style=${`--tiles: ${tiles.length}`}><h3>${name}</h3>${tiles}</section>`;
+
+  async function writeOwn() {
+    const { protocol, subject } = table.own;
+    if (await app.run.openText(`protocol ${protocol} ${subject}\n`)) app.panels.show("protocol");
+  }
+
+  function overview() {
+    const pages = entries
+      .filter(({ kind }) => kind === "page")
+      .map(
+        (page) => html`
+          <a class="tile" href=${addressOf(page)} title=${app.words(page.about)}>
+            ${thumbnail(nameOf(page))}<span>${app.words(page.title)}</span>
+          </a>`,
+      );
+    const first = [
+      ...pages,
+      tile("course", app.t("gallery.course"), app.t("header.courseHint"), leaving(course.list)),
+      tile("own", app.t("gallery.own"), app.t("gallery.ownHint"), leaving(writeOwn)),
+    ];
+    const subjectTile = (/** @type {Subject} */ subject) =>
+      tile(subject.id, app.words(subject.name), app.words(subject.about), () => choose(subject));
+    return html`
+      ${savedRuns()}
+      <div class="families">
+        ${family(app.t("gallery.first"), first)}
+        ${table.families.map(({ name, subjects }) => family(app.words(name), subjects.map(subjectTile)))}
+      </div>`;
+  }
+
+  /** @param {Subject} subject */
+  function subjectView({ id, name, about }) {
+    const own = entries.filter(({ subject }) => subject === id);
+    /** @type {(kind: Entry["kind"], heading: string) => Content} */
+    const list = (kind, heading) => {
+      const rows = own.filter((entry) => entry.kind === kind).map(entryRow);
+      return rows.length > 0 && html`<h3>${heading}</h3><div class="gallery-list" data-kind=${kind}>${rows}</div>`;
+    };
+    return html`
+      ${button([icon("chevron", 12), app.t("gallery.back")], () => choose(null), { look: "plain with-icon gallery-back" })}
+      <div class="gallery-subject">
+        ${thumbnail(id)}
+        <div><h3>${app.words(name)}</h3><p>${app.words(about)}</p></div>
+      </div>
+      ${list("lesson", app.t("gallery.lessons"))}${list("run", app.t("gallery.runs"))}`;
+  }
+
+  function show() {
+    const found = query ? (find ??= finder(entries, table))(query) : null;
+    const status =
+      found && (found.length > 0 ? app.t("header.found", { count: found.length }) : app.t("header.noneFound"));
+    const body = found
+      ? html`<div class="gallery-list found">${found.map(entryRow)}</div>`
+      : chosen
+        ? subjectView(chosen)
+        : overview();
+    const view = html`
+      <header>
+        <h2 id="gallery-title">${app.t("gallery.title")}</h2>
+        <input type="text" class="gallery-search" enterkeyhint="go" autocomplete="off" spellcheck="false"
+          placeholder=${app.t("gallery.searchHint")} aria-label=${app.t("header.search")} @input=${withValue(search)}>
+        ${button(icon("cross"), () => dialog.close(), { look: "plain square", label: app.t("toast.close") })}
+      </header>
+      <div class="gallery-body"><p class="gallery-status" role="status">${status}</p>${body}</div>`;
+    render(view, dialog);
+    dialog.scrollTop = 0;
+    void showThumbnails(dialog);
+  }
+
+  /** @param {string} text */
+  function search(text) {
+    query = text.trim();
+    show();
+  }
+
+  /** Lists a subject's runs, or returns to the tile of the one that was listed. @param {Subject | null} subject */
+  function choose(subject) {
+    const former = chosen;
+    chosen = subject;
+    show();
+    if (!subject) focus(`[data-tile="${former?.id}"]`);
+    else focus(subject.id === present?.subject ? "[aria-current]" : '[data-kind="run"] .scenario-entry');
+  }
+
+  dialog.addEventListener("keydown", (event) => {
+    if (event.isComposing) return;
+    if (event.key === "Escape" && chosen && !query) {
+      event.preventDefault();
+      choose(null);
+    } else if (event.key === "Enter" && query && event.target instanceof HTMLInputElement) {
+      event.preventDefault();
+      /** @type {HTMLElement | null} */ (dialog.querySelector(".scenario-entry"))?.click();
+    } else moveFocus(event, dialog, "input, summary, .scenario-entry, .tile");
+  });
+  show();
+  dialog.showModal();
+  // On a touch screen the keyboard would cover half of the gallery.
+  if (matchMedia("(pointer: coarse)").matches) focus("header button");
+}
