@@ -87,6 +87,11 @@ export type After = {
 };
 
 /**
+ * The placement of a figure's tiles.
+ */
+export type Arrangement = "circle" | "rows" | "tiers";
+
+/**
  * A task, with the teacher's solution or a student's answer in its gaps.
  */
 export type Assignment = {
@@ -126,6 +131,120 @@ export type Assignment = {
      * The protocol's text for students; `None` where this is a student's text.
      */
     handout: string | null,
+};
+
+/**
+ * The whole figure.
+ */
+export type Bands = {
+    /**
+     * The script as an address has it.
+     */
+    script: string,
+    /**
+     * True for the script that the figure opens with.
+     */
+    isFirst: boolean, endMs: number, callMsMax: number, partitionMsMin: number, replicas: Array<string>,
+    /**
+     * Each client's name, and its replica.
+     */
+    clients: Array<[string, number]>,
+    /**
+     * The names of the values; the first is the one from before the figure.
+     */
+    values: Array<string>, partition: BandsPartition | null, calls: Array<BandsCall>, panels: [BandsPanel, BandsPanel, BandsPanel], headline: Array<BandsClaim>,
+};
+
+/**
+ * An operation that a client is to send.
+ */
+export type BandsCall = { client: number, isWrite: boolean, atMs: number,
+};
+
+/**
+ * A sentence of the headline.
+ */
+export type BandsClaim = { "claim": "noOperations" } | { "claim": "noWrites" } | { "claim": "strongWaits", client: number,
+} | { "claim": "strongTakes", ms: number,
+} | { "claim": "strongUnanswered", ms: number,
+} | { "claim": "weakStale" } | { "claim": "weakDiverges" } | { "claim": "weakFresh" } | { "claim": "othersFresh", ms: number,
+} | { "claim": "othersUnread", ms: number,
+} | { "claim": "eventualStale", too: boolean, until: boolean,
+} | { "claim": "eventualConverges", ms: number,
+} | { "claim": "eventualNotYet", ms: number,
+};
+
+/**
+ * How the replicas stand at the end of the figure.
+ */
+export type BandsEnding = "unchanged" | "converged" | "never" | "masked" | "notYet";
+
+/**
+ * A replica holds a value for a while.
+ */
+export type BandsHeld = { value: number, fromMs: number, toMs: number,
+};
+
+/**
+ * What became of a call.
+ */
+export type BandsOperation = {
+    /**
+     * Later than the script says if its client was still waiting; null if it waited to the end.
+     */
+    sentMs: number | null, answeredMs: number | null,
+    /**
+     * The value that it writes, or that it has read.
+     */
+    value: number | null,
+    /**
+     * True if it takes longer than any operation of the same script does without the partition.
+     */
+    waits: boolean,
+    /**
+     * For a read that missed a write which was acknowledged before it was sent: when its replica answered.
+     */
+    staleAtMs: number | null,
+    /**
+     * True for a stale read after the partition has healed, by a client that had one before.
+     */
+    isStillStale: boolean,
+};
+
+/**
+ * One run in the figure. Times are milliseconds of the figure; what happens after its end is left out.
+ */
+export type BandsPanel = {
+    /**
+     * `strong`, `weak` or `eventual`.
+     */
+    id: string,
+    /**
+     * The same run as a link of the playground.
+     */
+    link: string,
+    /**
+     * For each replica, its values one after the other.
+     */
+    bands: Array<Array<BandsHeld>>,
+    /**
+     * One for each call of the script, in its order.
+     */
+    operations: Array<BandsOperation>,
+    /**
+     * The times at which replicas that differed came to hold the same value.
+     */
+    agreements: Array<number>, ending: BandsEnding,
+    /**
+     * Where replicas differ at the end: the one that differs from both others.
+     */
+    oddReplica: number | null,
+};
+
+/**
+ * One replica is cut off from the other two for a while. Its client still reaches it.
+ */
+export type BandsPartition = { replica: number, fromMs: number, toMs: number,
 };
 
 /**
@@ -215,6 +334,41 @@ export type Caveat = {
      */
     inconclusive: boolean,
 };
+
+/**
+ * An entry, row, step or member.
+ */
+export type Cell = {
+    /**
+     * Its first index, or the node that it is.
+     */
+    at: number,
+    /**
+     * Its last index.
+     */
+    to: number,
+    /**
+     * Its text.
+     */
+    text: string,
+    /**
+     * A remark beside or below the text. An entry without one shows its period.
+     */
+    note: string,
+    /**
+     * The period whose colour it has; zero for none.
+     */
+    colour: number,
+    /**
+     * Its state.
+     */
+    state: CellState,
+};
+
+/**
+ * States look alike in all parts.
+ */
+export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "now" | "locked";
 
 /**
  * Something that a learner is to bring about.
@@ -449,6 +603,40 @@ export type Field = {
      * The value in words.
      */
     value: string,
+};
+
+/**
+ * The figure of a cluster at one step. Without tiles, the page draws the nodes' cards on a circle.
+ */
+export type Figure = {
+    /**
+     * The placement of the tiles.
+     */
+    arrangement: Arrangement,
+    /**
+     * The names of the tiers, from the top; a name may be empty.
+     */
+    tiers: Array<string>,
+    /**
+     * One tile for each node in order, then further tiles of nodes that stand in a second tier.
+     */
+    tiles: Array<Tile>,
+    /**
+     * The parts that belong to no single node: groups, marks, a track, a race.
+     */
+    parts: Array<Part>,
+    /**
+     * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several.
+     */
+    routes: Array<Array<number>>,
+    /**
+     * The Byzantine nodes.
+     */
+    byzantine: Array<number>,
+    /**
+     * The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
+     */
+    summary: string,
 };
 
 /**
@@ -1103,6 +1291,41 @@ export type OperationView = {
 export type Pace = "by-time" | "by-hand" | "at-random";
 
 /**
+ * A list of cells, and how it is drawn.
+ */
+export type Part = {
+    /**
+     * How it is drawn.
+     */
+    kind: PartKind,
+    /**
+     * Its name.
+     */
+    name: string,
+    /**
+     * A second line or a remark.
+     */
+    note: string,
+    /**
+     * The number that its kind needs.
+     */
+    size: number,
+    /**
+     * The state of the whole part.
+     */
+    state: CellState,
+    /**
+     * Its cells.
+     */
+    cells: Array<Cell>,
+};
+
+/**
+ * The kinds of part.
+ */
+export type PartKind = "log" | "table" | "tally" | "track" | "group" | "mark" | "race";
+
+/**
  * A sentence or word, or something that is written the same in every language.
  */
 export type Phrase = string | {
@@ -1727,6 +1950,40 @@ export type TextProblem = {
      * The problem and its remedy.
      */
     message: string,
+};
+
+/**
+ * A node in a figure.
+ */
+export type Tile = {
+    /**
+     * The node.
+     */
+    node: number,
+    /**
+     * Its tier.
+     */
+    tier: number,
+    /**
+     * The words below its name; `None` for the activity on the node's card.
+     */
+    status: string | null,
+    /**
+     * The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
+     */
+    chip: string | null,
+    /**
+     * The period whose colour that label has.
+     */
+    colour: number,
+    /**
+     * True if it is drawn as the leader; `None` to go by the shape of the node's role.
+     */
+    leads: boolean | null,
+    /**
+     * Its parts, from the top. Their kinds and sizes stay the same through a run, so that nodes do not move.
+     */
+    parts: Array<Part>,
 };
 
 /**
@@ -2373,6 +2630,10 @@ export class Playground {
      */
     expectations(): ExpectationView[];
     /**
+     * The protocol's figure of the present step.
+     */
+    figure(): Figure;
+    /**
      * The run as 16 hexadecimal digits.
      */
     fingerprint(): string;
@@ -2655,6 +2916,14 @@ declare function __wbg_reset_state(): void;
 export function assignmentOf(source: string): Assignment;
 
 /**
+ * Three runs under one script, after an edit of it. An empty script is the one that the figure opens with.
+ *
+ * # Errors
+ * What is wrong with the script or the edit.
+ */
+export function bandsOf(script: string, edit: string): Bands;
+
+/**
  * Applies `count` actions of a scenario's run by time, for measuring; returns the fingerprint.
  *
  * # Errors
@@ -2804,6 +3073,7 @@ export interface InitOutput {
     readonly __wbg_judging_free: (a: number, b: number) => void;
     readonly __wbg_playground_free: (a: number, b: number) => void;
     readonly assignmentOf: (a: number, b: number) => [number, number, number];
+    readonly bandsOf: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly benchmarkActions: (a: number, b: number, c: number) => [number, number, number, number];
     readonly benchmarkHistory: (a: number, b: number, c: number) => [number, number, number];
     readonly consistencyModels: () => [number, number, number];
@@ -2850,6 +3120,7 @@ export interface InitOutput {
     readonly playground_diagram: (a: number, b: number, c: number, d: number) => any;
     readonly playground_divergence: (a: number) => [number, number];
     readonly playground_expectations: (a: number) => [number, number, number];
+    readonly playground_figure: (a: number) => [number, number, number];
     readonly playground_fingerprint: (a: number) => [number, number];
     readonly playground_forComparison: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_forProtocol: (a: number, b: number, c: number) => [number, number, number, number];

@@ -761,6 +761,22 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * The protocol's figure of the present step.
+     * @returns {Figure}
+     */
+    figure() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_figure(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The run as 16 hexadecimal digits.
      * @returns {string}
      */
@@ -2027,6 +2043,36 @@ export function assignmentOf(source) {
     let ret;
     __wbg_call_guard();
     ret = wasm.assignmentOf(ptr0, len0);
+    if (ret[2]) {
+        throw takeFromExternrefTable0(ret[1]);
+    }
+    return takeFromExternrefTable0(ret[0]);
+}
+
+/**
+ * Three runs under one script, after an edit of it. An empty script is the one that the figure opens with.
+ *
+ * # Errors
+ * What is wrong with the script or the edit.
+ * @param {string} script
+ * @param {string} edit
+ * @returns {Bands}
+ */
+export function bandsOf(script, edit) {
+    let ptr0, len0, ptr1, len1;
+    try {
+        ptr0 = passStringToWasm0(script, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len0 = WASM_VECTOR_LEN;
+        ptr1 = passStringToWasm0(edit, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len1 = WASM_VECTOR_LEN;
+    } catch (e) {
+        if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+        if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+        throw e;
+    }
+    let ret;
+    __wbg_call_guard();
+    ret = wasm.bandsOf(ptr0, len0, ptr1, len1);
     if (ret[2]) {
         throw takeFromExternrefTable0(ret[1]);
     }

@@ -5,6 +5,7 @@ export const __wbg_explorer_free: (a: number, b: number) => void;
 export const __wbg_judging_free: (a: number, b: number) => void;
 export const __wbg_playground_free: (a: number, b: number) => void;
 export const assignmentOf: (a: number, b: number) => [number, number, number];
+export const bandsOf: (a: number, b: number, c: number, d: number) => [number, number, number];
 export const benchmarkActions: (a: number, b: number, c: number) => [number, number, number, number];
 export const benchmarkHistory: (a: number, b: number, c: number) => [number, number, number];
 export const consistencyModels: () => [number, number, number];
@@ -51,6 +52,7 @@ export const playground_described: (a: number, b: number, c: number, d: number) 
 export const playground_diagram: (a: number, b: number, c: number, d: number) => any;
 export const playground_divergence: (a: number) => [number, number];
 export const playground_expectations: (a: number) => [number, number, number];
+export const playground_figure: (a: number) => [number, number, number];
 export const playground_fingerprint: (a: number) => [number, number];
 export const playground_forComparison: (a: number, b: number, c: number) => [number, number, number, number];
 export const playground_forProtocol: (a: number, b: number, c: number) => [number, number, number, number];

@@ -74,14 +74,16 @@ const ENTRIES = isEmbed
           workers: ["www/features/history/history-worker.js", "www/core/search/search-worker.js"],
           styles: ["www/main.css", "www/compare.css", ...LAZY_STYLES.map((path) => `www/${path}`)],
         };
-const scripts = await build({
-  ...shared,
-  entryPoints: ENTRIES.scripts,
-  format: "esm",
-  splitting: true,
-  chunkNames: "[name]-[hash]",
-  plugins: isPage ? [beside, replace, later] : [replace],
-});
+const bundle = (...more) =>
+  build({
+    ...shared,
+    entryPoints: ENTRIES.scripts,
+    format: "esm",
+    splitting: true,
+    chunkNames: "[name]-[hash]",
+    plugins: [...(isPage ? [beside, replace, later] : [replace]), ...more],
+  });
+const scripts = await bundle(keepingStageWhole((await bundle()).metafile.inputs));
 // Whole in itself, so that what the page shares does not fall into more pieces for its sake.
 const workers = await build({
   ...shared,
@@ -116,6 +118,33 @@ mkdirSync(out, { recursive: true });
 for (const [name, text] of files) {
   const renamed = [...names].reduce((all, [from, to]) => all.replaceAll(from, to), text);
   writeFileSync(join(out, names.get(name) ?? name), renamed);
+}
+
+/**
+ * Like `later`, for the stage's lazy drawing code: it is said to depend on all that comes with the stage on every
+ * page that has one. Else the first load would fall into a file for each set of users.
+ */
+function keepingStageWhole(inputs) {
+  const reached = (path, seen = new Set()) => {
+    if (seen.has(path) || !inputs[path]) return seen;
+    seen.add(path);
+    for (const { kind, path: other } of inputs[path].imports) if (kind === "import-statement") reached(other, seen);
+    return seen;
+  };
+  const hosts = [...ENTRIES.scripts, "www/embed/player.js"]
+    .map((path) => reached(path))
+    .filter((modules) => modules.has("www/stage/stage.js"));
+  const common = [...(hosts[0] ?? [])].filter((path) => hosts.every((modules) => modules.has(path)));
+  const imports = common.map((path) => `import ${JSON.stringify(join(root, path.replace(/^replaced:/, "")))};`);
+  const lazy = inputs["www/stage/drawing-code.js"]?.imports.map(({ path }) => join(root, path)) ?? [];
+  return {
+    name: "stage",
+    setup({ onLoad }) {
+      onLoad({ filter: /\.js$/ }, ({ path }) =>
+        lazy.includes(path) ? { contents: [readFileSync(path, "utf8"), ...imports].join("\n") } : null,
+      );
+    },
+  };
 }
 
 /** A frame fetches ahead all that its two scripts are made of, in its bundle as in the sources; the root is farther. */

@@ -190,7 +190,7 @@ export async function picture(
     zoom,
     language: lang === "zh" ? "zh-Hans" : "en",
     title: titleOf(moment, words),
-    description: `${sentenceOf(moment, words)} (${momentWords(moment, t, lang)})`,
+    description: `${sentenceOf(moment, { words, t })} (${momentWords(moment, t, lang)})`,
   });
 }
 

@@ -1,1 +1,1 @@
-import{_ as r}from"./shared.js";function n(t){try{return`compare.html${r()}#${t.run.playground.link(!0).replace(/^#/,"")}`}catch{return`compare.html${r()}`}}export{n as a};
+import{ba as r}from"./shared-compare-course-editor-explore-forms-main-overlays-panels-parts-rows-scenario-share-tiers.js";function n(t){try{return`compare.html${r()}#${t.run.playground.link(!0).replace(/^#/,"")}`}catch{return`compare.html${r()}`}}export{n as a};

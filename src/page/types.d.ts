@@ -85,6 +85,11 @@ violated: Array<string>,
 };
 
 /**
+ * The placement of a figure's tiles.
+ */
+export type Arrangement = "circle" | "rows" | "tiers";
+
+/**
  * A task, with the teacher's solution or a student's answer in its gaps.
  */
 export type Assignment = {
@@ -329,6 +334,41 @@ inconclusive: boolean,
 };
 
 /**
+ * An entry, row, step or member.
+ */
+export type Cell = {
+/**
+ * Its first index, or the node that it is.
+ */
+at: number,
+/**
+ * Its last index.
+ */
+to: number,
+/**
+ * Its text.
+ */
+text: string,
+/**
+ * A remark beside or below the text. An entry without one shows its period.
+ */
+note: string,
+/**
+ * The period whose colour it has; zero for none.
+ */
+colour: number,
+/**
+ * Its state.
+ */
+state: CellState,
+};
+
+/**
+ * States look alike in all parts.
+ */
+export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "now" | "locked";
+
+/**
  * Something that a learner is to bring about.
  */
 export type Challenge = {
@@ -561,6 +601,40 @@ name: string,
  * The value in words.
  */
 value: string,
+};
+
+/**
+ * The figure of a cluster at one step. Without tiles, the page draws the nodes' cards on a circle.
+ */
+export type Figure = {
+/**
+ * The placement of the tiles.
+ */
+arrangement: Arrangement,
+/**
+ * The names of the tiers, from the top; a name may be empty.
+ */
+tiers: Array<string>,
+/**
+ * One tile for each node in order, then further tiles of nodes that stand in a second tier.
+ */
+tiles: Array<Tile>,
+/**
+ * The parts that belong to no single node: groups, marks, a track, a race.
+ */
+parts: Array<Part>,
+/**
+ * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several.
+ */
+routes: Array<Array<number>>,
+/**
+ * The Byzantine nodes.
+ */
+byzantine: Array<number>,
+/**
+ * The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
+ */
+summary: string,
 };
 
 /**
@@ -1215,6 +1289,41 @@ gaveUpIndex: number | null,
 export type Pace = "by-time" | "by-hand" | "at-random";
 
 /**
+ * A list of cells, and how it is drawn.
+ */
+export type Part = {
+/**
+ * How it is drawn.
+ */
+kind: PartKind,
+/**
+ * Its name.
+ */
+name: string,
+/**
+ * A second line or a remark.
+ */
+note: string,
+/**
+ * The number that its kind needs.
+ */
+size: number,
+/**
+ * The state of the whole part.
+ */
+state: CellState,
+/**
+ * Its cells.
+ */
+cells: Array<Cell>,
+};
+
+/**
+ * The kinds of part.
+ */
+export type PartKind = "log" | "table" | "tally" | "track" | "group" | "mark" | "race";
+
+/**
  * A sentence or word, or something that is written the same in every language.
  */
 export type Phrase = string | {
@@ -1839,6 +1948,40 @@ column: number,
  * The problem and its remedy.
  */
 message: string,
+};
+
+/**
+ * A node in a figure.
+ */
+export type Tile = {
+/**
+ * The node.
+ */
+node: number,
+/**
+ * Its tier.
+ */
+tier: number,
+/**
+ * The words below its name; `None` for the activity on the node's card.
+ */
+status: string | null,
+/**
+ * The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
+ */
+chip: string | null,
+/**
+ * The period whose colour that label has.
+ */
+colour: number,
+/**
+ * True if it is drawn as the leader; `None` to go by the shape of the node's role.
+ */
+leads: boolean | null,
+/**
+ * Its parts, from the top. Their kinds and sizes stay the same through a run, so that nodes do not move.
+ */
+parts: Array<Part>,
 };
 
 /**

@@ -312,6 +312,7 @@ export class Player {
     const { options, frame } = this;
     const app = this.#app;
     app.configure(options);
+    app.run.setView(options.view);
     this.bar.hidden = options.controls === "none";
     this.head.hidden = options.controls !== "all" && options.controls !== "watch";
     this.stage.watch(options.controls !== "all");

@@ -7,7 +7,7 @@ export default {
   ...first,
   ...panels,
 
-  "page.hint": "You are the network: click a message to stop it, drag a node outwards to cut it off.",
+  "page.hint": "Click a message to drop it. Drag a node outwards to cut it off.",
   "page.first":
     "Watch the protocols that keep copies of data consistent, break them, and see which rule prevents the violation.",
   "page.skip": "Skip to the controls",

@@ -43,6 +43,13 @@ export default {
   "more.text": "This run as text",
   "more.quiz": "Ask me what happens next",
   "more.protocol": "Write a protocol",
+  "view.menu": "View",
+  "view.figure": "The protocol’s figure",
+  "view.circle": "Circle",
+  "view.lanes": "Space-time diagram",
+  "view.presentation": "Presentation mode",
+  "view.endPresentation": "End presentation",
+  "help.view": "Next view: figure, circle, space-time diagram",
   "more.page": "This page",
 
   "bar.pace": "Messages arrive",

@@ -44,6 +44,13 @@ export default {
   "more.text": "本次运行的文本",
   "more.quiz": "考考我接下来会怎样",
   "more.protocol": "编写协议",
+  "view.menu": "显示方式",
+  "view.figure": "协议自己的图",
+  "view.circle": "圆圈",
+  "view.lanes": "时空图",
+  "view.presentation": "演示模式",
+  "view.endPresentation": "结束演示",
+  "help.view": "切换显示方式：协议的图、圆圈、时空图",
   "more.page": "本页面",
 
   "bar.pace": "消息送达方式",

@@ -101,7 +101,8 @@ function freeSpot({ width, height, box }, { w, h }, near, taken) {
       // Messages fly through the middle.
       const outside = Math.hypot(x + w / 2 - (box.left + box.right) / 2, y + h / 2 - (box.top + box.bottom) / 2);
       const cost = gap + 0.4 * dy + 0.05 * dx - 0.12 * outside;
-      if (cost < least && !taken.some((other) => touches({ x, y, w, h }, other, 10))) [best, least] = [{ x, y, w, h }, cost];
+      if (cost < least && !taken.some((other) => touches({ x, y, w, h }, other, 10)))
+        [best, least] = [{ x, y, w, h }, cost];
     }
   }
   return best;

@@ -140,7 +140,15 @@ export function drawHead(pen, tile, box, scene, tally) {
   } else if (timers.length > 0 && !isDown && box.w >= 9 * em) {
     const first = timers.reduce((one, other) => ((other.dueMs ?? 0) < (one.dueMs ?? 0) ? other : one));
     const part = ((first.dueMs ?? 0) - nowMs) / Math.max(1, first.spanMs);
-    drawDial(pen, end - 0.5 * em, rowY(1), 0.5 * em, part, isFilled ? ink : colours.client, look.nextNode === tile.node);
+    drawDial(
+      pen,
+      end - 0.5 * em,
+      rowY(1),
+      0.5 * em,
+      part,
+      isFilled ? ink : colours.client,
+      look.nextNode === tile.node,
+    );
     end -= em + 4;
   }
   const rate = node.clockRate === 1000 ? "" : ` ×${node.clockRate / 1000}`;
@@ -200,6 +208,11 @@ function drawTally(pen, { name, size, cells }, { x, y, w, h }, { frame, layout: 
     circle(pen, at, middle, apart / 2 - 1);
     paint(pen, cell ? colour : null, cell ? null : colours.soft, 1.3, [2, 3]);
     if (!cell || !hasNames) continue;
-    write(pen, frame.nodes[cell.at].name, at, middle, { size: small, weight: 700, colour: colours.bg, align: "center" });
+    write(pen, frame.nodes[cell.at].name, at, middle, {
+      size: small,
+      weight: 700,
+      colour: colours.bg,
+      align: "center",
+    });
   }
 }

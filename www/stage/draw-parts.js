@@ -39,7 +39,13 @@ export function drawCell(pen, { colour, state }, { x, y, w, h }, colours) {
     pen.lineTo(x + w - 4, y + 4);
     paint(pen, null, colours.bad, 1.6);
   }
-  return state === "now" ? colours.bg : state === "missing" ? colours.soft : state === "gone" ? colours.bad : colours.ink;
+  return state === "now"
+    ? colours.bg
+    : state === "missing"
+      ? colours.soft
+      : state === "gone"
+        ? colours.bad
+        : colours.ink;
 }
 
 /**
@@ -84,7 +90,13 @@ export function drawTrack(pen, { cells }, { x, y, w, h }, { layout: { small }, c
   const [tip, hasNotes] = [Math.min(12, h / 4), h >= 3 * small];
   const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
   const present = cells.findIndex(({ state }) => state === "now" || state === "bad");
-  const named = present >= 0 ? present : Math.max(0, cells.findLastIndex(({ state }) => state === "settled"));
+  const named =
+    present >= 0
+      ? present
+      : Math.max(
+          0,
+          cells.findLastIndex(({ state }) => state === "settled"),
+        );
   let wanted = cells.map(({ text }, at) => wide(text, at === present || hasNotes ? 700 : 400) * 0.92 + 2 * tip + 2);
   const sum = () => wanted.reduce((all, one) => all + one, 0);
   const isWhole = sum() <= w + (cells.length - 1) * (tip - 2);

@@ -46,7 +46,16 @@ function tileOf({ card: { tally, cells, skipped } }, node, byzantine) {
   // A card's tally does not say who has answered.
   const answers = Array.from({ length: tally?.count ?? 0 }, () => ({ at: -1 }));
   const parts = [part("log", 0, entries), ...(tally ? [part("tally", tally.needed, answers)] : [])];
-  return { node, tier: 0, status: null, chip: null, colour: 0, leads: null, parts, isByzantine: byzantine?.includes(node) };
+  return {
+    node,
+    tier: 0,
+    status: null,
+    chip: null,
+    colour: 0,
+    leads: null,
+    parts,
+    isByzantine: byzantine?.includes(node),
+  };
 }
 
 /** The figure's part of a kind. @param {{parts: Part[]}} holder @param {Part["kind"]} kind */
@@ -60,7 +69,10 @@ const linesOf = ({ kind, size }) => (kind === "table" ? size : 1);
 
 /** The most lines that a tile wants. A tally that does not name its nodes needs none. @param {Tile[]} tiles */
 export const linesWanted = (tiles) =>
-  Math.max(0, ...tiles.map(({ parts }) => parts.reduce((sum, part) => sum + (isAnonymous(part) ? 0 : linesOf(part)), 0)));
+  Math.max(
+    0,
+    ...tiles.map(({ parts }) => parts.reduce((sum, part) => sum + (isAnonymous(part) ? 0 : linesOf(part)), 0)),
+  );
 
 /** @param {Part} part */
 const isAnonymous = ({ kind, name }) => kind === "tally" && name === "";

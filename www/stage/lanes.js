@@ -35,7 +35,9 @@ const LABEL = { w: 2.6, h: 0.85 };
 export function endpointBox(layout, endpoint) {
   if (endpoint >= CLIENT_BASE) {
     const client = layout.clients[endpoint - CLIENT_BASE];
-    return client ? { x: client.left + client.w / 2, y: client.top + client.h / 2, halfW: client.w / 2, halfH: client.h / 2 } : null;
+    return client
+      ? { x: client.left + client.w / 2, y: client.top + client.h / 2, halfW: client.w / 2, halfH: client.h / 2 }
+      : null;
   }
   const node = layout.nodes[endpoint];
   return node ? { x: node.x, y: node.y, halfW: node.w / 2, halfH: node.h / 2 } : null;

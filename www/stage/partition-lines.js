@@ -68,7 +68,7 @@ export function partitionLines(sides, layout) {
   // Open lines are followed from an end; what is left are loops.
   for (const [start] of [...crossings].sort(([, a], [, b]) => a.next.length - b.next.length)) {
     const line = [];
-    for (let name = /** @type {string | undefined} */ (start); name !== undefined; ) {
+    for (let name = /** @type {string | undefined} */ (start); name !== undefined;) {
       const here = crossings.get(name);
       crossings.delete(name);
       if (here) line.push(here.point);

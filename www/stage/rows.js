@@ -169,7 +169,8 @@ function drawColumn(pen, log, column, room, { layout: { small, em }, colours, lo
       text !== "" && textWidth(pen, text, font(small, weight)) * 0.9 <= w - 4;
     const periods = cell.colour > 0 && words.period ? [`${words.period} ${cell.colour}`, String(cell.colour)] : [];
     const note = isMixed || ends !== "…" ? ends : [cell.note, ...periods].find((text) => fits(text));
-    const text = !isMixed && (isSingle || (kept.length === 1 && cell.to > cell.at)) && fits(cell.text, 700) && cell.text;
+    const text =
+      !isMixed && (isSingle || (kept.length === 1 && cell.to > cell.at)) && fits(cell.text, 700) && cell.text;
     const hasBoth = text && note && box.h >= 2.5 * small;
     const [x, y] = [box.x + w / 2, box.y + box.h / 2];
     const style = { colour, room: w - 4, align: /** @type {const} */ ("center") };

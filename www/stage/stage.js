@@ -176,7 +176,9 @@ export class Stage {
     const figure = (this.figure = figureOf(frame, view));
     const input = { count: frame.nodes.length, clients: frame.clients.length, width, height };
     const shapeOf = (/** @type {{parts: import("./figure.js").Part[]}} */ { parts }) =>
-      parts.map(({ kind, size }) => (kind === "table" ? size : kind === "group" || kind === "mark" ? "" : kind)).join("");
+      parts
+        .map(({ kind, size }) => (kind === "table" ? size : kind === "group" || kind === "mark" ? "" : kind))
+        .join("");
     const tiles = figure.tiles.map((tile) => [tile.node, tile.tier, shapeOf(tile), cardHeight(tile, this.layout)]);
     const key = JSON.stringify([input, figure.arrangement, figure.tiers, figure.routes, shapeOf(figure), tiles]);
     if (key === this.#layoutKey || width < 1) return;

@@ -48,7 +48,12 @@ export function arrange({ figure, box, narrow, ems }) {
           const missing = perRow - Math.min(perRow, tiles.length - row * perRow);
           const x = Math.round(left - gap / 2 + ((place % perRow) + 0.5 + missing / 2) * slot);
           const own = cardHeight(tile, { em, lines });
-          nodes[figure.tiles.indexOf(tile)] = { x, y: Math.round(top + title + row * (h + 1.3 * em) + h / 2), w, h: own };
+          nodes[figure.tiles.indexOf(tile)] = {
+            x,
+            y: Math.round(top + title + row * (h + 1.3 * em) + h / 2),
+            w,
+            h: own,
+          };
         });
         band.top = top;
         top += band.high + between;

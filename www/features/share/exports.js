@@ -36,6 +36,7 @@ export function makers(app) {
   });
   const moment = () =>
     momentOf(app.run.playground, app.run.frame, {
+      view: app.run.view,
       about: app.run.about,
       sheet: app.run.sheet,
       nowMs: app.playback.viewMs,
@@ -44,7 +45,7 @@ export function makers(app) {
   const title = () => titleOf(app.run, words);
   const description = () => {
     const present = moment();
-    return `${sentenceOf(present, words)} (${momentWords(present, t, app.language)})`;
+    return `${sentenceOf(present, { words, t })} (${momentWords(present, t, app.language)})`;
   };
   const language = () => (app.language === "zh" ? "zh-Hans" : "en");
 
@@ -104,7 +105,7 @@ export function makers(app) {
       const { sheet } = app.run;
       const copy = await copyOf(app);
       try {
-        const made = await film(copy, { measure, t, words, language: app.language, onProgress });
+        const made = await film(copy, { measure, t, words, language: app.language, view: app.run.view, onProgress });
         const html = replayPage(made, {
           title: title(),
           protocol: sheet.title,

@@ -1,6 +1,7 @@
 // A moment of a run as a picture to keep: title, what the stage shows, what is being said, and which moment it
 // is. Drawn with any pen, on a canvas or as SVG, in a browser or in Node.
 
+import { noteWords } from "../../core/frame.js";
 import { calloutsOf } from "../../i18n/i18n.js";
 import "../../stage/all-drawing-code.js";
 import { annotate } from "../../stage/annotations.js";
@@ -61,11 +62,11 @@ export function momentOf(playground, frame, known) {
 /**
  * The caption of a moment, in a sentence or a few.
  * @param {Pick<Moment, "frame"|"about">} moment
- * @param {Style["words"]} words
+ * @param {Pick<Style, "words" | "t">} style
  */
-export function sentenceOf({ frame, about }, words) {
+export function sentenceOf({ frame, about }, { words, t }) {
   const opening = frame.cursor.index <= about.openAt ? words(about.about) : "";
-  return words(frame.note) || opening || frame.last.text;
+  return noteWords(frame.note, { words, t }) || opening || frame.last.text;
 }
 
 /**
@@ -76,7 +77,7 @@ export function sentenceOf({ frame, about }, words) {
  */
 export function drawPicture(pen, moment, style) {
   const { width, height, colours, t, words } = style;
-  const { frame, about, sheet } = moment;
+  const { frame, sheet } = moment;
   pen.beginPath();
   pen.rect(0, 0, width, height);
   pen.fillStyle = colours.bg;
@@ -104,7 +105,7 @@ export function drawPicture(pen, moment, style) {
 
   const where = momentWords(moment, t, style.language);
   const whereWidth = textWidth(pen, where, FONT.small);
-  const lines = wrap(pen, sentenceOf({ frame, about }, words), FONT.text, width - 2 * MARGIN, LINES_MAX);
+  const lines = wrap(pen, sentenceOf(moment, style), FONT.text, width - 2 * MARGIN, LINES_MAX);
   const last = lines.at(-1) ?? "";
   // The moment stands beside the last line where there is room, else below.
   const isBeside = textWidth(pen, last, FONT.text) + whereWidth + 2 * MARGIN <= width - 2 * MARGIN;
@@ -155,9 +156,16 @@ export function sceneOf(
   const words = stageWords(t, sheet);
   const figure = figureOf(frame, view);
   const counts = { count: frame.nodes.length, clients: frame.clients.length };
-  const layout = /** @type {import("../../stage/layout.js").Layout} */ (computeLayout({ figure, ...counts, width, height }));
+  const layout = /** @type {import("../../stage/layout.js").Layout} */ (
+    computeLayout({ figure, ...counts, width, height })
+  );
   const callouts = calloutsOf(language, frame.note);
-  const { cuts, annotations, obstacles } = annotate(pen, layout, { figure, frame, callouts, cutWords: t("timeline.cut") });
+  const { cuts, annotations, obstacles } = annotate(pen, layout, {
+    figure,
+    frame,
+    callouts,
+    cutWords: t("timeline.cut"),
+  });
   const chosen = selection?.type === "message" ? selection.id : -1;
   const touched = frame.last.touched ?? -1;
   const { placed, moved } = placeMessages({

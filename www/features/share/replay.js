@@ -140,10 +140,11 @@ class Reel {
  * @param {import("./picture.js").Style["t"]} options.t
  * @param {import("./picture.js").Style["words"]} options.words
  * @param {string} options.language
+ * @param {import("../../stage/figure.js").View} [options.view]
  * @param {(part: number) => void} [options.onProgress] from 0 to 1
  * @returns {Promise<Film>}
  */
-export async function film(playground, { measure, t, words, language, onProgress = () => {} }) {
+export async function film(playground, { measure, t, words, language, view, onProgress = () => {} }) {
   const { branch, index, length } = playground.cursor();
   const [about, sheet] = [playground.about(), playground.sheet()];
   const style = { ...SIZE, colours: COLOURS, t, words, language };
@@ -172,8 +173,8 @@ export async function film(playground, { measure, t, words, language, onProgress
       labels.set(id, label);
       return label;
     };
-    const moment = momentOf(playground, frame, { about, sheet, labelOf });
-    const sentence = sentenceOf(moment, words);
+    const moment = momentOf(playground, frame, { about, sheet, labelOf, view });
+    const sentence = sentenceOf(moment, { words, t });
     const step =
       steps.push({
         index: at,

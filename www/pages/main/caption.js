@@ -32,7 +32,7 @@ export function createCaption(host, app, overlays) {
     // A narration that was written for another course of things does not hold after it was changed.
     const isChanged = last !== null && (note === null || note.index < last.index);
     const told = isChanged
-      ? actionWords(app, last.action)
+      ? `${actionWords(app, last.action)} ${app.run.frame.figure?.summary ?? ""}`.trim()
       : noteWords(note, app) || app.words(app.run.about.about) || app.t("sentence.nothing");
     const text = headline?.words ?? told;
     const className = `sentence-words ${headline?.mood ?? ""}`;

@@ -21,6 +21,8 @@ const KEYS = [
   ["t", "help.fire"],
   ["r", "help.request"],
   ["b", "help.branch"],
+  ["v", "help.view"],
+  ["f", "view.presentation"],
   ["Ctrl z", "help.undo"],
   ["s", "help.share"],
   ["n PageUp", "help.lesson"],

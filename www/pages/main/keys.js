@@ -24,6 +24,7 @@ export function createKeys(app, controls, overlays, helpButton) {
       return;
     }
     if (event.key === "Escape" && controls.gestures.cutting) return controls.gestures.setCutting(false);
+    if (event.key === "f") return overlays.open(({ togglePresentation }) => togglePresentation(app));
     const run = handler(app, controls, () => overlays.open(({ openHelp }) => openHelp(app, helpButton)), event);
     if (!run) return;
     event.preventDefault();
@@ -94,6 +95,8 @@ function handler(app, controls, help, event) {
       return needNode(app, state, () => takeNext(app, node, "timer"));
     case "r":
       return () => askAsClient(app, controls);
+    case "v":
+      return () => app.run.setView({ figure: "circle", circle: "lanes", lanes: "figure" }[app.run.view]);
     case "b":
       return () => nextBranch(app);
     case "s":

@@ -4,6 +4,7 @@
 import { openCourse, openQuiz } from "./course-loader.js";
 import { fetchMore, isMoreThere } from "../../core/engine.js";
 import { openHelp } from "./help.js";
+import { togglePresentation } from "./presentation.js";
 import { openSpeedMenu } from "./speed-menu.js";
 import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
 import { icon } from "../../ui/components.js";
@@ -31,6 +32,12 @@ export function openOverflowMenu(app, button, onError) {
       icon: "check",
       hint: app.t("more.historyHint"),
       run: () => app.panels.show("consistency"),
+    },
+    {
+      label: app.t("view.menu"),
+      icon: "columns",
+      hint: app.t(`view.${app.run.view}`),
+      run: () => openViewMenu(app, button),
     },
     { heading: app.t("more.run") },
     { label: app.t("more.nodes"), icon: "inbox", run: () => app.panels.show("inspector") },
@@ -62,6 +69,22 @@ export function openOverflowMenu(app, button, onError) {
       () => panel.querySelector("a")?.setAttribute("href", comparisonAddress(app)),
       () => {},
     );
+}
+
+/**
+ * @param {App} app
+ * @param {HTMLElement} button
+ */
+function openViewMenu(app, button) {
+  const panel = openMenu(button.getBoundingClientRect(), { title: app.t("view.menu") }, [
+    .../** @type {const} */ (["figure", "circle", "lanes"]).map((view) => ({
+      label: app.t(`view.${view}`),
+      checked: app.run.view === view,
+      run: () => app.run.setView(view),
+    })),
+    { label: app.t("view.presentation"), hint: "f", run: () => togglePresentation(app) },
+  ]);
+  standBelow(panel, button);
 }
 
 /**

@@ -47,3 +47,4 @@ export { openHelp } from "./help.js";
 export { openOverflowMenu } from "./overflow-menu.js";
 export { openSpeedMenu } from "./speed-menu.js";
 export { createTabs } from "./tabs.js";
+export { togglePresentation } from "./presentation.js";

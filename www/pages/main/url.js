@@ -8,7 +8,7 @@ import { prefersReducedMotion } from "../../lib/theme.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {{work?: string, plays?: boolean}} State kept by the browser beside an address; `work` names a saved run */
 
-export const DEFAULT_SCENARIO = "raft/leader-election";
+export const DEFAULT_SCENARIO = "raft/who-leads";
 /** Browsers refuse more than about three changes a second. */
 const FOLLOWS_MS = 400;
 const FOLLOWS_PLAYING_MS = 1000;
@@ -36,6 +36,7 @@ async function openFromAddress(app, overlays) {
   const saved = work ? savedRuns.list().find(({ name }) => name === work) : undefined;
   const query = new URLSearchParams(location.search);
   const [lesson, id, at] = ["lesson", "scenario", "at"].map((name) => query.get(name) ?? "");
+  run.setView(query.get("view"));
   if (saved && location.hash.length > 1 === saved.link.length > 0) {
     await savedRuns.restore(saved);
     if (resumes) playback.play();
@@ -65,6 +66,7 @@ function addressOf({ run, lesson }) {
     query.set("scenario", run.scenarioId);
     if (index !== run.about.openAt) query.set("at", String(index));
   } else hash = `#${run.recoveryLink.replace(/^#/, "")}`;
+  if (run.view !== "figure") query.set("view", run.view);
   const text = String(query).replaceAll("%2F", "/");
   return location.pathname + (text ? `?${text}` : "") + (hash.length > 1 ? hash : "");
 }
