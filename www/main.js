@@ -39,11 +39,14 @@ const overlays = new OverlayLoader(
 );
 applyTheme(app.theme);
 const booted = boot();
-// A recorded history can be dropped anywhere and at any time; whatever it is, the run stays.
+// A history or a scenario can be dropped anywhere and at any time.
 takeDrops((dropped, { dataTransfer }) => {
   const entry = dataTransfer?.items[0]?.webkitGetAsEntry?.();
   const file = entry?.isDirectory ? /** @type {FileSystemDirectoryEntry} */ (entry) : dropped;
-  void booted.then(() => app.panels.show("consistency", { file }));
+  booted
+    .then(() => overlays.load())
+    .then(({ openDropped }) => openDropped(app, file))
+    .catch((error) => app.reportNotFetched(error));
 });
 
 async function boot() {

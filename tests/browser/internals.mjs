@@ -21,6 +21,7 @@ export function installProbe() {
           .then(() => app().run.playground.link(true)),
       act: (action) => app().run.act(action),
       select: (selection) => app().run.select(selection),
+      toast: (text) => app().toast(text),
       play: () => app().playback.play(),
       pause: () => app().playback.pause(),
       step: () => app().playback.step(1),
@@ -69,7 +70,7 @@ export function installProbe() {
         app().run.refresh("jump");
       },
       /** Makes the worker that checks histories report a failure of its second job. */
-      failWorker: (worker, message) => worker.onmessage({ data: { kind: "failed", id: 2, message } }),
+      failWorker: (worker, message) => worker.onmessage({ data: { kind: "failed", id: 1, message } }),
       /** The sizes of quorums as they are drawn, and the names of the nodes that all of them share. */
       async quorums(nodes, sizes) {
         const { namesOf, quorumSets } = await import("/core/quorums.js");

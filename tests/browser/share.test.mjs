@@ -185,7 +185,7 @@ test("the QR code shows exactly the modules that were made of the link", async (
   // An unchanged run has a short name, which makes a code that phones read.
   await openScenario(page, "raft/figure-8");
   await pause(page);
-  await panel.getByText("It holds the readable link").waitFor();
+  await panel.locator('.qr img[src*="scenario%3Draft%2Ffigure-8"]').waitFor();
   calm();
   await context.close();
 });

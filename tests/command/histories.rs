@@ -140,13 +140,13 @@ fn the_page_of_a_verdict_draws_the_circle_of_transactions() {
     let (file, html) = (page.path("skew.edn"), page.path("skew.html"));
     ends(1, &["history", &file, "--guarantee", "serializable", "--html", &html], None);
     let html = std::fs::read_to_string(html).unwrap();
-    let cycle = html.split("<div class=\"cycle\">").nth(1).unwrap().split("</div>\n").next();
-    let cycle = cycle.unwrap();
-    assert_eq!(cycle.matches("<li>").count(), 2, "{cycle}");
+    let cycle = html.lines().find(|line| line.starts_with("<div class=\"cycle\">")).unwrap();
+    assert_eq!(cycle.matches("class=\"card\"").count(), 2, "{cycle}");
     for part in [
-        "<b>client 1</b> <code>read y → []; append x 1</code> <small>line 2</small>",
-        "<p>client 0 read x before client 1 wrote it <small>anti-dependency</small></p>",
-        "<p class=\"back\">client 1 read y before client 0 wrote it",
+        ">line 2</b> <span data-say>client 1</span>",
+        ">key y</span> <b>read []</b>",
+        ">client 0 read x before client 1 wrote it<",
+        ">client 1 read y before client 0 wrote it<",
     ] {
         assert!(cycle.contains(part), "{part}: {cycle}");
     }

@@ -32,7 +32,7 @@ export default {
   "task.undecided": "No verdict: a search did not finish, or had nothing to check.",
   "task.ready": "Your solution passes. Give students this link; all other links contain the solution.",
   "task.trivial":
-    "This task passes with empty gaps. Add a goal, such as “#: reach leader n1” or “#: reach reply A ok”.",
+    "This task passes with empty gaps. Add a goal that only a solution reaches: a line “#: reach n1 FIELD VALUE”. The fields are: {fields}.",
   "task.mistake": "Line {line}: {why}",
   "task.handoutMistake": "Without the hidden lines the code cannot run: {why}",
   "task.invariants": "Every run must keep the invariants.",

@@ -95,6 +95,9 @@ export default {
   "sentence.write": "Write a note for this step, or the title",
   "sentence.section": "What to watch",
   "sentence.nothing": "Watch the messages. Everything on the stage can be clicked.",
+  "sentence.resumed": "{title} on {nodes|node|nodes}. {down}{cut}Step back to see how the run got here, or play on.",
+  "sentence.down": "Crashed: {names}. ",
+  "sentence.cut": "The network is partitioned. ",
 
   "node.down": "crashed",
   "node.paused": "paused",

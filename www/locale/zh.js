@@ -92,6 +92,9 @@ export default {
   "sentence.write": "为这一步写旁白，或改标题",
   "sentence.section": "看点",
   "sentence.nothing": "请观察消息的传递。画面中的一切都可以点击。",
+  "sentence.resumed": "{title}，{nodes} 个节点。{down}{cut}可以后退看经过，或继续播放。",
+  "sentence.down": "已崩溃：{names}。",
+  "sentence.cut": "网络已分区。",
 
   "node.down": "已崩溃",
   "node.paused": "已暂停",

@@ -5,7 +5,6 @@
  * @property {string} [without] explore: the rule to switch off; empty for none
  * @property {boolean} [start] explore: begin the search at once
  * @property {boolean} [focus] protocol: give the editor the focus
- * @property {File | FileSystemDirectoryEntry} [file] consistency: the history to check
  */
 
 /** @typedef {{draw(diagram: any): void, tell(operation: number): string}} DiagramOverlay */

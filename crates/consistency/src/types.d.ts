@@ -28,6 +28,20 @@ more: number,
 };
 
 /**
+ * A drawn cycle.
+ */
+export type CycleView = {
+/**
+ * The markup; empty if the anomaly has no cycle.
+ */
+markup: string,
+/**
+ * Its texts that can be translated. Each fills an element with the attribute `data-say`.
+ */
+texts: Array<string>,
+};
+
+/**
  * A transaction of a circle, and why the next one comes after it.
  */
 export type DependencyView = {
@@ -182,6 +196,24 @@ of: number,
 };
 
 /**
+ * A level of isolation with the verdict on it.
+ */
+export type LevelView = {
+/**
+ * Its name.
+ */
+id: string,
+/**
+ * The names of the other levels that it implies.
+ */
+implies: Array<string>,
+/**
+ * The verdict, without its orders.
+ */
+verdict: VerdictView,
+};
+
+/**
  * A model in words.
  */
 export type ModelView = {
@@ -237,6 +269,32 @@ session: number,
  * The operations by their places.
  */
 places: Array<number>,
+};
+
+/**
+ * A history at a glance.
+ */
+export type Overview = {
+/**
+ * The number of operations that returned with a result.
+ */
+succeeded: number,
+/**
+ * The number of those that failed.
+ */
+failed: number,
+/**
+ * The number of those whose outcome nobody knows.
+ */
+unknown: number,
+/**
+ * An SVG with a row for each client and a stroke for each operation, with classes and without styles.
+ */
+strip: string,
+/**
+ * The markup of a picture of the culprits alone; empty if they are none, many, or all operations.
+ */
+culprits: string,
 };
 
 /**

@@ -3,12 +3,17 @@
 use ts_rs::TypeVisitor;
 
 use crate::declared::Declared;
-use crate::history_files::{Facts, JudgedFile, Models, PictureView, Standing};
+use crate::history_files::{
+    CycleView, Facts, JudgedFile, LevelView, Models, Overview, PictureView, Standing,
+};
 
 #[test]
 fn the_types_are_those_of_rust() {
     let mut types = Declared::default();
+    types.visit::<CycleView>();
     types.visit::<Facts>();
+    types.visit::<LevelView>();
+    types.visit::<Overview>();
     types.visit::<JudgedFile>();
     types.visit::<Models>();
     types.visit::<PictureView>();

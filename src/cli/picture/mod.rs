@@ -4,8 +4,6 @@
 //! effect; what could not be ordered in red. Nothing in it comes from elsewhere, and whatever the
 //! file says is escaped.
 
-mod cycle;
-
 use std::fmt::Write;
 
 use consistency::history_files::{
@@ -91,7 +89,10 @@ fn section(html: &mut String, judged: &Judged<'_>, has_title: bool) {
         );
     }
     if let Some(anomaly) = &judged.anomaly {
-        cycle::draw(html, anomaly, line);
+        let also = anomaly.also.map_or(String::new(), |also| format!(" ({also})"));
+        let (name, excludes) = (&anomaly.name, anomaly.excludes.join(", "));
+        let _ = writeln!(html, "<p class=\"soft\">{name}{also} excludes {excludes}.</p>");
+        *html += &anomaly.cycle(recorded, line).markup;
     }
     let (orders, culprits): (&[Order], &[u32]) = match verdict {
         Verdict::Holds(orders) => (orders, &[]),

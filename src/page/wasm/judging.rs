@@ -99,6 +99,24 @@ impl Judging {
         plain(&self.judging.advance(count(steps)))
     }
 
+    /// Judges transactions by all levels of isolation at once; empty for other histories.
+    #[wasm_bindgen(unchecked_return_type = "LevelView[]")]
+    pub fn levels(&mut self) -> Result<JsValue, JsValue> {
+        plain(&self.judging.levels())
+    }
+
+    /// The dependency cycle that violates that model or level, as HTML.
+    #[wasm_bindgen(unchecked_return_type = "CycleView")]
+    pub fn cycle(&self, model: &str) -> Result<JsValue, JsValue> {
+        plain(&self.judging.cycle(model))
+    }
+
+    /// The whole history at a glance, with the operations that violate that model or level.
+    #[wasm_bindgen(unchecked_return_type = "Overview")]
+    pub fn overview(&self, model: &str) -> Result<JsValue, JsValue> {
+        plain(&self.judging.overview(model))
+    }
+
     /// The history drawn, with the verdict of that model.
     #[wasm_bindgen(unchecked_return_type = "PictureView")]
     pub fn picture(&self, model: &str) -> Result<JsValue, JsValue> {

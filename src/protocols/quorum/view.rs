@@ -174,15 +174,14 @@ pub fn meters(cluster: &Cluster<'_, Quorum>) -> Vec<Meter> {
         agree += homes.iter().filter(|home| held(home) == newest).count() as u64;
         of += homes.len() as u64;
     }
-    let without_hints = cluster.ids().filter(|id| cluster.disk(*id).hints.is_empty()).count();
-    let nodes = Meter {
-        name: "nodes without hints",
-        value: without_hints as u64,
-        of: cluster.node_count().into(),
-    };
-    let mut meters = vec![nodes];
+    let mut meters = Vec::new();
     if of > 0 {
-        meters.insert(0, Meter { name: "replicas that agree", value: agree, of });
+        meters.push(Meter { name: "replicas that agree", value: agree, of });
+    }
+    // Strict quorums make no hints.
+    if sizes.is_sloppy || sizes.keeps_hints {
+        let value = cluster.ids().filter(|id| cluster.disk(*id).hints.is_empty()).count() as u64;
+        meters.push(Meter { name: "nodes without hints", value, of: cluster.node_count().into() });
     }
     meters
 }

@@ -24,6 +24,10 @@ import { createQuestion } from "./question.js";
 export function createStrip(host, app, guide, showList, following) {
   const root = h("section", { class: "lesson", hidden: true });
   host.prepend(root);
+  // The bar lies over the end of the run's name, which leaves that much room.
+  const barWidth = new ResizeObserver(([{ contentRect }]) =>
+    host.parentElement?.style.setProperty("--lesson-bar", `${contentRect.width}px`),
+  );
   /** The item whose hint is open. @type {Item | null} */
   let hinted = null;
   const find = (/** @type {string} */ name) => /** @type {HTMLElement} */ (root.querySelector(`[data-lesson=${name}]`));
@@ -53,12 +57,14 @@ export function createStrip(host, app, guide, showList, following) {
     const inChallenge = { isShown: isChallenge && !guide.isAway };
     const forward = "edge with-icon lesson-next";
     const onward = later ? app.t("course.onward", { title: app.words(later.title) }) : "";
+    const back = html`<span class="wide-only">${app.t("course.back")}</span>`;
     const toggleHint = () => {
       hinted = hinted ? null : item;
       show();
     };
     return [
-      control("back", "edge with-icon", [icon("step-back"), app.t("course.back")], () => guide.previous(), {
+      control("back", "edge with-icon", [icon("step-back"), back], () => guide.previous(), {
+        label: app.t("course.back"),
         isShown: inLesson,
         disabled: !hasPrevious,
         title: app.t("course.backHint"),
@@ -129,6 +135,7 @@ export function createStrip(host, app, guide, showList, following) {
       <p class="lesson-hint" ?hidden=${!hinted}>${app.words(challenge?.hint)}</p>
       ${nextStepView}${question()}`;
     render(view, root);
+    barWidth.observe(/** @type {Element} */ (root.firstElementChild));
   }
 
   guide.on("change", show);

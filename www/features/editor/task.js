@@ -120,10 +120,17 @@ export function createTask(app) {
       </li>`;
   }
 
+  /** Says how to write a goal for this protocol. */
+  function goalAdvice() {
+    const { durable, volatile } = app.run.frame.nodes[0].view;
+    const fields = [...durable, ...volatile].map(({ name }) => name);
+    return app.t("task.trivial", { fields: fields.join(app.t("page.and")) });
+  }
+
   function show() {
     const { task, problem, link: address, isTrivial } = grading;
     const verdict = problem || isTrivial ? "failed" : source === null ? "waiting" : verdictOf(grading);
-    const words = problem?.() ?? app.t(isTrivial ? "task.trivial" : address ? "task.ready" : `task.${verdict}`);
+    const words = problem?.() ?? (isTrivial ? goalAdvice() : app.t(address ? "task.ready" : `task.${verdict}`));
     const field = html`<input type="text" readonly .value=${address} aria-label=${app.t("task.link")}>`;
     const budget = budgetWords(app, task?.budget ?? []);
     const view = html`

@@ -74,6 +74,11 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       return app.reportError(error);
     }
     if (hadWork) app.savedRuns.offerLatest();
+    // The count of rules that are off would else be a riddle.
+    const others = app.run.frame.rules
+      .filter(({ id, on }) => !on && id !== rule)
+      .map(({ id }) => plain(id, app.run.sheet));
+    if (others.length > 0) app.toast(app.t("explore.known.alsoOff", { names: others.join(app.t("page.and")) }));
     searchFor(counterexample.form);
   }
 

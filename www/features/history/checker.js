@@ -6,19 +6,25 @@ import { compiled } from "../../lib/files.js";
 import { withWordings } from "../../core/worker-templates.js";
 
 /**
- * The questions: a history to check, by all models; that this ends; a drawing of the present history.
- * @typedef {{kind: "judge", id: number, text: string, object: string | null, steps: number, memoryBytes: number}
+ * The questions: a history to check, by all models, or with `byLevels` by the levels of isolation if it has
+ * transactions; that this ends; a drawing of the present history.
+ * @typedef {{kind: "judge", id: number, text: string, object: string | null, steps: number, memoryBytes: number,
+ *   byLevels?: boolean}
  *   | {kind: "stop", id: number} | {kind: "picture", id: number, model: string}} Question
  * @typedef {import("../../../crates/consistency/src/types.js").Facts} Facts
  * @typedef {import("../../../crates/consistency/src/types.js").Told} Told
  * @typedef {import("../../../crates/consistency/src/types.js").OrderView} Order
- * @typedef {import("../../../crates/consistency/src/types.js").VerdictView} Verdict
+ * @typedef {import("../../../crates/consistency/src/types.js").CycleView} Cycle
+ * @typedef {import("../../../crates/consistency/src/types.js").VerdictView & {cycle?: Cycle}} Verdict
+ * @typedef {import("../../../crates/consistency/src/types.js").LevelView} Level
+ * @typedef {import("../../../crates/consistency/src/types.js").Overview} Overview
  * @typedef {import("../../../crates/consistency/src/types.js").Standing} Standing
  * @typedef {import("../../../crates/consistency/src/types.js").DrawnBar} Bar
- * @typedef {import("../../../crates/consistency/src/types.js").PictureView & {markup: string}} Picture
+ * @typedef {import("../../../crates/consistency/src/types.js").PictureView & {markup: string, overview: Overview}} Picture
  * @typedef {import("../../../crates/consistency/src/types.js").Models} Models
  * @typedef {{kind: "ready", models: Models} | {kind: "opened", id: number, facts: Facts}
  *   | {kind: "standing", id: number, standing: Standing} | {kind: "done" | "stopped", id: number}
+ *   | {kind: "levels", id: number, levels: Level[]}
  *   | {kind: "wrong", id: number, message: string, line: number | null}
  *   | {kind: "picture", id: number, model: string, picture: Picture} | {kind: "failed", id: number, message: string}} Answer
  * @typedef {{onmessage: ((event: MessageEvent) => void) | null, postMessage(answer: Answer): void}} Port
@@ -61,7 +67,11 @@ export function serve(port, sliceMs) {
       } else if (question.kind === "picture") {
         if (present?.id !== id) return;
         const [{ judging }, { model }] = [present, question];
-        const picture = { ...judging.picture(model), markup: judging.pictureMarkup(model) };
+        const picture = {
+          ...judging.picture(model),
+          markup: judging.pictureMarkup(model),
+          overview: judging.overview(model),
+        };
         port.postMessage({ kind: "picture", id, model, picture });
       } else {
         asked = running = id;
@@ -74,12 +84,23 @@ export function serve(port, sliceMs) {
   };
 
   /** @param {Question & {kind: "judge"}} question */
-  async function judge({ id, text, object, steps, memoryBytes }) {
+  async function judge({ id, text, object, steps, memoryBytes, byLevels }) {
     present?.judging.free();
     present = null;
     const judging = Judging.fromText(text, undefined, object ?? undefined, "", steps, memoryBytes);
     present = { id, judging };
     port.postMessage({ kind: "opened", id, facts: judging.facts() });
+    /** @param {string} model @param {Verdict} verdict */
+    const addCycle = (model, verdict) => {
+      if (verdict.anomaly && verdict.anomaly.circle.length > 1) verdict.cycle = judging.cycle(model);
+    };
+    const levels = byLevels ? judging.levels() : [];
+    if (levels.length > 0) {
+      for (const level of levels) addCycle(level.id, level.verdict);
+      port.postMessage(withWordings({ kind: "levels", id, levels }));
+      if (running === id) running = 0;
+      return port.postMessage({ kind: "done", id });
+    }
     let share = STEPS_AT_FIRST,
       toldAt = 0;
     for (;;) {
@@ -91,6 +112,7 @@ export function serve(port, sliceMs) {
         now += passed;
         // A quarter of a slice each, whatever a step costs here.
         share = Math.max(100, Math.min(2e6, share * Math.max(0.25, Math.min(4, sliceMs / 4 / Math.max(0.05, passed)))));
+        if (standing.model && standing.verdict) addCycle(standing.model, standing.verdict);
         if (standing.verdict || now - toldAt > 100) {
           toldAt = now;
           port.postMessage(withWordings({ kind: "standing", id, standing }));

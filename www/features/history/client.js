@@ -25,7 +25,7 @@ export class Checker {
 
   /**
    * Checks a history; whatever was checked before is over.
-   * @param {{text: string, object: string | null, steps: number, memoryBytes: number}} question
+   * @param {{text: string, object: string | null, steps: number, memoryBytes: number, byLevels?: boolean}} question
    * @param {Listener} listener
    */
   judge(question, listener) {
@@ -39,6 +39,16 @@ export class Checker {
   /** Ends what goes on. */
   stop() {
     this.#send({ kind: "stop", id: this.#id });
+  }
+
+  /** Ends what goes on for good, and gives back its memory. */
+  close() {
+    const port = this.#port;
+    this.#listener = () => {};
+    port?.then(
+      () => (this.#worker ? this.#worker.terminate() : this.stop()),
+      () => {},
+    );
   }
 
   /** Asks for the drawing of the present history. @param {string} model */

@@ -4,12 +4,12 @@
 import { reasonWords } from "../../i18n/reasons.js";
 import { button, buttons, icon, quiet } from "../../ui/components.js";
 import { html, keyed } from "../../ui/html.js";
+import { drawCycle } from "./cycle.js";
 import { SIGNS, stateOf } from "./map.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./checker.js").Verdict} Verdict */
-/** @typedef {import("../../../crates/consistency/src/types.js").DependencyView} Dependency */
-/** @typedef {{place: number, client: string, text: string, line?: number}} Operation */
+/** @typedef {{place: number, client: string, text: string}} Operation */
 /** @typedef {(operation: Operation) => import("../../ui/html.js").Template} OperationButton */
 
 /** At most this many operations of an order are listed. */
@@ -20,61 +20,42 @@ const LISTED_MAX = 400;
  * @param {App} app
  * @param {{record: import("./record.js").Record, overlay: import("./overlay.js").Overlay, jump(index: number): void}} panel
  * @param {string} model
- * @param {string} [role] of the verdict
  */
-export function evidence(app, { record, overlay, jump }, model, role) {
+export function evidence(app, { record, overlay, jump }, model) {
   const verdict = record.verdict(model);
   const state = stateOf(record, model);
   /** @type {OperationButton} */
-  const operation = ({ place, client, text, line }) => html`
-    <button type="button" class="operation" data-place=${place} @click=${() => jump(place)}>
-      ${client}: ${text}
-      ${record.file && line ? html`<span class="quiet"> ${app.t("consistency.line", { line })}</span>` : null}
-    </button>`;
+  const operation = ({ place, client, text }) => html`
+    <button type="button" class="operation" data-place=${place} @click=${() => jump(place)}>${client}: ${text}</button>`;
   const violation =
     verdict?.state === "violated" &&
     html`
       ${buttons(button(app.t("consistency.jump"), () => jump(verdict.at ?? verdict.culprits[0]?.place ?? 0)))}
-      ${verdict.anomaly && anomaly(app, verdict.anomaly, operation)}
-      ${quiet(app.t(model === "rule" ? "consistency.evidence" : "consistency.culprits"))}
+      ${verdict.cycle && drawCycle(app, verdict.cycle)}${verdict.anomaly && excludes(app, verdict.anomaly)}
+      ${quiet(app.t("consistency.culprits"))}
       <ul class="operations">
         ${verdict.culprits.map((culprit) => html`<li>${operation(culprit)}</li>`)}
         ${verdict.more ? html`<li>${app.t("consistency.more", { count: verdict.more })}</li>` : null}
       </ul>`;
   return [
     html`
-      <p class="verdict ${state}" role=${role}>
+      <p class="verdict ${state}">
         ${icon(SIGNS[state], 15)}<b>${app.t(`consistency.state.${state}`)}</b>
         ${verdict?.why && `: ${reasonWords(app, verdict.why)}`}
       </p>`,
-    [violation, verdict && !record.file && keyed(model, orders(app, verdict, overlay, operation))],
+    [violation, verdict && keyed(model, orders(app, verdict, overlay, operation))],
   ];
 }
 
 /**
- * An anomaly's cycle: each transaction, with the reason why the next one comes after it.
+ * The levels of isolation that an anomaly excludes.
  * @param {App} app
  * @param {import("../../../crates/consistency/src/types.js").AnomalyView} anomaly
- * @param {OperationButton} operation
  */
-function anomaly(app, { name, also, excludes, circle: cycle, more }, operation) {
+export function excludes(app, { name, also, excludes: levels }) {
   const names = also ? app.t("consistency.alsoCalled", { name, also: app.say(also) }) : name;
-  const levels = html`
-    <p class="quiet" data-key="excludes">${app.t("consistency.excludes", { name: names, list: excludes.join(", ") })}</p>`;
-  const last = cycle.at(-1);
-  if (!last) return levels;
-  const why = (/** @type {Dependency} */ one) => html`${app.say(one.why)} <small>${app.say(one.kind)}</small>`;
   return html`
-    ${quiet(app.t("consistency.cycle"))}
-    <div class="cycle">
-      <ol>
-        ${cycle.slice(0, -1).map((one) => html`<li><div>${operation(one)}</div><p>${why(one)}</p></li>`)}
-        ${more ? html`<li><div>${app.t("consistency.more", { count: more })}</div><p></p></li>` : null}
-        <li><div>${operation(last)}</div></li>
-      </ol>
-      <p class="back">${why(last)}</p>
-    </div>
-    ${levels}`;
+    <p class="quiet" data-key="excludes">${app.t("consistency.excludes", { name: names, list: levels.join(", ") })}</p>`;
 }
 
 /**

@@ -88,20 +88,3 @@ export function mapOf(app, record, models, selected, choose) {
       <li>${app.t("consistency.reading")}</li>${legend}
     </ul>`;
 }
-
-/**
- * The strongest models that hold and the weakest that do not, as far as that is known.
- * @param {Record} record @param {Models} models
- */
-export function ends(record, models) {
-  const state = (/** @type {string} */ id) => stateOf(record, id);
-  /** @type {(one: string, other: string) => boolean} */
-  const implies = (/** @type {string} */ one, /** @type {string} */ other) =>
-    models.implications.some(([from, to]) => from === one && (to === other || implies(to, other)));
-  const ids = models.models.map(({ id }) => id);
-  const [holding, violated] = ["holds", "violated"].map((wanted) => ids.filter((id) => state(id) === wanted));
-  return {
-    strongest: holding.filter((id) => !holding.some((other) => implies(other, id))),
-    weakest: violated.filter((id) => !violated.some((other) => implies(id, other))),
-  };
-}

@@ -12,7 +12,7 @@ const PORTION = 300;
 
 /**
  * @param {App} app @param {Picture} picture
- * @returns {{root: HTMLElement, jump(place: number): void, begin(): void}} `begin` brings what is wrong into sight
+ * @returns {{root: HTMLElement, begin(): void}} `begin` brings what is wrong into sight
  */
 export function drawPicture(app, picture) {
   const said = h("p", { class: "quiet said", "aria-live": "polite" }, app.t("consistency.pointAt"));
@@ -69,12 +69,17 @@ export function drawPicture(app, picture) {
   /** @param {number} index of a bar */
   function show(index) {
     const { x, y } = groups[index]?.querySelector("rect") ?? {};
-    if (x && y) frame.scrollTo({ left: x.baseVal.value - 40, top: y.baseVal.value - frame.clientHeight / 2 });
+    // The style sheet enlarges the picture.
+    const zoom = (frame.querySelector("svg")?.getBoundingClientRect().width ?? 0) / picture.width;
+    if (!x || !y) return;
+    frame.scrollTo({
+      left: x.baseVal.value * zoom - frame.clientWidth / 3,
+      top: y.baseVal.value * zoom - frame.clientHeight / 2,
+    });
   }
 
   return {
     root: h("div", { class: "history" }, leftOut(app, picture), frame, said),
-    jump,
     begin: () => show(picture.bars.map(({ culprit }) => culprit).lastIndexOf(true)),
   };
 }

@@ -1,14 +1,13 @@
-// The history being checked and its verdicts: the run up to the present moment, or a file. The run is
-// checked again whenever its history has grown, one check at a time.
+// The history of the run up to the present moment, and its verdicts. It is checked again whenever it has grown, one
+// check at a time.
 
 import { isCoreError, isLost } from "../../core/errors.js";
 import { callCoreAsync } from "../../core/engine.js";
-import { recall, remember } from "../../lib/storage.js";
 import { Checker } from "./client.js";
+import { limits } from "./limits.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./checker.js").Facts} Facts */
-/** @typedef {import("./checker.js").Picture} Picture */
 /** @typedef {import("./checker.js").Standing} Standing */
 /** @typedef {import("./checker.js").Verdict} Verdict */
 
@@ -18,11 +17,6 @@ const OVERTAKEN_MS = 700;
 const READ_EVERY_MS = 300;
 /** The most histories that are remembered with their verdicts. */
 const KNOWN_MAX = 40;
-/** The core's limit for a file. */
-export const FILE_BYTES_MAX = 64 << 20;
-
-export const MEMORY_MB = [64, 256, 1024];
-export const STEPS = [1e6, 5e7, 1e9];
 
 /** @typedef {{text: string, facts: Facts | null, verdicts: Map<string, Verdict>, isWhole: boolean}} Known */
 
@@ -33,12 +27,13 @@ export const STEPS = [1e6, 5e7, 1e9];
  */
 function ofRun(verdict, before) {
   if (!before) return verdict;
-  const { at, culprits, orders, anomaly } = verdict;
+  const { at, culprits, orders, cycle } = verdict;
+  const placed = (/** @type {string} */ _, /** @type {string} */ place) => `data-place="${Number(place) - before}"`;
   return {
     ...verdict,
     at: at === null || at < before ? null : at - before,
     culprits: culprits.map((culprit) => ({ ...culprit, place: culprit.place - before })),
-    anomaly: anomaly && { ...anomaly, circle: anomaly.circle.map((one) => ({ ...one, place: one.place - before })) },
+    cycle: cycle && { ...cycle, markup: cycle.markup.replace(/data-place="(\d+)"/g, placed) },
     orders: orders.map((order) => ({
       ...order,
       places: order.places.filter((place) => place >= before).map((place) => place - before),
@@ -48,7 +43,7 @@ function ofRun(verdict, before) {
 
 export class Record {
   checker = new Checker();
-  /** The shown history: the run's history, or that of a file. @type {Known | null} */
+  /** The shown history. @type {Known | null} */
   shown = null;
   /** Its verdicts of before, for models that have none yet. @type {Map<string, Verdict>} */
   former = new Map();
@@ -58,15 +53,6 @@ export class Record {
   state = "idle";
   /** Why nothing can be checked. */
   why = "";
-  /**
-   * `offered` names the options that apply; it outlasts a wrong value, so that the value can be corrected.
-   * @type {{name: string, number: number, text: string, options: {[name: string]: string}, offered: string[]} | null}
-   */
-  file = null;
-  /** @type {Picture | null} */
-  picture = null;
-  memoryMb = choice("judge-memory", MEMORY_MB, 256);
-  steps = choice("judge-steps", STEPS, 5e7);
 
   /** @type {Map<string, Known>} */
   #known = new Map();
@@ -76,8 +62,6 @@ export class Record {
   #readAt = 0;
   #timer = 0;
   #isReading = false;
-  /** Counts the files that were opened: the last of them is checked. */
-  #opened = 0;
 
   /** @param {App} app @param {() => void} changed */
   constructor(app, changed) {
@@ -87,7 +71,7 @@ export class Record {
 
   /** Follows the run. */
   async follow() {
-    if (this.file || this.#isReading || !this.app.run.playground) return;
+    if (this.#isReading || !this.app.run.playground) return;
     const wait = this.app.playback.playing ? this.#readAt + READ_EVERY_MS - performance.now() : 0;
     if (wait > 0) {
       clearTimeout(this.#timer);
@@ -98,10 +82,9 @@ export class Record {
     const { playground } = this.app.run;
     try {
       const text = await callCoreAsync(() => playground.history());
-      if (playground === this.app.run.playground && !this.file) this.#take(text);
+      if (playground === this.app.run.playground) this.#take(text);
     } catch (error) {
-      // Changes of the run do not matter while a file is checked.
-      if (playground !== this.app.run.playground || this.file) return;
+      if (playground !== this.app.run.playground) return;
       if (!isCoreError(error) && !(error instanceof TypeError)) return this.app.fail(error);
       if (this.state === "running") this.checker.stop();
       this.#next = null;
@@ -115,7 +98,6 @@ export class Record {
 
   /** Forgets what the run before left. */
   reset() {
-    if (this.file) return;
     this.former = new Map();
     this.shown = this.standing = null;
   }
@@ -134,14 +116,14 @@ export class Record {
       this.#next = text;
       if (isFirst) window.setTimeout(() => this.#goOn(), OVERTAKEN_MS);
     } else {
-      this.#begin(text, null);
+      this.#begin(text);
     }
   }
 
   #goOn() {
     const text = this.#next;
     this.#next = null;
-    if (text !== null && !this.file) this.#begin(text, null);
+    if (text !== null) this.#begin(text);
   }
 
   /** @param {Known} known */
@@ -149,7 +131,6 @@ export class Record {
     if (this.shown) this.former = new Map([...this.former, ...this.shown.verdicts]);
     this.shown = known;
     this.standing = null;
-    this.picture = null;
   }
 
   /** @param {"done"|"stopped"|"wrong"|"failed"} state @param {string} [why] */
@@ -164,34 +145,30 @@ export class Record {
     this.changed();
   }
 
-  /** @param {string} text @param {string | null} object */
-  #begin(text, object) {
+  /** @param {string} text */
+  #begin(text) {
     /** @type {Known} */
     const known = { text, facts: null, verdicts: new Map(), isWhole: false };
     // Operations that were open before the run come first in its history and are none of its own.
-    const before = this.file ? 0 : (text.match(/^\{"client":"before the run"/gm)?.length ?? 0);
+    const before = text.match(/^\{"client":"before the run"/gm)?.length ?? 0;
     this.#show(known);
     this.state = "running";
     this.why = "";
     this.#beganAt = performance.now();
-    this.checker.judge({ text, object, steps: this.steps, memoryBytes: this.memoryMb * 2 ** 20 }, (answer) => {
+    this.checker.judge({ text, object: null, ...limits.asked }, (answer) => {
       switch (answer.kind) {
         case "opened":
           known.facts = answer.facts;
-          if (this.file) this.file.offered = optionsFor(answer.facts);
           break;
         case "standing":
           this.standing = answer.standing;
           if (answer.standing.model && answer.standing.verdict)
             known.verdicts.set(answer.standing.model, ofRun(answer.standing.verdict, before));
           break;
-        case "picture":
-          if (this.shown === known) this.picture = answer.picture;
-          break;
         case "done":
           known.isWhole = true;
           if (this.state !== "running") break;
-          if (!this.file) this.#keep(known);
+          this.#keep(known);
           this.#rest("done");
           this.#goOn();
           break;
@@ -233,83 +210,7 @@ export class Record {
   /** Checks what is shown once more, as after stopping or with other limits. */
   again() {
     this.#known.clear();
-    if (this.file) this.#begin(this.file.text, optionsText(this.file.options));
-    else if (this.shown) this.#begin(this.shown.text, null);
+    if (this.shown) this.#begin(this.shown.text);
     else void this.follow();
   }
-
-  /** @param {number} memoryMb @param {number} steps */
-  limit(memoryMb, steps) {
-    this.memoryMb = memoryMb;
-    this.steps = steps;
-    remember("judge-memory", String(memoryMb));
-    remember("judge-steps", String(steps));
-    this.again();
-  }
-
-  /** Checks a file in place of the run, which stays as it is. @param {File} file */
-  async open(file) {
-    this.app.playback.pause();
-    const isTooLarge = file.size > FILE_BYTES_MAX;
-    const ticket = ++this.#opened;
-    const text = isTooLarge ? "" : textIn(await file.arrayBuffer());
-    // Another one was opened while this one was read.
-    if (ticket !== this.#opened) return;
-    this.#next = null;
-    this.former = new Map();
-    this.shown = null;
-    this.file = { name: file.name, number: ticket, text, options: {}, offered: [] };
-    if (isTooLarge) this.#rest("wrong", this.app.t("consistency.tooLarge", { mb: FILE_BYTES_MAX / 2 ** 20 }));
-    else this.#begin(text, optionsText({}));
-  }
-
-  /** Checks the file with another value of an option; empty for the usual one. @param {string} name @param {string} value */
-  set(name, value) {
-    if (!this.file) return;
-    if (name === "object") Object.assign(this.file, { options: {}, offered: [] });
-    this.file.options[name] = value;
-    this.former = new Map();
-    this.shown = null;
-    this.#begin(this.file.text, optionsText(this.file.options));
-  }
-
-  /** Back to the run. */
-  close() {
-    this.#opened++;
-    if (this.state === "running") this.checker.stop();
-    this.file = this.picture = this.shown = this.standing = null;
-    this.state = "idle";
-    this.former = new Map();
-    void this.follow();
-    this.changed();
-  }
-}
-
-/** Options as the core reads them: the object, then a line for each. @param {{[name: string]: string}} options */
-function optionsText({ object = "", ...options }) {
-  const given = Object.entries(options).filter(([, value]) => value);
-  return [object, ...given.map((option) => option.join(" "))].join("\n");
-}
-
-/**
- * The text of a file as people save them: editors of Windows write UTF-16, and a mark before it that says so.
- * @param {ArrayBuffer} content
- */
-function textIn(content) {
-  const mark = content.byteLength < 2 ? 0 : new DataView(content).getUint16(0);
-  return new TextDecoder(mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" : "utf-8").decode(content);
-}
-
-/** @param {string} name @param {number[]} values @param {number} usual */
-function choice(name, values, usual) {
-  const value = Number(recall(name));
-  return values.includes(value) ? value : usual;
-}
-
-/** The options that apply to a history. @param {import("./checker.js").Facts} facts */
-function optionsFor({ object, models }) {
-  if (object === "long-fork") return ["group-size"];
-  if (object === "bank")
-    return models[0] === "rule" ? ["total-amount", "negative-balances"] : ["guarantee", "initial", "nil"];
-  return object === "register" || object === "kv" ? ["initial", "nil"] : [];
 }

@@ -117,7 +117,7 @@ export function create(host, app) {
           ${missed && missedSteps(missed)}
           ${more}
         </div>
-        ${button(on ? icon("search") : explore, () => app.panels.show("explore", { without: id }), {
+        ${button(on ? icon("search") : explore, () => app.panels.show("explore", { without: id, start: true }), {
           look: on ? "plain square find" : "edge find",
           title: explore,
           label: on && explore,

@@ -60,13 +60,16 @@ export function create(host, app) {
     } catch (error) {
       problem = whyOf(app, error);
     }
-    const url = link && `${pageAddress()}#${link}`;
-    // An unchanged built-in scenario has a short name.
-    const id = app.run.isModified ? null : app.run.scenarioId;
-    const source = id === null ? { scenario: link, at: null } : { scenario: id, at: app.run.frame.cursor.index };
-    const named = id !== null && `${pageAddress()}?scenario=${id}`;
+    const encoded = link && `${pageAddress()}#${link}`;
     // Others cannot open a page that was read from a disk.
     const isPublic = pageAddress() !== "";
+    // An unchanged built-in scenario has a short name, which stands for the whole run.
+    const id = app.run.isModified || !isWhole ? null : app.run.scenarioId;
+    const { index } = app.run.frame.cursor;
+    const source = id === null ? { scenario: link, at: null } : { scenario: id, at: index };
+    const step = index > 0 || app.run.about.openAt > 0 ? `&at=${index}` : "";
+    const isNamed = isPublic && id !== null;
+    const url = isNamed ? `${pageAddress()}?scenario=${id}${step}` : encoded;
     const isLinked = isPublic && link !== "";
     const view = html`
       <div class="panel share">
@@ -74,10 +77,10 @@ export function create(host, app) {
         ${app.savedRuns.hasDraft && html`<p class="warn">${app.t("share.draft")}</p>`}
         ${taskNote()}
         ${url ? [field("link", app.t("share.link"), url), lengthNote(url.length)] : html`<p class="warn">${problem}</p>`}
-        ${isLinked && (named && url.length > FITS_QR ? qrSection(named, true) : qrSection(url, false))}
+        ${isLinked && qrSection(url)}
         ${isLinked && heading(app.t("share.embed"), app.t("share.embedHint"))}
         ${isLinked && field("element", app.t("share.element"), elementMarkup(source))}
-        ${fold("links", [extentChoice(), quiet(app.t("share.hint")), isPublic && readableLink(named)])}
+        ${fold("links", [extentChoice(), quiet(app.t("share.hint")), isNamed ? encodedLink(encoded) : isPublic && readableLink()])}
         ${isLinked && fold("documents", documents(source, url))}
         ${fold("picture", pictures())}
         ${fold("replay", replay(url))}
@@ -114,10 +117,15 @@ export function create(host, app) {
       <p class=${length > LONG ? "warn" : "quiet verdict"}>${app.t("share.length", { count: number(length) })} · ${words}</p>`;
   }
 
-  /** @param {string | false} named the address of a built-in scenario */
-  function readableLink(named) {
-    const query = named ? null : app.run.playground.query();
-    const address = named || (query && `${pageAddress()}?${query.replace(/^\?/, "")}`);
+  /** @param {string} address which holds the run itself, and so outlasts a change of the built-in scenario */
+  function encodedLink(address) {
+    const label = app.t("share.encoded");
+    return address && [heading(label, app.t("share.encodedHint")), field("encoded", label, address)];
+  }
+
+  function readableLink() {
+    const query = app.run.playground.query();
+    const address = query && `${pageAddress()}?${query.replace(/^\?/, "")}`;
     return (
       address && [
         heading(app.t("share.query"), app.t("share.queryHint")),
@@ -126,8 +134,8 @@ export function create(host, app) {
     );
   }
 
-  /** @param {string} url @param {boolean} isNamed whether it is a scenario's name, because its link would make a dense code */
-  function qrSection(url, isNamed) {
+  /** @param {string} url */
+  function qrSection(url) {
     if (wantsQr && qr?.url !== url) void makeQr(url);
     const toggle = () => {
       wantsQr = !wantsQr;
@@ -142,17 +150,16 @@ export function create(host, app) {
         </button>
         ${"share" in navigator && button([icon("share", 14), app.t("share.send")], send)}
       </div>
-      ${wantsQr && qr?.url === url && qrFigure(qr, isNamed)}`;
+      ${wantsQr && qr?.url === url && qrFigure(qr)}`;
   }
 
-  /** @param {NonNullable<typeof qr>} code @param {boolean} isNamed */
-  function qrFigure({ svg, side }, isNamed) {
+  /** @param {NonNullable<typeof qr>} code */
+  function qrFigure({ svg, side }) {
     if (svg === null) return html`<p class="warn">${app.t("share.qrNone")}</p>`;
     return html`
       <figure class="qr">
         <img src=${dataAddress(svg)} alt=${app.t("share.qrAlt")}>
         <figcaption class="quiet">
-          ${isNamed && `${app.t("share.qrNamed")} `}
           ${app.t(side <= EASY_SIDE ? "share.qrEasy" : "share.qrDense", { side })} ${saveButton("SVG", "-qr.svg", SVG_TYPE, () => svg)}
         </figcaption>
       </figure>`;

@@ -24,6 +24,21 @@ export function createCaption(host, app, overlays) {
       if (words.offsetHeight <= host.clientHeight) return;
     }
   };
+  /** True for a run that was opened at a later step, as from a link. */
+  let isResumed = false;
+  app.on("open", ({ isSame }) => (isResumed = isSame ? isResumed : app.run.frame.cursor.index > 0));
+  /** For a run without narration: what it is, and its faults at this moment. */
+  const untold = () => {
+    if (!isResumed) return app.t("sentence.nothing");
+    const { nodes, cuts } = app.run.frame;
+    const down = nodes.filter(({ status }) => status === "down").map(({ name }) => name);
+    return app.t("sentence.resumed", {
+      title: app.run.sheet.title,
+      nodes: nodes.length,
+      down: down.length ? app.t("sentence.down", { names: down.join(app.t("page.and")) }) : "",
+      cut: cuts.flat().length ? app.t("sentence.cut") : "",
+    });
+  };
   const update = () => {
     const { headline } = app.run;
     const { note } = app.run.frame;
@@ -32,7 +47,7 @@ export function createCaption(host, app, overlays) {
     const isChanged = last !== null && (note === null || note.index < last.index);
     const told = isChanged
       ? actionWords(app, last.action)
-      : app.words(note) || app.words(app.run.about.about) || app.t("sentence.nothing");
+      : app.words(note) || app.words(app.run.about.about) || untold();
     const text = headline?.words ?? told;
     const className = `sentence-words ${headline?.mood ?? ""}`;
     if (words.className !== className) words.className = className;

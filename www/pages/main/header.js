@@ -20,7 +20,7 @@ export function createHeader(host, app, overlays, onError) {
     "aria-haspopup": "dialog",
     onclick: () => overlays.open(({ forms }) => void forms(app).then(({ openNewRun }) => openNewRun(app, onError))),
   });
-  const course = h("button", { type: "button", class: "plain wide-only", "aria-haspopup": "dialog" });
+  const course = h("button", { type: "button", class: "plain", "aria-haspopup": "dialog" });
   course.addEventListener("click", () => overlays.open(({ openCourse }) => openCourse(app, course, onError)));
   const share = h("button", {
     type: "button",

@@ -17,6 +17,8 @@ const DELAY_MS = 50;
 export function createKeys(app, controls, overlays, helpButton) {
   document.addEventListener("keydown", (event) => {
     if (event.defaultPrevented || event.altKey || !app.run.playground || overlays.isOpen || ownsKeys(event)) return;
+    // The run waits behind a history.
+    if (document.querySelector("#main[inert]")) return;
     if (event.ctrlKey || event.metaKey) {
       if (event.key !== "z") return;
       event.preventDefault();

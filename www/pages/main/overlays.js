@@ -26,6 +26,11 @@ export async function forms(app) {
   return module;
 }
 
+/** @param {import("../../run/app.js").App} app @param {File | FileSystemDirectoryEntry} dropped */
+export async function openDropped(app, dropped) {
+  await (await import("../../features/history/open.js")).openFile(app, dropped);
+}
+
 export * from "../../stage/menus-and-forms.js";
 export { createRunDiagram } from "../../diagram/run-source.js";
 export { openChooser } from "../../features/scenarios/chooser.js";

@@ -66,8 +66,7 @@ export function createTabs(host, app) {
   /** Updates the current panel, after loading it if need be. */
   function updatePanel() {
     const entry = current;
-    // A file is checked even if no run could be opened.
-    if (!entry || (!app.run.playground && !entry.request?.file)) return;
+    if (!entry || !app.run.playground) return;
     if (!entry.state) load(entry);
     deliver(entry);
   }

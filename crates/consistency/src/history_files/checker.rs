@@ -122,6 +122,14 @@ impl<'a> Checker<'a> {
         Checker { file, transactions, limits, searched: RefCell::default() }
     }
 
+    /// The verdicts on all levels of isolation, each before those that it implies; none if the history has no
+    /// dependencies of transactions. Searches get few steps.
+    pub(super) fn levels(&self) -> Vec<(Isolation, Answered)> {
+        let limits = Some(self.aside_limits());
+        let levels = Isolation::all().filter(|_| self.transactions.is_ok());
+        levels.map(|level| (level, self.file.earned(self.level_within(level, limits)))).collect()
+    }
+
     /// The verdict on a consistency model.
     pub fn model(&self, model: Model) -> Answered {
         if self.file.is_idle() {

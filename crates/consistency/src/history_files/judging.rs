@@ -5,11 +5,14 @@
 
 use serde::Serialize;
 
+use crate::transactions::Isolation;
 use crate::{Availability, IMPLICATIONS, Judge, Limits, MODELS, Model, Order, Progress, Verdict};
 
 use super::anomaly::{AnomalyView, anomaly};
+use super::cycle::CycleView;
 use super::judged::named;
 use super::options::{Options, unknown};
+use super::overview::{Overview, overview};
 use super::picture::{PictureView, client_name, picture};
 use super::question::Question;
 use super::words::{label, short};
@@ -34,6 +37,10 @@ pub struct Judging {
     /// True if verdicts go by the names of the models although there is a question.
     is_named: bool,
     verdicts: Vec<Verdict>,
+    /// The verdicts on the levels of isolation, by name, once they were asked for.
+    levels: Vec<(String, Verdict)>,
+    /// The anomalies found, by the name of the model or level that they violate.
+    anomalies: Vec<(String, AnomalyView)>,
     judge: Option<Judge>,
 }
 
@@ -96,6 +103,19 @@ pub struct VerdictView {
     pub tried: u64,
     /// The anomaly of transactions that it is, where their dependencies show one.
     pub anomaly: Option<AnomalyView>,
+}
+
+/// A level of isolation with the verdict on it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct LevelView {
+    /// Its name.
+    pub id: String,
+    /// The names of the other levels that it implies.
+    pub implies: Vec<String>,
+    /// The verdict, without its orders.
+    pub verdict: VerdictView,
 }
 
 /// An operation in words.
@@ -217,6 +237,8 @@ impl Judging {
             question,
             is_named,
             verdicts: Vec::new(),
+            levels: Vec::new(),
+            anomalies: Vec::new(),
             judge: None,
         })
     }
@@ -275,19 +297,46 @@ impl Judging {
                 let verdict = self.settled(model, verdict);
                 standing.judged += 1;
                 let anomaly = finding.map(|finding| anomaly(&self.file.recorded, &finding));
-                let mut view = VerdictView { anomaly, ..self.view(&verdict) };
-                let remarks = self.remarks.iter().filter(|_| verdict.holds() == Some(true));
-                for sentence in remarks.chain(&strongest) {
-                    view.why = match view.why.is_empty() {
-                        true => sentence.clone(),
-                        false => worded!("{0} ({1})", view.why, sentence),
-                    };
-                }
-                standing.verdict = Some(view);
+                self.anomalies.extend(anomaly.clone().map(|it| (self.id(model).to_owned(), it)));
+                let view = self.remarked(&verdict, strongest.as_ref());
+                standing.verdict = Some(VerdictView { anomaly, ..view });
                 self.verdicts.push(verdict);
             }
         }
         standing
+    }
+
+    /// Judges transactions by all levels of isolation at once, each before those that it implies. There are
+    /// none for other histories, nor where there is only one question.
+    pub fn levels(&mut self) -> Vec<LevelView> {
+        if self.question.is_some() {
+            return Vec::new();
+        }
+        let mut views = Vec::new();
+        let levels = Checker::new(&self.file, self.limits).levels();
+        for (level, Answered { verdict, finding, further }) in levels {
+            let anomaly = further.or(finding).map(|found| anomaly(&self.file.recorded, &found));
+            self.anomalies.extend(anomaly.clone().map(|it| (level.name(), it)));
+            let weaker = Isolation::all().filter(|other| *other != level && level.implies(*other));
+            let view = VerdictView { anomaly, orders: Vec::new(), ..self.remarked(&verdict, None) };
+            let implies = weaker.map(Isolation::name).collect();
+            views.push(LevelView { id: level.name(), implies, verdict: view });
+            self.levels.push((level.name(), verdict));
+        }
+        views
+    }
+
+    /// A verdict as plain data. One that holds says what was not checked.
+    fn remarked(&self, verdict: &Verdict, last: Option<&String>) -> VerdictView {
+        let mut view = self.view(verdict);
+        let remarks = self.remarks.iter().filter(|_| verdict.holds() == Some(true));
+        for sentence in remarks.chain(last) {
+            view.why = match view.why.is_empty() {
+                true => sentence.clone(),
+                false => worded!("{0} ({1})", view.why, sentence),
+            };
+        }
+        view
     }
 
     /// The last word on a model; a question has had its own.
@@ -302,8 +351,38 @@ impl Judging {
     /// The history drawn, with what the verdict of that model says of it where there is one.
     pub fn picture(&self, word: &str) -> PictureView {
         let model = Model::of_id(word).unwrap_or(Model::Linearizable);
+        picture(&self.file.recorded, model, self.verdict(word))
+    }
+
+    /// The dependency cycle that violates a model or level; empty if there is none.
+    pub fn cycle(&self, word: &str) -> CycleView {
+        let line = |line| worded!("line {0}", line);
+        self.anomaly(word).map(|it| it.cycle(&self.file.recorded, &line)).unwrap_or_default()
+    }
+
+    /// The whole history, with the operations that violate a model or level.
+    pub fn overview(&self, word: &str) -> Overview {
+        let cycle = self.anomaly(word).filter(|it| it.more == 0).map_or(&[][..], |it| &it.circle);
+        let culprits = match self.verdict(word) {
+            // Not those that only witness the order of two writes: the strip marks what the cycle shows.
+            _ if cycle.len() > 1 => cycle.iter().map(|one| one.place).collect(),
+            Some(Verdict::Violated(violation)) => violation.culprits.clone(),
+            _ => Vec::new(),
+        };
+        overview(&self.file.recorded, &culprits)
+    }
+
+    fn anomaly(&self, word: &str) -> Option<&AnomalyView> {
+        self.anomalies.iter().find(|(name, _)| name == word).map(|(_, anomaly)| anomaly)
+    }
+
+    fn verdict(&self, word: &str) -> Option<&Verdict> {
+        if let Some((_, verdict)) = self.levels.iter().find(|(name, _)| name == word) {
+            return Some(verdict);
+        }
+        let model = Model::of_id(word).unwrap_or(Model::Linearizable);
         let place = self.models.iter().position(|other| *other == model || self.id(*other) == word);
-        picture(&self.file.recorded, model, place.and_then(|place| self.verdicts.get(place)))
+        self.verdicts.get(place?)
     }
 
     fn id(&self, model: Model) -> &'static str {

@@ -11,6 +11,7 @@
 mod anomaly;
 mod checker;
 mod coverage;
+mod cycle;
 mod events;
 mod folder;
 mod jsonl;
@@ -24,6 +25,7 @@ mod meaning;
 mod notation;
 mod operations;
 mod options;
+mod overview;
 mod picture;
 mod plume;
 mod question;
@@ -34,13 +36,15 @@ mod write;
 
 pub use anomaly::{AnomalyView, DependencyView, anomaly};
 pub use checker::{Answered, Checker, Strongest};
+pub use cycle::CycleView;
 pub use folder::{RUN_FILES, history_in};
 pub use judged::{JudgedFile, judged, named};
 pub use judging::{
-    Facts, Judging, ModelView, Models, OrderView, Standing, Told, VerdictView, models,
+    Facts, Judging, LevelView, ModelView, Models, OrderView, Standing, Told, VerdictView, models,
 };
 pub use layout::{Bar, Layout, layout};
 pub use markup::escaped;
+pub use overview::Overview;
 pub use picture::{DRAWN_MAX, DrawnBar, Left, PictureView, client_name, shown};
 pub use subjects::{SUBJECTS, Subject};
 pub use words::{LABEL_MAX, label, label_width, short};

@@ -57,11 +57,11 @@ fn step(step: &Step) -> String {
     }
 }
 
-fn held(value: Option<&Text>) -> &str {
+pub(super) fn held(value: Option<&Text>) -> &str {
     value.map_or("nil", |value| value)
 }
 
-fn list(items: &[Text]) -> String {
+pub(super) fn list(items: &[Text]) -> String {
     format!("[{}]", items.join(" "))
 }
 

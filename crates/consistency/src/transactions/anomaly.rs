@@ -164,6 +164,18 @@ pub struct Dependency {
     pub why: String,
 }
 
+/// A key in a sentence. A bare number would be taken for a value or a client.
+fn key_words(key: &str) -> Phrase {
+    let is_number = key.parse::<i64>().is_ok();
+    if is_number { phrase!("key {0}", key) } else { Phrase::Plain(key.to_owned()) }
+}
+
+/// True if the reason for a dependency is about this key. [`Dependency`] is released without a field for it.
+pub(crate) fn names_key(why: &str, key: &str) -> bool {
+    let key = key_words(key).english();
+    [" read ", " wrote "].iter().any(|verb| why.contains(&[verb, &*key, " "].concat()))
+}
+
 /// The name of a circle.
 pub(super) fn name(circle: &[Hop]) -> (Anomaly, Reach) {
     let has = |kind: Kind| circle.iter().any(|hop| hop.kind == kind);
@@ -217,7 +229,7 @@ pub(super) fn found(
     let reach = reach.max(assumed);
     let record = |by: u32| observed.transactions[by as usize].record;
     let who = |by: u32| words::name(history, history.records[record(by) as usize].client);
-    let key = |key: u32| observed.keys[key as usize].name.to_string();
+    let key = |key: u32| key_words(&observed.keys[key as usize].name);
     let mut by = wrong.by.clone();
     let tell = |hop: &Hop| {
         let (from, to, key) = (who(hop.from), who(hop.to), key(hop.key));
@@ -296,7 +308,7 @@ pub(super) fn found(
 fn because(observed: &Observed, wrong: &Wrong, who: &dyn Fn(u32) -> Phrase) -> Phrase {
     let by: Vec<u32> = wrong.by.iter().copied().filter(|by| *by != NOBODY).collect();
     let (first, last) = (who(by[0]), who(by[by.len() - 1]));
-    let key = &observed.keys[wrong.key as usize].name;
+    let key = key_words(&observed.keys[wrong.key as usize].name);
     let value = if wrong.value.is_empty() { "nil".into() } else { short(&wrong.value, VALUE_MAX) };
     let read = phrase!("{0} read {1} in {2}", last, value, key);
     let client = |by: u32| observed.transactions[by as usize].client;

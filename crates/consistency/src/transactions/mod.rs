@@ -13,6 +13,7 @@ mod observed;
 mod unordered;
 mod versions;
 
+pub(crate) use anomaly::names_key;
 pub use anomaly::{Anomaly, Dependency, Finding};
 pub use graph::Kind;
 pub use isolation::{BASES, Base, Isolation, Reach};

@@ -1,0 +1,65 @@
+// What a first visit meets around the stage: the name and its meters, a lesson's bar, the phone's header, a shared link.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { idle } from "./idle.mjs";
+import { browser, open, server, showPanel, useBrowser } from "./lib.mjs";
+
+useBrowser();
+
+const LAPTOP = { viewport: { width: 1280, height: 720 } };
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
+const box = (page, selector) => page.locator(selector).first().boundingBox();
+
+test("meters give way to the run's name, and none is cut", async () => {
+  const { page } = await open(browser, server.address, "?scenario=paxos/one-value-is-chosen", LAPTOP);
+  await page.locator(".meter").first().waitFor({ state: "attached" });
+  assert.ok(await page.locator(".crumb-title").evaluate((title) => title.scrollWidth <= title.clientWidth));
+  const all = await box(page, ".meters");
+  for (const meter of await page.locator(".meter").all()) {
+    const { x, y, width } = await meter.boundingBox();
+    assert.ok(y >= all.y + all.height || (x >= all.x && x + width <= all.x + all.width + 1));
+  }
+  await page.close();
+});
+
+test("the first lesson has no meter of hints, and its last step keeps clear of the meters", async () => {
+  const { page } = await open(browser, server.address, "?lesson=copies&step=6", LAPTOP);
+  await page.locator("[data-lesson=onward]").waitFor();
+  await idle(page);
+  assert.doesNotMatch(await page.locator(".meters").textContent(), /hints/);
+  const [meters, bar] = [await box(page, ".meters"), await box(page, ".lesson-bar")];
+  assert.ok(meters.x + meters.width <= bar.x);
+  await page.close();
+});
+
+test("on a phone the course is in the header, a lesson's controls are one row, and toasts leave the header free", async () => {
+  for (const language of ["en", "zh"]) {
+    const { page } = await open(browser, server.address, `?lesson=copies&lang=${language}`, PHONE);
+    await page
+      .locator("#header")
+      .getByRole("button", { name: /^(Course|课程)$/ })
+      .waitFor();
+    assert.ok((await box(page, ".lesson-bar")).height < 60);
+    await page.evaluate(() => probe.toast("Copied."));
+    assert.ok((await box(page, ".toast")).y > 50);
+    await page.close();
+  }
+});
+
+test("an unchanged built-in run shares its short address", async () => {
+  const { page } = await open(browser, server.address, "?scenario=raft/figure-8&at=20", LAPTOP);
+  await showPanel(page, "share");
+  const link = await page.locator("[data-key=link] input").inputValue();
+  assert.equal(link, `${server.address}?scenario=raft/figure-8&at=20`);
+  await page.close();
+});
+
+test("a link without narration says what the run is, and what has failed", async () => {
+  const { page } = await open(browser, server.address, "?protocol=raft&nodes=3", LAPTOP);
+  await showPanel(page, "share");
+  await page.evaluate(() => probe.act({ type: "crash", node: 1 }));
+  await page.waitForFunction(() => location.hash.length > 1);
+  const { page: receiver } = await open(browser, server.address, new URL(page.url()).hash, LAPTOP);
+  await receiver.getByText(/^Raft on 3 nodes\. Crashed: n2\. Step back/).waitFor();
+  await Promise.all([page.close(), receiver.close()]);
+});

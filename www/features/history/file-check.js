@@ -1,0 +1,123 @@
+// The check of one recorded history: its options, its verdicts so far, and the drawings of the chosen one.
+
+import { Checker } from "./client.js";
+import { limits } from "./limits.js";
+
+/** @typedef {import("./checker.js").Facts} Facts */
+
+/** The core's limit for a file. */
+export const FILE_BYTES_MAX = 64 << 20;
+/** The value of the option `guarantee` that checks transactions by the consistency models, not by levels. */
+export const BY_MODELS = "models";
+
+export class FileCheck {
+  checker = new Checker();
+  /** @type {"running" | "done" | "stopped" | "wrong" | "failed"} */
+  state = "running";
+  /** Why nothing can be checked. */
+  why = "";
+  /** The line that cannot be read. @type {number | null} */
+  wrongLine = null;
+  /** @type {Facts | null} */
+  facts = null;
+  /** @type {import("./checker.js").Standing | null} */
+  standing = null;
+  /** @type {Map<string, import("./checker.js").Verdict>} */
+  verdicts = new Map();
+  /** The levels of isolation, if these are checked in place of the models. @type {import("./checker.js").Level[]} */
+  levels = [];
+  /** @type {{model: string, picture: import("./checker.js").Picture} | null} */
+  drawn = null;
+  /** @type {{[name: string]: string}} */
+  options = {};
+  /** The options that apply; they outlast a wrong value, so that it can be corrected. @type {string[]} */
+  offered = [];
+  #wanted = "";
+
+  /** @param {string} name @param {string | null} text null if the file is too large @param {() => void} changed */
+  constructor(name, text, changed) {
+    this.name = name;
+    this.text = text;
+    this.changed = changed;
+    this.again();
+  }
+
+  /** Checks from the start, as after stopping or with other limits. */
+  again() {
+    Object.assign(this, { why: "", wrongLine: null, facts: null, standing: null, drawn: null, levels: [] });
+    this.verdicts = new Map();
+    this.#wanted = "";
+    this.state = this.text === null ? "wrong" : "running";
+    this.changed();
+    if (this.text === null) return;
+    const { object = "", ...others } = this.options;
+    const given = Object.entries(others).filter(
+      ([name, value]) => value && !(name === "guarantee" && value === BY_MODELS),
+    );
+    // The core reads the object, then a line for each option.
+    const lines = [object, ...given.map((option) => option.join(" "))].join("\n");
+    const question = { text: this.text, object: lines, byLevels: others.guarantee !== BY_MODELS, ...limits.asked };
+    this.checker.judge(question, (answer) => {
+      this.#hear(answer);
+      this.changed();
+    });
+  }
+
+  /** @param {import("./checker.js").Answer} answer */
+  #hear(answer) {
+    switch (answer.kind) {
+      case "opened":
+        this.facts = answer.facts;
+        this.offered = optionsFor(answer.facts);
+        break;
+      case "standing": {
+        const { model, verdict } = (this.standing = answer.standing);
+        if (model && verdict) this.verdicts.set(model, verdict);
+        break;
+      }
+      case "levels":
+        this.levels = answer.levels;
+        this.verdicts = new Map(answer.levels.map(({ id, verdict }) => [id, verdict]));
+        break;
+      case "picture":
+        this.drawn = answer;
+        break;
+      case "done":
+      case "stopped":
+        this.state = answer.kind;
+        break;
+      case "wrong":
+      case "failed":
+        [this.state, this.why] = [answer.kind, answer.message];
+        this.wrongLine = answer.kind === "wrong" ? answer.line : null;
+    }
+  }
+
+  stop() {
+    this.checker.stop();
+  }
+
+  /** Checks with another value of an option; empty for the usual one. @param {string} name @param {string} value */
+  set(name, value) {
+    if (name === "object") [this.options, this.offered] = [{}, []];
+    this.options[name] = value;
+    this.again();
+  }
+
+  /** Asks for the drawings of a model, and again once it has a verdict. @param {string} model */
+  draw(model) {
+    const wanted = `${model} ${this.verdicts.has(model)}`;
+    // A failed worker is replaced by one that has no history until it is checked again.
+    if (!this.facts || this.state === "failed" || wanted === this.#wanted) return;
+    this.#wanted = wanted;
+    this.checker.picture(model);
+  }
+}
+
+/** The options that apply to a history. @param {Facts} facts */
+function optionsFor({ object, models }) {
+  if (object === "long-fork") return ["group-size"];
+  if (object === "bank")
+    return models[0] === "rule" ? ["total-amount", "negative-balances"] : ["guarantee", "initial", "nil"];
+  return object === "register" || object === "kv" ? ["initial", "nil"] : [];
+}

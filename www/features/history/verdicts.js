@@ -1,0 +1,124 @@
+// The verdicts on one history taken together: which are the strongest and the weakest, and what they say in a sentence.
+
+import { lookUp } from "../../i18n/i18n.js";
+import { reasonWords } from "../../i18n/reasons.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+/** @typedef {import("./checker.js").Verdict} Verdict */
+
+/** The models that people ask about, from the weakest. A sentence names the first that is violated. */
+const FAMILIAR = [
+  ...["read-uncommitted", "read-committed", "snapshot-isolation", "serializable", "strong-session-serializable"],
+  ...["linearizable", "strict-serializable"],
+];
+const OF_TRANSACTIONS = ["strict-serializable", "serializable", "snapshot-isolation", "read-committed"];
+/** A longer reason is left to the evidence. */
+const REASON_MAX = 110;
+/** The most models that a sentence lists. */
+const LISTED_MAX = 2;
+
+export class Verdicts {
+  /**
+   * @param {string[]} ids each before those that it implies
+   * @param {(one: string, other: string) => boolean} implies
+   * @param {(id: string) => Verdict | null | undefined} of
+   */
+  constructor(ids, implies, of) {
+    this.ids = ids;
+    this.of = of;
+    const [holding, violated] = [this.withState("holds"), this.withState("violated")];
+    this.strongest = holding.filter((id) => !holding.some((other) => implies(other, id)));
+    this.weakest = violated.filter((id) => !violated.some((other) => implies(id, other)));
+    /** The violated model that the sentence is about. @type {string | undefined} */
+    this.broken = FAMILIAR.find((id) => violated.includes(id)) ?? this.weakest[0];
+  }
+
+  /**
+   * Those on the consistency models. Without transactions, the models of transactions would only repeat others.
+   * @param {import("./checker.js").Models} models @param {string | undefined} object @param {Verdicts["of"]} of
+   */
+  static ofModels({ models, implications }, object, of) {
+    /** @type {(one: string, other: string) => boolean} */
+    const implies = (one, other) =>
+      implications.some(([from, to]) => from === one && (to === other || implies(to, other)));
+    const hasTransactions =
+      object === "bank" || (object === "store" && of("read-committed")?.state !== "not-applicable");
+    const ids = models.map(({ id }) => id).filter((id) => hasTransactions || !OF_TRANSACTIONS.includes(id));
+    const above = (/** @type {string} */ id) => ids.filter((other) => implies(other, id)).length;
+    return new Verdicts(
+      [...ids].sort((one, other) => above(one) - above(other)),
+      implies,
+      of,
+    );
+  }
+
+  /** @param {import("./checker.js").Level[]} levels */
+  static ofLevels(levels) {
+    const byId = new Map(levels.map((level) => [level.id, level]));
+    const ids = [...byId.keys()];
+    // Of two levels that imply each other, the first stands for both.
+    const implies = (/** @type {string} */ one, /** @type {string} */ other) =>
+      Boolean(byId.get(one)?.implies.includes(other)) && ids.indexOf(one) < ids.indexOf(other);
+    return new Verdicts(ids, implies, (id) => byId.get(id)?.verdict);
+  }
+
+  /** @param {string} state `open` for those without a verdict */
+  withState(state) {
+    return this.ids.filter((id) => (this.of(id)?.state ?? "open") === state);
+  }
+
+  /**
+   * @param {App} app @param {boolean} hasReason whether to say why a model is violated
+   * @returns {{words: string, mood: "bad" | "ok" | ""} | null} null if nothing has a verdict or a reason
+   */
+  sentence(app, hasReason) {
+    const { broken, strongest, ids } = this;
+    const named = strongest.slice(0, broken ? 1 : LISTED_MAX).map((id) => nameOf(app, id));
+    const holds =
+      named.length > 0 &&
+      app.t(named.length > 1 ? "history.hold" : "history.holds", { name: named[0], other: named[1] });
+    const join = (/** @type {(string | false)[]} */ ...all) =>
+      all.flatMap((one) => (one ? [capital(one)] : [])).join(app.language === "zh" ? "" : " ");
+    if (broken) {
+      const claim = violatedWords(app, broken);
+      return { words: join(because(app, claim, hasReason ? this.of(broken) : null), holds), mood: "bad" };
+    }
+    if (strongest.includes(ids[0])) {
+      const words = lookUp(app.language, `history.is.${ids[0]}`) ?? holds;
+      return { words: join(words), mood: "ok" };
+    }
+    if (holds) return { words: join(holds, app.t("history.undecidedOne", { name: nameOf(app, ids[0]) })), mood: "" };
+    const why = ids.map((id) => this.of(id)?.why).find(Boolean);
+    return why ? { words: app.t("history.undecided", { why: reasonWords(app, why) }), mood: "" } : null;
+  }
+}
+
+/** That a model is violated, without a full stop. @param {App} app @param {string} id */
+export const violatedWords = (app, id) =>
+  capital(lookUp(app.language, `history.not.${id}`) ?? app.t("history.violated", { name: nameOf(app, id) }));
+
+/** A claim as a sentence, with the reason for a violation if that is short. @param {App} app @param {string} claim @param {Verdict | null} [verdict] */
+export function because(app, claim, verdict) {
+  const { circle = [], more = 0 } = verdict?.anomaly ?? {};
+  const why = circle.length > 1 ? app.t("history.cycle", { count: circle.length + more }) : app.say(verdict?.why ?? "");
+  if (!why || why.length > REASON_MAX) return app.t("history.claim", { claim });
+  // The sentence on an anomaly has a colon of its own.
+  const isNamed = verdict?.anomaly && circle.length < 2;
+  return isNamed ? app.t("history.anomaly", { claim, why: capital(why) }) : app.t("history.because", { claim, why });
+}
+
+/** @param {string} text */
+export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** The level without the order that it also keeps, and that order. @param {string} id */
+export function partsOf(id) {
+  const [, order = "", base = id] = id === "strong-eventual" ? [] : (id.match(/^(strong-session|strong)-(.*)/) ?? []);
+  return { order, base };
+}
+
+/** A model or level as a noun. @param {App} app @param {string} id */
+export function nameOf(app, id) {
+  const { order, base } = partsOf(id);
+  const name = lookUp(app.language, `history.name.${base}`) ?? base;
+  return order ? app.t(`history.${order}`, { name }) : name;
+}

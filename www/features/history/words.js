@@ -1,0 +1,6 @@
+// Adds the words of this feature, once, for its panel and its page.
+
+import { addWords } from "../../i18n/i18n.js";
+import english from "../../locale/en.history.js";
+
+addWords(english, () => import("../../locale/zh.history.js"));
