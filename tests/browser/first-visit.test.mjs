@@ -63,3 +63,19 @@ test("a link without narration says what the run is, and what has failed", async
   await receiver.getByText(/^Raft on 3 nodes\. Crashed: n2\. Step back/).waitFor();
   await Promise.all([page.close(), receiver.close()]);
 });
+
+test("on a phone a recording's long host names keep to their lanes, and Save is in sight", async () => {
+  const page = await browser.newPage(PHONE);
+  await page.goto(`${server.address}programs.html`);
+  const log =
+    '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nkv-node-10 {"kv-node-10":1}\nsend\nbalancer {"kv-node-10":1,"balancer":1}\nreceive\n';
+  await page
+    .locator("[type=file]")
+    .first()
+    .setInputFiles({ name: "hosts.log", mimeType: "text/plain", buffer: Buffer.from(log) });
+  const name = page.locator(".timeline-names button", { hasText: "kv-node-10" });
+  assert.ok(await name.evaluate((it) => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight + 2));
+  const save = await page.getByRole("button", { name: "Save the run" }).boundingBox();
+  assert.ok(save.y + save.height <= PHONE.viewport.height);
+  await page.close();
+});

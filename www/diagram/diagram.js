@@ -272,7 +272,8 @@ export class Diagram {
     const { nodes, clients } = source.run.frame;
     const cursor = this.cursor();
     view.branch = cursor.branch;
-    const layout = (this.layout = layoutOf(width, room, nodes.length, clients.length));
+    const letters = Math.max(...[...nodes, ...clients].map(({ name }) => name.length));
+    const layout = (this.layout = layoutOf(width, room, nodes.length, clients.length, letters));
     this.resize(layout);
     this.refreshMemo();
     this.labels.update(layout);

@@ -9,6 +9,8 @@
 
 import { CLIENT_BASE } from "../core/types.js";
 
+/** About the width of a letter of a name. */
+const LETTER = 8;
 const RULER = 20;
 const EVENTS = 15;
 const LANE_MIN = 13;
@@ -19,10 +21,11 @@ const CLIENT_MAX = 23;
 
 /**
  * @param {number} width @param {number} room the height there is @param {number} nodes @param {number} clients
+ * @param {number} [letters] of the longest name
  * @returns {Layout}
  */
-export function layoutOf(width, room, nodes, clients) {
-  const gutter = width < 560 ? 36 : 52;
+export function layoutOf(width, room, nodes, clients, letters = 0) {
+  const gutter = Math.max(width < 560 ? 36 : 52, Math.min(Math.floor(width / 3), letters * LETTER + 12));
   const head = RULER + EVENTS;
   const laneMin = nodes > 12 ? LANE_CROWDED : LANE_MIN;
   const clientStep = Math.max(CLIENT_MIN, Math.min(CLIENT_MAX, (room - head) / (nodes + clients + 1)));

@@ -83,7 +83,7 @@ export function create(host, app) {
         ${fold("links", [extentChoice(), quiet(app.t("share.hint")), isNamed ? encodedLink(encoded) : isPublic && readableLink()])}
         ${isLinked && fold("documents", documents(source, url))}
         ${fold("picture", pictures())}
-        ${fold("replay", replay(url))}
+        ${fold("replay", replay(encoded))}
         ${fold("data", data(link || null))}
       </div>`;
     render(view, host);
