@@ -69,10 +69,9 @@ test("on a phone a recording's long host names keep to their lanes, and Save is 
   await page.goto(`${server.address}programs.html`);
   const log =
     '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\nkv-node-10 {"kv-node-10":1}\nsend\nbalancer {"kv-node-10":1,"balancer":1}\nreceive\n';
-  await page
-    .locator("[type=file]")
-    .first()
-    .setInputFiles({ name: "hosts.log", mimeType: "text/plain", buffer: Buffer.from(log) });
+  const chosen = page.waitForEvent("filechooser");
+  await page.getByRole("button", { name: "Open a file" }).first().click();
+  await (await chosen).setFiles({ name: "hosts.log", mimeType: "text/plain", buffer: Buffer.from(log) });
   const name = page.locator(".timeline-names button", { hasText: "kv-node-10" });
   assert.ok(await name.evaluate((it) => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight + 2));
   const save = await page.getByRole("button", { name: "Save the run" }).boundingBox();

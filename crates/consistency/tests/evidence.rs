@@ -498,7 +498,7 @@ fn the_text_of_plume_is_read() {
         (
             "w(1,5,0,-1)\nr(1,5,1,1)",
             "read-committed",
-            "not: G1a: client 1 read 5 in 1, which client 0",
+            "not: G1a: client 1 read 5 in key 1, which client 0",
         ),
         ("r(1,5,1,1)\nw(1,5,2,2)", "strict-serializable", "undecided"),
         ("r(1,0,1,1)\nr(1,0,2,2)\nw(1,1,2,-1)", "serializable", NO_WRITE),

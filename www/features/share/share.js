@@ -3,7 +3,7 @@
 
 import { whyOf } from "../../core/errors.js";
 import { addWords } from "../../i18n/i18n.js";
-import { pageAddress } from "../../lib/root.js";
+import { SITE, pageAddress } from "../../lib/root.js";
 import { canCopyPictures, copyPng, copyText, saveFile } from "../../lib/save.js";
 import { throttle } from "../../lib/throttle.js";
 import english from "../../locale/en.share.js";
@@ -68,7 +68,8 @@ export function create(host, app) {
     const { index } = app.run.frame.cursor;
     const source = id === null ? { scenario: link, at: null } : { scenario: id, at: index };
     const step = index > 0 || app.run.about.openAt > 0 ? `&at=${index}` : "";
-    const isNamed = isPublic && id !== null;
+    // A copy of the page may have other scenarios than the site that its links lead to.
+    const isNamed = id !== null && SITE?.origin === location.origin;
     const url = isNamed ? `${pageAddress()}?scenario=${id}${step}` : encoded;
     const isLinked = isPublic && link !== "";
     const view = html`
