@@ -10,7 +10,7 @@
 import { CLIENT_BASE } from "../core/types.js";
 
 /** About the width of a letter of a name. */
-const LETTER = 8;
+const LETTER = 9;
 const RULER = 20;
 const EVENTS = 15;
 const LANE_MIN = 13;
