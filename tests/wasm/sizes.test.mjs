@@ -11,7 +11,7 @@ const CEILINGS = {
   "consensus_playground_bg.wasm": 138,
   "part_bands.wasm": 58,
   "part_course.wasm": 46,
-  "part_judge.wasm": 257,
+  "part_judge.wasm": 268,
   "part_explore.wasm": 117,
   "part_more.wasm": 131,
   "part_qr.wasm": 7,

@@ -3,7 +3,7 @@
 
 import { whyOf } from "../../core/errors.js";
 import { addWords } from "../../i18n/i18n.js";
-import { pageAddress } from "../../lib/root.js";
+import { SITE, pageAddress } from "../../lib/root.js";
 import { canCopyPictures, copyPng, copyText, saveFile } from "../../lib/save.js";
 import { throttle } from "../../lib/throttle.js";
 import english from "../../locale/en.share.js";
@@ -60,13 +60,17 @@ export function create(host, app) {
     } catch (error) {
       problem = whyOf(app, error);
     }
-    const url = link && `${pageAddress()}#${link}`;
-    // An unchanged built-in scenario has a short name.
-    const id = app.run.isModified ? null : app.run.scenarioId;
-    const source = id === null ? { scenario: link, at: null } : { scenario: id, at: app.run.frame.cursor.index };
-    const named = id !== null && `${pageAddress()}?scenario=${id}`;
+    const encoded = link && `${pageAddress()}#${link}`;
     // Others cannot open a page that was read from a disk.
     const isPublic = pageAddress() !== "";
+    // An unchanged built-in scenario has a short name, which stands for the whole run.
+    const id = app.run.isModified || !isWhole ? null : app.run.scenarioId;
+    const { index } = app.run.frame.cursor;
+    const source = id === null ? { scenario: link, at: null } : { scenario: id, at: index };
+    const step = index > 0 || app.run.about.openAt > 0 ? `&at=${index}` : "";
+    // A copy of the page may have other scenarios than the site that its links lead to.
+    const isNamed = id !== null && SITE?.origin === location.origin;
+    const url = isNamed ? `${pageAddress()}?scenario=${id}${step}` : encoded;
     const isLinked = isPublic && link !== "";
     const view = html`
       <div class="panel share">
@@ -74,13 +78,13 @@ export function create(host, app) {
         ${app.savedRuns.hasDraft && html`<p class="warn">${app.t("share.draft")}</p>`}
         ${taskNote()}
         ${url ? [field("link", app.t("share.link"), url), lengthNote(url.length)] : html`<p class="warn">${problem}</p>`}
-        ${isLinked && (named && url.length > FITS_QR ? qrSection(named, true) : qrSection(url, false))}
+        ${isLinked && qrSection(url)}
         ${isLinked && heading(app.t("share.embed"), app.t("share.embedHint"))}
         ${isLinked && field("element", app.t("share.element"), elementMarkup(source))}
-        ${fold("links", [extentChoice(), quiet(app.t("share.hint")), isPublic && readableLink(named)])}
+        ${fold("links", [extentChoice(), quiet(app.t("share.hint")), isNamed ? encodedLink(encoded) : isPublic && readableLink()])}
         ${isLinked && fold("documents", documents(source, url))}
         ${fold("picture", pictures())}
-        ${fold("replay", replay(url))}
+        ${fold("replay", replay(encoded))}
         ${fold("data", data(link || null))}
       </div>`;
     render(view, host);
@@ -114,10 +118,15 @@ export function create(host, app) {
       <p class=${length > LONG ? "warn" : "quiet verdict"}>${app.t("share.length", { count: number(length) })} · ${words}</p>`;
   }
 
-  /** @param {string | false} named the address of a built-in scenario */
-  function readableLink(named) {
-    const query = named ? null : app.run.playground.query();
-    const address = named || (query && `${pageAddress()}?${query.replace(/^\?/, "")}`);
+  /** @param {string} address which holds the run itself, and so outlasts a change of the built-in scenario */
+  function encodedLink(address) {
+    const label = app.t("share.encoded");
+    return address && [heading(label, app.t("share.encodedHint")), field("encoded", label, address)];
+  }
+
+  function readableLink() {
+    const query = app.run.playground.query();
+    const address = query && `${pageAddress()}?${query.replace(/^\?/, "")}`;
     return (
       address && [
         heading(app.t("share.query"), app.t("share.queryHint")),
@@ -126,8 +135,8 @@ export function create(host, app) {
     );
   }
 
-  /** @param {string} url @param {boolean} isNamed whether it is a scenario's name, because its link would make a dense code */
-  function qrSection(url, isNamed) {
+  /** @param {string} url */
+  function qrSection(url) {
     if (wantsQr && qr?.url !== url) void makeQr(url);
     const toggle = () => {
       wantsQr = !wantsQr;
@@ -142,17 +151,16 @@ export function create(host, app) {
         </button>
         ${"share" in navigator && button([icon("share", 14), app.t("share.send")], send)}
       </div>
-      ${wantsQr && qr?.url === url && qrFigure(qr, isNamed)}`;
+      ${wantsQr && qr?.url === url && qrFigure(qr)}`;
   }
 
-  /** @param {NonNullable<typeof qr>} code @param {boolean} isNamed */
-  function qrFigure({ svg, side }, isNamed) {
+  /** @param {NonNullable<typeof qr>} code */
+  function qrFigure({ svg, side }) {
     if (svg === null) return html`<p class="warn">${app.t("share.qrNone")}</p>`;
     return html`
       <figure class="qr">
         <img src=${dataAddress(svg)} alt=${app.t("share.qrAlt")}>
         <figcaption class="quiet">
-          ${isNamed && `${app.t("share.qrNamed")} `}
           ${app.t(side <= EASY_SIDE ? "share.qrEasy" : "share.qrDense", { side })} ${saveButton("SVG", "-qr.svg", SVG_TYPE, () => svg)}
         </figcaption>
       </figure>`;

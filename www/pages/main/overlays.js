@@ -37,6 +37,11 @@ export async function forms(app) {
 export const gallery = (app, opener, onError) =>
   openGallery(app, onError, { list: () => openCourse(app, opener, onError), lesson: (id) => openLesson(app, id) });
 
+/** @param {import("../../run/app.js").App} app @param {File | FileSystemDirectoryEntry} dropped */
+export async function openDropped(app, dropped) {
+  await (await import("../../features/history/open.js")).openFile(app, dropped);
+}
+
 export * from "../../stage/menus-and-forms.js";
 export { createRunDiagram } from "../../diagram/run-source.js";
 export { openNotesForm } from "../../features/scenarios/notes-form.js";
