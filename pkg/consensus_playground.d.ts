@@ -2130,6 +2130,20 @@ export type AnomalyView = {
 };
 
 /**
+ * A drawn cycle.
+ */
+export type CycleView = {
+    /**
+     * The markup; empty if the anomaly has no cycle.
+     */
+    markup: string,
+    /**
+     * Its texts that can be translated. Each fills an element with the attribute `data-say`.
+     */
+    texts: Array<string>,
+};
+
+/**
  * A transaction of a circle, and why the next one comes after it.
  */
 export type DependencyView = {
@@ -2284,6 +2298,24 @@ of: number,
 };
 
 /**
+ * A level of isolation with the verdict on it.
+ */
+export type LevelView = {
+    /**
+     * Its name.
+     */
+    id: string,
+    /**
+     * The names of the other levels that it implies.
+     */
+    implies: Array<string>,
+    /**
+     * The verdict, without its orders.
+     */
+    verdict: VerdictView,
+};
+
+/**
  * A model in words.
  */
 export type ModelView = {
@@ -2339,6 +2371,32 @@ export type OrderView = {
      * The operations by their places.
      */
     places: Array<number>,
+};
+
+/**
+ * A history at a glance.
+ */
+export type Overview = {
+    /**
+     * The number of operations that returned with a result.
+     */
+    succeeded: number,
+    /**
+     * The number of those that failed.
+     */
+    failed: number,
+    /**
+     * The number of those whose outcome nobody knows.
+     */
+    unknown: number,
+    /**
+     * An SVG with a row for each client and a stroke for each operation, with classes and without styles.
+     */
+    strip: string,
+    /**
+     * The markup of a picture of the culprits alone; empty if they are none, many, or all operations.
+     */
+    culprits: string,
 };
 
 /**
@@ -2518,6 +2576,10 @@ export class Judging {
      */
     advance(steps: number): Standing;
     /**
+     * The dependency cycle that violates that model or level, as HTML.
+     */
+    cycle(model: string): CycleView;
+    /**
      * The facts of the history.
      */
     facts(): Facts;
@@ -2526,6 +2588,14 @@ export class Judging {
      * blanks between them, and empty all. The limits are those of each model.
      */
     static fromText(text: string, format: string | null | undefined, object: string | null | undefined, models: string, steps: number, memory_bytes: number): Judging;
+    /**
+     * Judges transactions by all levels of isolation at once; empty for other histories.
+     */
+    levels(): LevelView[];
+    /**
+     * The whole history at a glance, with the operations that violate that model or level.
+     */
+    overview(model: string): Overview;
     /**
      * The same picture as HTML: the clients' names and an SVG, with classes and without styles.
      */
@@ -3092,8 +3162,11 @@ export interface InitOutput {
     readonly judgeHistory: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number) => [number, number, number];
     readonly judgeLoaded: () => void;
     readonly judging_advance: (a: number, b: number) => [number, number, number];
+    readonly judging_cycle: (a: number, b: number, c: number) => [number, number, number];
     readonly judging_facts: (a: number) => [number, number, number];
     readonly judging_fromText: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number, j: number) => [number, number, number];
+    readonly judging_levels: (a: number) => [number, number, number];
+    readonly judging_overview: (a: number, b: number, c: number) => [number, number, number];
     readonly judging_picture: (a: number, b: number, c: number) => [number, number, number];
     readonly judging_pictureMarkup: (a: number, b: number, c: number) => [number, number];
     readonly lastPanic: () => [number, number];

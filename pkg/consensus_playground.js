@@ -233,6 +233,25 @@ export class Judging {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * The dependency cycle that violates that model or level, as HTML.
+     * @param {string} model
+     * @returns {CycleView}
+     */
+    cycle(model) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const ptr0 = passStringToWasm0(model, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.judging_cycle(this.__wbg_ptr, ptr0, len0);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The facts of the history.
      * @returns {Facts}
      */
@@ -286,6 +305,41 @@ export class Judging {
             throw takeFromExternrefTable0(ret[1]);
         }
         return Judging.__wrap(ret[0]);
+    }
+    /**
+     * Judges transactions by all levels of isolation at once; empty for other histories.
+     * @returns {LevelView[]}
+     */
+    levels() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.judging_levels(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The whole history at a glance, with the operations that violate that model or level.
+     * @param {string} model
+     * @returns {Overview}
+     */
+    overview(model) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const ptr0 = passStringToWasm0(model, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.judging_overview(this.__wbg_ptr, ptr0, len0);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * The same picture as HTML: the clients' names and an SVG, with classes and without styles.

@@ -39,6 +39,7 @@ const LATER = [
   ...["overlays", "panels", "forms"].map((name) => `pages/main/${name}`),
   ...["explore", "share", "course", "editor"].map((name) => `features/${name}/${name}`),
   "features/scenarios/scenario",
+  "features/history/open",
 ].map((name) => join(root, `www/${name}.js`));
 const later = {
   name: "later",

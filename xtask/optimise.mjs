@@ -5,12 +5,15 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { withOrderedNames } from "./function-order.mjs";
 
 const [cache, ...paths] = process.argv.slice(2);
 /** The optimiser's options and its version. */
-const recipe = [import.meta.url, new URL("package.json", import.meta.resolve("binaryen"))].map((url) =>
-  readFileSync(new URL(url)),
-);
+const recipe = [
+  import.meta.url,
+  import.meta.resolve("./function-order.mjs"),
+  new URL("package.json", import.meta.resolve("binaryen")),
+].map((url) => readFileSync(new URL(url)));
 
 for (const path of paths) {
   const input = readFileSync(path);
@@ -38,12 +41,18 @@ async function optimised(input) {
   // LLVM has inlined what pays. More of it is no faster, and compresses worse.
   binaryen.setOneCallerInlineMaxSize(0);
   binaryen.setFlexibleInlineMaxSize(0);
+  // The lowest addresses are the far end of the stack.
+  binaryen.setLowMemoryUnused(true);
   binaryen.setGenerateStackIR(true);
   binaryen.setOptimizeStackIR(true);
   const module = binaryen.readBinary(input);
   module.optimize();
   module.runPasses(["strip-target-features", "strip-producers"]);
-  const output = module.emitBinary();
+  const ordered = binaryen.readBinary(withOrderedNames(module.emitBinary()));
+  ordered.setFeatures(module.getFeatures());
+  ordered.runPasses(["reorder-functions-by-name", "strip-target-features"]);
+  const output = ordered.emitBinary();
   module.dispose();
+  ordered.dispose();
   return output;
 }

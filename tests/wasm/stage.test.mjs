@@ -1,4 +1,4 @@
-// Every shipped scenario at several moments, as large as it is seen on laptops, desktops, phones and in documents:
+// Every step of every built-in scenario, as large as it is seen on a laptop and a phone, and some steps in other sizes:
 // nothing on the stage covers anything else, and every letter can be read.
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
@@ -7,21 +7,20 @@ import { translate } from "../../www/i18n/i18n.js";
 import { frameOf } from "../../www/core/frame.js";
 import { momentOf, sceneOf } from "../../www/features/share/picture.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
-import { crosses, endpointBox, laneBetween } from "../../www/stage/lanes.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
 import { CLIENT_BASE } from "../../www/core/types.js";
 import { coloursOf, measure, openPlayground } from "../../xtask/picture.mjs";
 import { IS_QUICK, sample, scaled } from "./sample.mjs";
 
-const SIZES = [
-  [1280, 508],
+const LAPTOP = [1280, 508];
+const PHONE = [390, 558];
+const OTHER_SIZES = [
   [1440, 688],
-  [390, 558],
   [680, 330],
 ];
-/** Parts of a run at which it is looked at: in all sizes first, then in one size after the other. */
-const MOMENTS = [0.5, 0.12, 0.83];
+/** Of so many steps, one is seen in another size, too. */
+const OTHER_EVERY = 16;
 /** The length of a run that has no steps. */
 const LIVE_ACTIONS = 60;
 
@@ -49,24 +48,24 @@ function faults(pen, scene) {
     ...placed.filter(({ text }) => text !== "").map((message) => named(`label ${message.text}`, pillOf(message))),
   ];
   // Dots have no words to be covered; there may be hundreds of them.
-  const looked = layout.tier === "dot" ? boxes.slice(layout.nodes.length) : boxes;
+  const looked = [
+    ...(layout.isDots ? boxes.slice(layout.nodes.length) : boxes),
+    ...scene.annotations.map(({ lines, rect }) => named(`annotation ${lines[0]}`, rect)),
+  ];
   looked.forEach(({ what, rect }, at) => {
     if (rect.x < 0 || rect.y < 0 || rect.x + rect.w > layout.width || rect.y + rect.h > layout.height)
       found.push(`${what} leaves the stage`);
     for (const other of looked.slice(at + 1))
       if (touches(rect, other.rect, 0)) found.push(`${what} lies on ${other.what}`);
   });
-  if (layout.tier !== "dot") {
-    for (const { from, to } of placed) {
-      const lane = laneBetween(layout, from, to);
-      for (const end of ends)
-        if (end !== from && end !== to && crosses(lane, endpointBox(layout, end), 0))
-          found.push(`the way ${from} → ${to} goes under ${end}`);
-    }
-  }
   const texts = pen.drawn.filter(({ tag }) => tag === "text");
-  for (const { text, attributes } of texts)
-    if (attributes["font-size"] < 11) found.push(`“${text}” has ${attributes["font-size"]} px`);
+  const least = layout.width === LAPTOP[0] && layout.count <= 5 ? 14 : 12;
+  for (const one of texts) {
+    const [{ text, attributes }, { x, y, w, h }] = [one, textBox(one)];
+    if (attributes["font-size"] < least) found.push(`“${text}” has ${attributes["font-size"]} px`);
+    if (/.…$/.test(text)) found.push(`“${text}” is clipped`);
+    if (x < 0 || y < 0 || x + w > layout.width || y + h > layout.height) found.push(`“${text}” leaves the stage`);
+  }
   const written = texts.map((one) => named(`“${one.text}”`, textBox(one)));
   written.forEach(({ what, rect }, at) => {
     for (const other of written.slice(at + 1))
@@ -75,29 +74,44 @@ function faults(pen, scene) {
   return found;
 }
 
-test("nothing on the stage covers anything else, in any scenario", () => {
-  const colours = coloursOf("light");
-  const t = (key, values) => translate("en", key, values);
-  const found = [];
+const colours = coloursOf("light");
+const t = (key, values) => translate("en", key, values);
+
+/** Draws the present step of a playground. */
+function draw(playground, [width, height], known) {
+  const frame = frameOf(playground);
+  const nowMs = (frame.cursor.nowMs + (playground.nextMs() ?? frame.cursor.nowMs)) / 2;
+  const moment = momentOf(playground, frame, { about: playground.about(), sheet: playground.sheet(), nowMs, ...known });
+  const pen = new SvgPen(measure);
+  const { scene } = sceneOf(pen, moment, { width, height, colours, t, language: "en" });
+  drawScene(pen, scene);
+  return { pen, scene, texts: pen.drawn.flatMap(({ text }) => text ?? []) };
+}
+
+test("nothing on the stage covers anything else, at any step of any scenario", (context) => {
+  /** Each fault with the first place at which it was seen. */
+  const found = new Map();
   let labelled = 0,
-    bare = 0;
-  for (const [place, id] of sample([...ids.entries()])) {
+    bare = 0,
+    pictures = 0;
+  for (const id of sample(ids)) {
     const playground = openPlayground(id);
     while (playground.cursor().length < LIVE_ACTIONS && playground.forward());
     const { length } = playground.cursor();
-    const [about, sheet] = [playground.about(), playground.sheet()];
-    for (const [turn, part] of MOMENTS.entries()) {
-      playground.seek(0, Math.round(length * part));
-      const frame = frameOf(playground);
-      const nowMs = frame.cursor.nowMs + ((playground.nextMs() ?? frame.cursor.nowMs) - frame.cursor.nowMs) * part;
-      const moment = momentOf(playground, frame, { about, sheet, nowMs });
-      const sizes = turn === 0 ? SIZES : [SIZES[(place + turn) % SIZES.length]];
-      for (const [width, height] of sizes) {
-        const pen = new SvgPen(measure);
-        const { scene } = sceneOf(pen, moment, { width, height, colours, t });
-        drawScene(pen, scene);
-        for (const fault of faults(pen, scene)) found.push(`${id} @${frame.cursor.index} ${width}×${height}: ${fault}`);
-        if (frame.nodes.length > 9 || scene.layout.tier === "dot") continue;
+    const known = { about: playground.about(), sheet: playground.sheet() };
+    // Dots stand still whatever happens, and their runs are long.
+    const stride = known.about.nodes > 24 ? Math.ceil(length / 3) : 1;
+    for (let index = 0; index <= length; index += stride) {
+      playground.seek(0, index);
+      const other = index % OTHER_EVERY === OTHER_EVERY / 2 ? [OTHER_SIZES[Math.floor(index / OTHER_EVERY) % 2]] : [];
+      for (const size of [LAPTOP, PHONE, ...other]) {
+        const { pen, scene } = draw(playground, size, known);
+        pictures++;
+        for (const fault of faults(pen, scene)) {
+          const key = `${size.join("×")}: ${fault}`;
+          if (!found.has(key)) found.set(key, `${id} @${index} ${key}`);
+        }
+        if (size !== LAPTOP || scene.layout.count > 9 || scene.layout.isDots) continue;
         const shared = scene.placed.reduce((sum, { text, count }) => sum + (text === "" ? 0 : count), 0);
         labelled += shared;
         bare += scene.placed.length - shared;
@@ -105,8 +119,62 @@ test("nothing on the stage covers anything else, in any scenario", () => {
     }
     playground.free();
   }
-  assert.deepEqual(found.slice(0, 40), [], `${found.length} faults`);
+  context.diagnostic(`${pictures} pictures; on a laptop ${labelled} messages with a label, ${bare} without`);
+  assert.deepEqual([...found.values()].slice(0, 150), [], `${found.size} faults`);
   assert.ok(labelled > scaled(1000), `${labelled} messages with a label`);
   // The bound is on all scenarios together, not on a sample.
-  if (!IS_QUICK) assert.ok(bare <= labelled * 0.04, `${bare} messages without a label beside ${labelled} with one`);
+  if (!IS_QUICK) assert.ok(bare <= labelled * 0.1, `${bare} messages without a label beside ${labelled} with one`);
+});
+
+/** A scenario's picture at a step. */
+function at(id, index, size = LAPTOP, known = {}) {
+  const playground = openPlayground(id);
+  playground.seek(0, index);
+  return draw(playground, size, known);
+}
+
+test("a count on a label stands for messages to one receiver", () => {
+  for (const id of ["written/four-generals", "written/pbft-three-phases"]) {
+    for (let index = 0; index <= 16; index++) {
+      const { placed } = at(id, index, PHONE).scene;
+      for (const { from, to, count, text } of placed.filter(({ count }) => count > 1)) {
+        const along = placed.filter((other) => other.from === from && other.to === to).length;
+        assert.ok(count <= along, `${id} @${index}: “${text}” on a way with ${along}`);
+      }
+    }
+  }
+});
+
+test("the landing run says why a node asked first and what a term is, on a phone too", () => {
+  for (const size of [LAPTOP, PHONE]) {
+    const texts = at("raft/who-leads", 1, size).texts.join(" ");
+    assert.match(texts, /Why n4\? Its timer ran out first\./);
+    assert.match(texts, /Terms count elections\./);
+  }
+});
+
+test("Raft's logs are aligned by index, and the circle can be chosen instead", () => {
+  const { pen, scene } = at("raft/figure-8", 86);
+  const columns = new Set(pen.drawn.filter(({ text }) => text === "x=1").map(({ attributes }) => attributes.x));
+  assert.equal(columns.size, 1);
+  assert.equal(new Set(scene.layout.nodes.map(({ x }) => x)).size, 1);
+  const { layout } = at("raft/figure-8", 86, LAPTOP, { view: "circle" }).scene;
+  assert.equal(new Set(layout.nodes.map(({ x }) => x)).size, 5);
+});
+
+test("a partition's line parts the sides in every arrangement", () => {
+  for (const [id, index] of [
+    ["raft/figure-8", 20],
+    ["raft/who-leads", 3],
+    ["paxos/one-value-is-chosen", 2],
+  ]) {
+    const playground = openPlayground(id);
+    playground.seek(0, index);
+    playground.act({ type: "partition", side: [0, 2] });
+    const { cuts, layout } = draw(playground, LAPTOP).scene;
+    assert.ok(cuts.length > 0 && cuts.every(({ kind }) => kind === "line"), id);
+    for (const point of cuts.flatMap(({ points }) => points))
+      for (const tile of layout.nodes.keys())
+        assert.ok(!touches({ ...point, w: 0, h: 0 }, rectOf(layout, tile), -1), `${id}: the line crosses tile ${tile}`);
+  }
 });

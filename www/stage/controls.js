@@ -2,12 +2,15 @@
 
 import { h } from "../lib/dom.js";
 import { createButtons } from "./buttons.js";
+import { drawingCode } from "./drawing-code.js";
 import { Gestures } from "./gestures.js";
-import { Inboxes } from "./inbox.js";
 
 /** @typedef {import("../ui/overlay-loader.js").OverlayLoader<typeof import("./menus-and-forms.js")>} StageOverlays */
 
 export class StageControls {
+  /** Made when the run first stands still. @type {import("./inbox-buttons.js").Inboxes | undefined} */
+  inboxes;
+
   /**
    * @param {import("./stage.js").Stage} stage
    * @param {import("../run/run-page.js").RunPage} app
@@ -20,12 +23,14 @@ export class StageControls {
     this.overlays = overlays;
     const host = h("div", { class: "stage-inboxes" });
     stage.area.append(host);
-    this.inboxes = new Inboxes(this, host);
     this.gestures = new Gestures(this);
-    app.on("selection", () => this.inboxes.show(stage.hoveredNode));
-    app.on("change", () =>
-      this.inboxes.update(stage.layout, !stage.watched && hasInboxes() && (!app.playback.playing || app.run.byHand)),
-    );
+    app.on("selection", () => this.inboxes?.show(stage.hoveredNode));
+    app.on("change", () => {
+      const isShown = !stage.watched && hasInboxes() && (!app.playback.playing || app.run.byHand);
+      const code = isShown && drawingCode("inboxes");
+      if (code) this.inboxes ??= new code.Inboxes(this, host);
+      this.inboxes?.update(stage.layout, isShown);
+    });
     app.on("draw", () => this.gestures.drawStroke(stage.context, stage.colours));
     createButtons(stage, app);
   }

@@ -132,7 +132,7 @@ export function drawHead(pen, tile, box, scene, tally) {
   }
   if (rows === 1) return;
 
-  const counted = tally?.size && !isDown ? `${tally.cells.length}/${tally.size}` : "";
+  const counted = tally && tally.cells.length < tally.size && !isDown ? `${tally.cells.length}/${tally.size}` : "";
   const timers = node.timers.filter(({ dueMs }) => dueMs !== null);
   let end = right;
   if (counted) {

@@ -90,13 +90,7 @@ export function drawTrack(pen, { cells }, { x, y, w, h }, { layout: { small }, c
   const [tip, hasNotes] = [Math.min(12, h / 4), h >= 3 * small];
   const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
   const present = cells.findIndex(({ state }) => state === "now" || state === "bad");
-  const named =
-    present >= 0
-      ? present
-      : Math.max(
-          0,
-          cells.findLastIndex(({ state }) => state === "settled"),
-        );
+  const named = present >= 0 ? present : Math.max(0, cells.map(({ state }) => state).lastIndexOf("settled"));
   let wanted = cells.map(({ text }, at) => wide(text, at === present || hasNotes ? 700 : 400) * 0.92 + 2 * tip + 2);
   const sum = () => wanted.reduce((all, one) => all + one, 0);
   const isWhole = sum() <= w + (cells.length - 1) * (tip - 2);

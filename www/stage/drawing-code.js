@@ -3,6 +3,7 @@
 const MODULES = {
   rows: () => import("./rows.js"),
   tiers: () => import("./tiers.js"),
+  inboxes: () => import("./inbox-buttons.js"),
   parts: () => import("./parts.js"),
 };
 /** After a failure, so long until the next attempt. */

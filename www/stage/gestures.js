@@ -269,7 +269,7 @@ export class Gestures {
     const isSame = id === stage.hoveredMessage && node === stage.hoveredNode && cut === stage.hoveredCut;
     if (isSame && endpoint < CLIENT_BASE) return;
     stage.hover({ hoveredMessage: id, hoveredNode: node, hoveredCut: cut });
-    this.controls.inboxes.show(endpoint);
+    this.controls.inboxes?.show(endpoint);
   }
 
   /**

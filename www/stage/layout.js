@@ -44,12 +44,21 @@ const LEAST = { px: 12, slidePx: 14, slide: { width: 1200, height: 480, nodes: 5
 const EM = { narrow: 13.5, most: 19 };
 
 /**
- * @param {object} input
- * @param {import("./figure.js").Figure} input.figure
- * @param {number} input.count the number of nodes
- * @param {number} input.clients their number
- * @param {number} input.width
- * @param {number} input.height
+ * @typedef {{figure: import("./figure.js").Figure, count: number, clients: number, width: number, height: number}} Input
+ *   with the numbers of nodes and clients
+ */
+
+/** What a layout depends on: two inputs with one key have one layout. @param {Input} input */
+export function layoutKey({ figure: { arrangement, tiers, routes, tiles, parts }, ...sizes }) {
+  const shapeOf = (/** @type {import("./figure.js").Part} */ { kind, name, size, cells }) =>
+    kind === "table" ? size : [kind, name === "", cells.length > 0 || size > 0];
+  const own = parts.flatMap(({ kind }) => (kind === "group" || kind === "mark" ? [] : kind));
+  const shapes = tiles.map(({ node, tier, parts: some }) => [node, tier, some.map(shapeOf)]);
+  return JSON.stringify([sizes, arrangement, tiers, routes, own, shapes]);
+}
+
+/**
+ * @param {Input} input
  * @returns {Layout | null} null while its drawing code is on the way
  */
 export function computeLayout({ figure, count, clients: clientCount, width, height }) {
@@ -91,8 +100,8 @@ function takeRace(box, count, narrow) {
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
   if (narrow) return high >= 410 + count * 17 ? takeTop(box, 50 + count * 17) : null;
   if (wide < 1000 || high < 100 + count * 22) return null;
-  const h = Math.min(high, 110 + count * 62);
-  const panel = { x: box.left, y: box.top + (high - h) / 2, w: Math.round(wide * 0.31), h };
+  const h = Math.min(high - 44, 110 + count * 72);
+  const panel = { x: box.left, y: box.top, w: Math.round(wide * 0.31), h };
   box.left += panel.w + 24;
   return panel;
 }

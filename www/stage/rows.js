@@ -85,9 +85,9 @@ function drawRows(pen, scene, head, all) {
     {
       x: all.x + head + INSET,
       w: all.w - head - 2 * INSET,
-      least: Math.max(2.1 * small, digits + 10),
+      least: layout.narrow ? Math.max(1.35 * small, digits + 2) : Math.max(2.1 * small, digits + 10),
       folded: Math.max(3.6 * small, 2 * digits + small + 6),
-      most: 9 * em,
+      most: 12 * em,
     },
   );
   tiles.forEach((tile, node) => {
@@ -96,7 +96,8 @@ function drawRows(pen, scene, head, all) {
     drawHead(pen, tile, { ...box, w: head }, scene, layout.narrow ? undefined : partOfKind(tile, "tally"));
     const inset = box.h > 3 * em ? INSET + 1 : 3;
     for (const column of columns) {
-      const room = { x: column.x + 3, y: box.y + inset, w: column.w - 6, h: box.h - 2 * inset };
+      const side = column.w < 2.5 * small ? 1 : 3;
+      const room = { x: column.x + side, y: box.y + inset, w: column.w - 2 * side, h: box.h - 2 * inset };
       drawColumn(pen, logs[node], column, room, scene);
     }
   });
@@ -166,7 +167,7 @@ function drawColumn(pen, log, column, room, { layout: { small, em }, colours, lo
     const ends = !isSingle && cell.to < column.to ? `≤ ${cell.to}` : "…";
     const colour = drawCell(pen, isMixed ? { colour: 0, state: "open" } : cell, box, colours);
     const fits = (/** @type {string} */ text, weight = 400) =>
-      text !== "" && textWidth(pen, text, font(small, weight)) * 0.9 <= w - 4;
+      text !== "" && textWidth(pen, text, font(small, weight)) * (text.length > 2 ? 1 : 0.9) <= w - 4;
     const periods = cell.colour > 0 && words.period ? [`${words.period} ${cell.colour}`, String(cell.colour)] : [];
     const note = isMixed || ends !== "…" ? ends : [cell.note, ...periods].find((text) => fits(text));
     const text =
@@ -176,6 +177,7 @@ function drawColumn(pen, log, column, room, { layout: { small, em }, colours, lo
     const style = { colour, room: w - 4, align: /** @type {const} */ ("center") };
     const size = text && textWidth(pen, text, font(em, 700)) <= w - 8 ? Math.max(em, small) : small;
     if (text) write(pen, text, x, y - (hasBoth ? 0.6 * small : 0), { ...style, size, weight: 700 });
-    if (note && (hasBoth || !text)) write(pen, note, x, y + (hasBoth ? 0.7 * small : 0), { ...style, size: small });
+    if (note && (hasBoth || !text))
+      write(pen, note, x, y + (hasBoth ? 0.7 * small : 0), { ...style, size: small, weight: text ? 400 : 600 });
   });
 }

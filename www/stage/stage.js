@@ -5,8 +5,8 @@ import { h } from "../lib/dom.js";
 import { prefersReducedMotion, readColours } from "../lib/theme.js";
 import { annotate } from "./annotations.js";
 import { codeListeners, drawingCode } from "./drawing-code.js";
-import { cardHeight, figureOf } from "./figure.js";
-import { computeLayout } from "./layout.js";
+import { figureOf } from "./figure.js";
+import { computeLayout, layoutKey } from "./layout.js";
 import { Motion } from "./motion.js";
 import { NO_LABEL, placeMessages } from "./place.js";
 import { drawScene, labelWidth, stageWords } from "./scene.js";
@@ -173,16 +173,11 @@ export class Stage {
   #arrange() {
     const { width, height } = this.area.getBoundingClientRect();
     const { frame, view } = this.source;
-    const figure = (this.figure = figureOf(frame, view));
-    const input = { count: frame.nodes.length, clients: frame.clients.length, width, height };
-    const shapeOf = (/** @type {{parts: import("./figure.js").Part[]}} */ { parts }) =>
-      parts
-        .map(({ kind, size }) => (kind === "table" ? size : kind === "group" || kind === "mark" ? "" : kind))
-        .join("");
-    const tiles = figure.tiles.map((tile) => [tile.node, tile.tier, shapeOf(tile), cardHeight(tile, this.layout)]);
-    const key = JSON.stringify([input, figure.arrangement, figure.tiers, figure.routes, shapeOf(figure), tiles]);
+    this.figure = figureOf(frame, view);
+    const input = { figure: this.figure, count: frame.nodes.length, clients: frame.clients.length, width, height };
+    const key = layoutKey(input);
     if (key === this.#layoutKey || width < 1) return;
-    const layout = computeLayout({ figure, ...input });
+    const layout = computeLayout(input);
     this.#isArranged = layout !== null;
     this.#layoutKey = key;
     if (!layout) return;

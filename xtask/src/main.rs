@@ -62,6 +62,14 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },
+    /// Draw contact sheets of all protocols' figures from pkg/, at the size of a laptop and of a phone.
+    Sheets {
+        /// Only these scenarios, each perhaps with a step: raft/figure-8@86.
+        scenarios: Vec<String>,
+        /// Write them to this folder instead of target/sheets/.
+        #[arg(long, value_name = "DIR")]
+        out: Option<PathBuf>,
+    },
     /// Run every check, or some of them.
     Test(test::Options),
     /// Write the site that browser tests open, from www/ on disk, and print its folder last.
@@ -109,6 +117,15 @@ fn run(command: Command) -> Result<()> {
         Command::Dist { out, site } => {
             let site = site.as_deref().map(dist::Site::read).transpose()?;
             dist::write(&project, &folder(&project, out, dist::FOLDER)?, site.as_ref())
+        }
+        Command::Sheets { scenarios, out } => {
+            let out = folder(&project, out, "target/sheets")?;
+            setup::npm_packages(&project)?;
+            let chromium = setup::chromium_if_there(&project)?;
+            let chromium = anyhow::Context::context(chromium, "contact sheets need Chromium")?;
+            let shell = &project.shell;
+            Ok(xshell::cmd!(shell, "node xtask/sheets.mjs {out} {chromium} {scenarios...}")
+                .run()?)
         }
         Command::Test(options) => test::run(&project, &options),
         Command::TestSite => {

@@ -2,7 +2,7 @@
 //! with the race of the election timers.
 
 use super::state::Role;
-use super::{ELECTION, Raft, card};
+use super::{Command, ELECTION, Raft, card};
 use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::observation::Observation;
@@ -116,9 +116,12 @@ fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Cell> {
             _ => CellState::Open,
         };
         let mut cell = Cell::entry(index, card::text(entry), entry.term, state);
-        if index + ENTRIES_MAX <= log.last_index() {
+        let is_folded = index + ENTRIES_MAX <= log.last_index();
+        if is_folded {
             let floor = if index > commit { commit } else { log.base() };
             cell.at = log.first_index_of_run(index).max(floor + 1);
+        }
+        if is_folded || entry.command == Command::Blank {
             cell.text.clear();
         }
         index = cell.at - 1;

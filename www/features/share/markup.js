@@ -9,7 +9,7 @@ const HEIGHT = 440;
 
 /**
  * The shared run, as an embed names it: a shipped scenario at a moment, or the link that holds everything.
- * @typedef {{scenario: string, at: number | null}} Source
+ * @typedef {{scenario: string, at: number | null, view?: string}} Source
  */
 
 /** The folder that others reach the playground in; documents cannot name one that nobody else can open. */
@@ -47,8 +47,8 @@ export function markdownPicture(title, file, url) {
  * The custom element and the script that makes it one. Generators of documentation leave a `<div>` alone.
  * @param {Source} source
  */
-export function elementMarkup({ scenario, at }) {
-  const moment = at === null ? "" : ` at="${at}"`;
+export function elementMarkup({ scenario, at, view }) {
+  const moment = (at === null ? "" : ` at="${at}"`) + (view === "circle" ? ' view="circle"' : "");
   return (
     `<script type="module" src="${escapeText(site())}pkg/embed/auto.js"></script>\n` +
     `<div><consensus-playground scenario="${escapeText(scenario)}"${moment} height="${HEIGHT}"></consensus-playground></div>`
@@ -59,8 +59,16 @@ export function elementMarkup({ scenario, at }) {
  * @param {Source} source
  * @param {string} title
  */
-export function frameMarkup({ scenario, at }, title) {
-  const place = /^v\d+\./.test(scenario) ? `#${scenario}` : `?scenario=${scenario}${at === null ? "" : `&at=${at}`}`;
+export function frameMarkup({ scenario, at, view }, title) {
+  const isLink = /^v\d+\./.test(scenario);
+  const query = [
+    !isLink && `scenario=${scenario}`,
+    !isLink && at !== null && `at=${at}`,
+    view === "circle" && "view=circle",
+  ]
+    .filter(Boolean)
+    .join("&");
+  const place = (query && `?${query}`) + (isLink ? `#${scenario}` : "");
   return (
     `<iframe src="${escapeText(`${site()}embed/${place}`)}" title="${escapeText(title)}" width="100%" height="${HEIGHT}"` +
     ' loading="lazy" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>'

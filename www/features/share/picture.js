@@ -6,7 +6,7 @@ import { calloutsOf } from "../../i18n/i18n.js";
 import "../../stage/all-drawing-code.js";
 import { annotate } from "../../stage/annotations.js";
 import { figureOf } from "../../stage/figure.js";
-import { computeLayout } from "../../stage/layout.js";
+import { computeLayout, layoutKey } from "../../stage/layout.js";
 import { Motion } from "../../stage/motion.js";
 import { fitText, FONT, textWidth, wrap } from "../../stage/pen.js";
 import { NO_LABEL, placeMessages } from "../../stage/place.js";
@@ -15,6 +15,7 @@ import { drawScene, labelWidth, stageWords } from "../../stage/scene.js";
 /**
  * @typedef {import("../../stage/pen.js").Context} Pen
  * @typedef {import("../../core/types.js").Frame} Frame
+ * @typedef {import("../../stage/layout.js").Layout} Layout
  * @typedef {object} Moment what is to be seen
  * @property {Frame} frame
  * @property {import("../../core/types.js").Sheet} sheet
@@ -39,6 +40,7 @@ const MARGIN = 16;
 const HEAD = 40;
 const LINE = 19;
 const LINES_MAX = 3;
+const LAYOUTS_MAX = 64;
 
 /**
  * The present moment of a playground.
@@ -141,6 +143,18 @@ export function drawStage(pen, moment, style) {
   return moved;
 }
 
+/** The pictures of a run share few layouts, and their lanes are costly. @type {Map<string, Layout>} */
+const layouts = new Map();
+
+/** @param {import("../../stage/layout.js").Input} input */
+function layoutFor(input) {
+  const key = layoutKey(input);
+  const layout = layouts.get(key) ?? /** @type {Layout} */ (computeLayout(input));
+  if (layouts.size >= LAYOUTS_MAX) layouts.clear();
+  layouts.set(key, layout);
+  return layout;
+}
+
 /**
  * The layout in such a box.
  * @param {Pen} pen which measures texts
@@ -155,10 +169,7 @@ export function sceneOf(
 ) {
   const words = stageWords(t, sheet);
   const figure = figureOf(frame, view);
-  const counts = { count: frame.nodes.length, clients: frame.clients.length };
-  const layout = /** @type {import("../../stage/layout.js").Layout} */ (
-    computeLayout({ figure, ...counts, width, height })
-  );
+  const layout = layoutFor({ figure, count: frame.nodes.length, clients: frame.clients.length, width, height });
   const callouts = calloutsOf(language, frame.note);
   const { cuts, annotations, obstacles } = annotate(pen, layout, {
     figure,

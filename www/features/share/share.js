@@ -60,17 +60,18 @@ export function create(host, app) {
     } catch (error) {
       problem = whyOf(app, error);
     }
-    const encoded = link && `${pageAddress()}#${link}`;
+    const shown = app.run.view === "figure" ? "" : `view=${app.run.view}`;
+    const encoded = link && `${pageAddress()}${shown && `?${shown}`}#${link}`;
     // Others cannot open a page that was read from a disk.
     const isPublic = pageAddress() !== "";
     // An unchanged built-in scenario has a short name, which stands for the whole run.
     const id = app.run.isModified || !isWhole ? null : app.run.scenarioId;
     const { index } = app.run.frame.cursor;
-    const source = id === null ? { scenario: link, at: null } : { scenario: id, at: index };
+    const source = { scenario: id ?? link, at: id === null ? null : index, view: app.run.view };
     const step = index > 0 || app.run.about.openAt > 0 ? `&at=${index}` : "";
     // A copy of the page may have other scenarios than the site that its links lead to.
     const isNamed = id !== null && SITE?.origin === location.origin;
-    const url = isNamed ? `${pageAddress()}?scenario=${id}${step}` : encoded;
+    const url = isNamed ? `${pageAddress()}?scenario=${id}${step}${shown && `&${shown}`}` : encoded;
     const isLinked = isPublic && link !== "";
     const view = html`
       <div class="panel share">

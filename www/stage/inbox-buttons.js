@@ -1,0 +1,216 @@
+// The inbox of each receiver while the run stands still: a count at its card, seen when one comes near it, and on
+// a click undelivered messages and armed timers as buttons, the next due first. A click delivers; the menu drops,
+// copies or delays. These are real buttons, so keyboard and screen reader get them for free.
+
+import { endpointName } from "./names.js";
+import { activeBeside, fill, h, icon } from "../lib/dom.js";
+import { CLIENT_BASE } from "../core/types.js";
+import { inboxes, takeItem } from "./inbox.js";
+import { endpointBox } from "./lanes.js";
+
+/** @typedef {import("./inbox.js").InboxItem} InboxItem */
+
+const CHIP = { w: 40, h: 22 };
+/** With more nodes than this there are no counts: a node's menu tells. */
+const NODES_MAX = 24;
+
+export class Inboxes {
+  /** The node or client that somebody points at. */
+  #near = -1;
+
+  /**
+   * @param {import("./controls.js").StageControls} controls
+   * @param {HTMLElement} host lies over the canvas
+   */
+  constructor({ app, stage, overlays }, host) {
+    this.app = app;
+    this.stage = stage;
+    this.overlays = overlays;
+    this.host = host;
+  }
+
+  /**
+   * @param {InboxItem} item
+   * @param {Element} opener
+   */
+  #openMenu(item, opener) {
+    // The button may be another one when the menu opens.
+    const anchor = opener.getBoundingClientRect();
+    this.overlays.open(({ openMessageMenu, openTimerMenu }) => {
+      if (item.type === "message") openMessageMenu(this.app, item.id, anchor);
+      else openTimerMenu(this.app, item.node, item.timer, anchor);
+    });
+  }
+
+  /**
+   * @param {import("./layout.js").Layout} layout
+   * @param {boolean} visible
+   */
+  update(layout, visible) {
+    if (!visible || layout.count > NODES_MAX) {
+      if (this.host.childElementCount > 0) fill(this.host);
+      return;
+    }
+    const active = activeBeside(this.host);
+    const focused = active instanceof HTMLElement && this.host.contains(active) ? active.dataset : null;
+    /** @type {HTMLElement[]} */
+    const chips = [];
+    for (const [receiver, items] of [...inboxes(this.app)].sort(([a], [b]) => a - b)) {
+      const chip = this.#chip(layout, receiver, items);
+      if (chip) chips.push(chip);
+    }
+    fill(this.host, chips);
+    this.#refocus(focused);
+    this.show(this.#near);
+  }
+
+  /** Shows the count of who is pointed at, or selected. @param {number} endpoint */
+  show(endpoint) {
+    this.#near = endpoint;
+    const { selection } = this.app.run;
+    const selected =
+      selection?.type === "node"
+        ? selection.node
+        : selection?.type === "client"
+          ? CLIENT_BASE + selection.client
+          : endpoint;
+    for (const chip of /** @type {Iterable<HTMLElement>} */ (this.host.children)) {
+      const receiver = Number(chip.dataset.receiver);
+      chip.classList.toggle("near", receiver === endpoint || receiver === selected);
+    }
+  }
+
+  /**
+   * The button that had the focus, or the next one in the same inbox.
+   * @param {DOMStringMap | null} focused
+   */
+  #refocus(focused) {
+    if (!focused?.receiver) return;
+    const same = /** @type {HTMLElement[]} */ ([
+      ...this.host.querySelectorAll(`[data-receiver="${focused.receiver}"]`),
+    ]);
+    const target = same.find((button) => button.dataset.key === focused.key) ?? same[0];
+    const root = /** @type {Document | ShadowRoot} */ (this.host.getRootNode());
+    (target ?? /** @type {HTMLElement | null} */ (root.querySelector(`[data-endpoint="${focused.receiver}"]`)))?.focus({
+      preventScroll: true,
+    });
+  }
+
+  /**
+   * The count of waiting messages, on the outer edge of the card; the list comes on a click.
+   * @param {import("./layout.js").Layout} layout
+   * @param {number} receiver
+   * @param {InboxItem[]} items
+   */
+  #chip(layout, receiver, items) {
+    const box = endpointBox(layout, receiver);
+    if (!box) return null;
+    const isAbove = receiver < CLIENT_BASE && box.y < (layout.box.top + layout.box.bottom) / 2;
+    const x = Math.min(box.x + box.halfW - CHIP.w / 2 - 8, layout.width - CHIP.w - 2);
+    const y = isAbove ? Math.max(0, box.y - box.halfH - CHIP.h + 7) : box.y + box.halfH - 7;
+    const chip = this.#moreButton(receiver, items, String(items.length));
+    chip.className = "inbox-chip";
+    chip.prepend(icon("inbox", 13));
+    chip.setAttribute(
+      "aria-label",
+      this.app.t("inbox.chip", { name: endpointName(this.app.run, receiver), count: items.length }),
+    );
+    chip.style.left = `${x}px`;
+    chip.style.top = `${Math.min(y, layout.height - CHIP.h)}px`;
+    return chip;
+  }
+
+  /**
+   * @param {number} receiver
+   * @param {InboxItem[]} items
+   * @param {string} words
+   */
+  #moreButton(receiver, items, words) {
+    return h(
+      "button",
+      {
+        type: "button",
+        class: "inbox-more",
+        data: { receiver: String(receiver), key: "more" },
+        onclick: (/** @type {Event} */ event) =>
+          this.#openAll(receiver, items, /** @type {Element} */ (event.currentTarget)),
+      },
+      words,
+    );
+  }
+
+  /**
+   * @param {number} receiver
+   * @param {InboxItem[]} items
+   * @param {Element} opener
+   */
+  #openAll(receiver, items, opener) {
+    const title = this.app.t("inbox.of", { name: endpointName(this.app.run, receiver) });
+    const list = h(
+      "div",
+      { class: "inbox-all" },
+      items.slice(0, 200).map((item) => {
+        const button = this.#button(receiver, item);
+        button.addEventListener("click", () => this.overlays.close());
+        return button;
+      }),
+    );
+    const anchor = opener.getBoundingClientRect();
+    this.overlays.open(({ openPanel }) => {
+      const head = [h("div", { class: "pop-title" }, title), h("p", { class: "pop-note" }, this.app.t("inbox.how"))];
+      openPanel(anchor, { title }, [...head, list]);
+    });
+  }
+
+  /**
+   * @param {number} receiver
+   * @param {InboxItem} item
+   */
+  #button(receiver, item) {
+    const { app } = this;
+    const isMessage = item.type === "message";
+    const from = isMessage ? endpointName(app.run, item.from) : "";
+    const words = isMessage ? this.stage.labelOf(item.id).short : item.name;
+    const due = app.run.byHand ? "" : app.t("inbox.due", { ms: Math.round(item.dueMs) });
+    const accessible = isMessage
+      ? app.t("inbox.deliver", { name: endpointName(app.run, receiver), from, what: words })
+      : app.t("inbox.fire", { name: endpointName(app.run, receiver), what: words });
+    const flying = isMessage && app.playback.beat?.message === item.id;
+    let held = 0;
+    const button = h(
+      "button",
+      {
+        type: "button",
+        class: `inbox-item${isMessage ? ` tone-${item.tone}` : " timer"}${isMessage && item.reply ? " reply" : ""}${isMessage && item.dead ? " dead" : ""}${flying ? " flying" : ""}`,
+        title: due ? `${accessible} · ${due}` : accessible,
+        data: { receiver: String(receiver), key: isMessage ? `m${item.id}` : `t${item.timer}` },
+        onclick: () => takeItem(app, item),
+        oncontextmenu: (/** @type {MouseEvent} */ event) => {
+          event.preventDefault();
+          this.#openMenu(item, button);
+        },
+        // A touch that stays opens the menu; Chromium sends contextmenu by itself, Safari does not.
+        ontouchstart: () => {
+          held = window.setTimeout(() => this.#openMenu(item, button), 550);
+        },
+        ontouchend: () => window.clearTimeout(held),
+        ontouchmove: () => window.clearTimeout(held),
+        onpointerenter: () => this.stage.hover({ hoveredMessage: isMessage ? item.id : -1 }),
+        onpointerleave: () => this.stage.hover({ hoveredMessage: -1 }),
+        onfocus: () => this.stage.hover({ hoveredMessage: isMessage ? item.id : -1 }),
+        onblur: () => this.stage.hover({ hoveredMessage: -1 }),
+      },
+      h("span", { class: "unseen" }, accessible),
+      isMessage ? h("span", { class: "inbox-from", "aria-hidden": "true" }, from) : icon("timer", 13),
+      h("span", { class: "inbox-words", "aria-hidden": "true" }, words),
+      app.run.byHand
+        ? null
+        : h(
+            "span",
+            { class: "inbox-due", "aria-hidden": "true" },
+            app.t("inbox.in", { ms: Math.max(0, Math.round(item.dueMs - app.playback.viewMs)) }),
+          ),
+    );
+    return button;
+  }
+}
