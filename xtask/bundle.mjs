@@ -40,6 +40,7 @@ const LATER = [
   ...["explore", "share", "course", "editor"].map((name) => `features/${name}/${name}`),
   "features/scenarios/scenario",
   "features/history/open",
+  "stage/inbox-buttons",
 ].map((name) => join(root, `www/${name}.js`));
 const later = {
   name: "later",

@@ -1,1 +1,1 @@
-import{u as c}from"./shared-parts-player-rows-tiers.js";import{b as a,c as b}from"./shared-menus-and-forms-parts-player-rows-tiers.js";export{c as createPlayer,a as lastPanic,b as panicOnPurpose};
+import{v as c}from"./shared-inbox-buttons-parts-player-rows-tiers.js";import{b as a,c as b}from"./shared-inbox-buttons-menus-and-forms-parts-player-rows-tiers.js";export{c as createPlayer,a as lastPanic,b as panicOnPurpose};

@@ -95,11 +95,18 @@ function skipFrames() {
   };
 }
 
+/** Most tests need clients and a log, which the landing run lacks: a query that names no run gets one with both. */
+function withRun(query) {
+  if (!/^(\?((lang|theme)=\w+&?)*)?$/.test(query)) return query;
+  return `${query ? `${query}&` : "?"}scenario=raft/leader-election`;
+}
+
 /**
  * Opens a page and keeps a list of complaints: console errors, uncaught errors, failed requests
  * and requests that leave the origin. With `clock` a test can let the page's time pass at once: `page.clock.runFor`.
+ * With `landing` an address without a run stays so.
  */
-export async function open(browser, address, query = "", { clock = false, ...options } = {}) {
+export async function open(browser, address, query = "", { clock = false, landing = false, ...options } = {}) {
   const page = await browser.newPage({ viewport: { width: 1400, height: 900 }, ...options });
   if (clock) await page.clock.install();
   const complaints = [];
@@ -114,7 +121,7 @@ export async function open(browser, address, query = "", { clock = false, ...opt
     if (protocol.startsWith("http") && origin !== new URL(address).origin) complaints.push(`left: ${request.url()}`);
   });
   await page.addInitScript(skipFrames);
-  await page.goto(address + query);
+  await page.goto(address + (landing ? query : withRun(query)));
   await page.waitForSelector("body.ready, #error:not([hidden])", { state: "attached" });
   return { page, complaints, calm: () => assert.deepEqual(complaints, []) };
 }

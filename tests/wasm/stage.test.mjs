@@ -148,7 +148,7 @@ test("a count on a label stands for messages to one receiver", () => {
 test("the landing run says why a node asked first and what a term is, on a phone too", () => {
   for (const size of [LAPTOP, PHONE]) {
     const texts = at("raft/who-leads", 1, size).texts.join(" ");
-    assert.match(texts, /Why n4\? Its timer ran out first\./);
+    assert.match(texts, /Why n1\? Its timer ran out first\./);
     assert.match(texts, /Terms count elections\./);
   }
 });

@@ -8,7 +8,7 @@ import { Gestures } from "./gestures.js";
 /** @typedef {import("../ui/overlay-loader.js").OverlayLoader<typeof import("./menus-and-forms.js")>} StageOverlays */
 
 export class StageControls {
-  /** Made when the run first stands still. @type {import("./inbox-buttons.js").Inboxes | undefined} */
+  /** Made when the run first stands still. @type {import("./inbox-buttons.js").default | undefined} */
   inboxes;
 
   /**
@@ -27,8 +27,8 @@ export class StageControls {
     app.on("selection", () => this.inboxes?.show(stage.hoveredNode));
     app.on("change", () => {
       const isShown = !stage.watched && hasInboxes() && (!app.playback.playing || app.run.byHand);
-      const code = isShown && drawingCode("inboxes");
-      if (code) this.inboxes ??= new code.Inboxes(this, host);
+      const Inboxes = isShown && drawingCode("inboxes");
+      if (Inboxes) this.inboxes ??= new Inboxes(this, host);
       this.inboxes?.update(stage.layout, isShown);
     });
     app.on("draw", () => this.gestures.drawStroke(stage.context, stage.colours));

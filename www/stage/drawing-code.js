@@ -1,5 +1,6 @@
 // Drawing code that the first picture does not need. It is fetched when a figure first asks for it.
 
+// Each has a default export: a namespace import would add the bundler's helpers to the first load as a file.
 const MODULES = {
   rows: () => import("./rows.js"),
   tiers: () => import("./tiers.js"),
@@ -9,7 +10,7 @@ const MODULES = {
 /** After a failure, so long until the next attempt. */
 const RETRY_MS = 5000;
 
-/** @typedef {{[Name in keyof typeof MODULES]?: Awaited<ReturnType<(typeof MODULES)[Name]>>}} DrawingCode */
+/** @typedef {{[Name in keyof typeof MODULES]?: Awaited<ReturnType<(typeof MODULES)[Name]>>["default"]}} DrawingCode */
 
 /** @type {DrawingCode} */
 export const loadedCode = {};
@@ -30,7 +31,7 @@ export function drawingCode(name) {
     requests.set(name, false);
     MODULES[name]()
       .then(
-        (module) => void Object.assign(loadedCode, { [name]: module }),
+        (module) => void Object.assign(loadedCode, { [name]: module.default }),
         (error) => {
           requests.set(name, true);
           setTimeout(() => requests.delete(name), RETRY_MS);

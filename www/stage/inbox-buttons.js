@@ -14,7 +14,7 @@ const CHIP = { w: 40, h: 22 };
 /** With more nodes than this there are no counts: a node's menu tells. */
 const NODES_MAX = 24;
 
-export class Inboxes {
+export default class Inboxes {
   /** The node or client that somebody points at. */
   #near = -1;
 

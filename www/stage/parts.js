@@ -1,7 +1,21 @@
 // The drawing code that any arrangement may need, but the first picture does not.
 
-export { cutAt, cutShapes, drawCuts, healActions } from "./cuts.js";
-export { dotLayout } from "./dots.js";
-export { drawGroups, groupLabels } from "./draw-groups.js";
-export { drawLog, drawTable, drawTrack } from "./draw-parts.js";
-export { drawQuorums } from "./draw-quorums.js";
+import { cutAt, cutShapes, drawCuts, healActions } from "./cuts.js";
+import { dotLayout } from "./dots.js";
+import { drawGroups, groupLabels } from "./draw-groups.js";
+import { drawLog, drawTable, drawTrack } from "./draw-parts.js";
+import { drawQuorums } from "./draw-quorums.js";
+
+export default {
+  cutAt,
+  cutShapes,
+  drawCuts,
+  healActions,
+  dotLayout,
+  drawGroups,
+  groupLabels,
+  drawLog,
+  drawTable,
+  drawTrack,
+  drawQuorums,
+};

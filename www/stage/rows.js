@@ -27,7 +27,7 @@ const INSET = 5;
  * @param {import("./layout.js").Room} room
  * @returns {import("./layout.js").Arranged | null}
  */
-export function arrange({ count, box, narrow, ems }) {
+function arrange({ count, box, narrow, ems }) {
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
   // The margin on the right, or else below, is for the names of groups and for callouts.
   const margin = wide >= 1000 ? 190 : 0;
@@ -181,3 +181,5 @@ function drawColumn(pen, log, column, room, { layout: { small, em }, colours, lo
       write(pen, note, x, y + (hasBoth ? 0.7 * small : 0), { ...style, size: small, weight: text ? 400 : 600 });
   });
 }
+
+export default { arrange };

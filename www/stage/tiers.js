@@ -13,7 +13,7 @@ const NAME = { beside: 8, above: 1.5 };
  * @param {import("./layout.js").Room} room
  * @returns {import("./layout.js").Arranged | null}
  */
-export function arrange({ figure, box, narrow, ems }) {
+function arrange({ figure, box, narrow, ems }) {
   const tiers = figure.tiers
     .map((name, tier) => ({ name, tiles: figure.tiles.filter((tile) => tile.tier === tier) }))
     .filter(({ tiles }) => tiles.length > 0);
@@ -77,3 +77,5 @@ export function arrange({ figure, box, narrow, ems }) {
   }
   return null;
 }
+
+export default { arrange };
