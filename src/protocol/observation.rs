@@ -5,7 +5,7 @@ use std::any::Any;
 use std::marker::PhantomData;
 
 use crate::model::history::History;
-use crate::model::ids::{NodeId, TimerId};
+use crate::model::ids::{MessageId, NodeId, RuleSet, TimerId};
 use crate::protocol::{Opaque, Protocol, seen};
 
 /// A cluster at one step, before the protocol's types are known.
@@ -18,6 +18,12 @@ pub(crate) trait Observed {
     fn history(&self) -> &History;
     fn now_ms(&self) -> u64;
     fn timer(&self, id: NodeId, timer: TimerId) -> Option<(u64, u64)>;
+    fn rules(&self, id: NodeId) -> RuleSet;
+    /// The node that acted in this step.
+    fn touched(&self) -> Option<NodeId>;
+    fn is_in_flight(&self, message: MessageId) -> bool;
+    /// The message from a node to `to` that is in flight now and no longer in the next step, with its sender.
+    fn taken(&self, to: NodeId, next: &dyn Observed) -> Option<(NodeId, &Opaque)>;
 }
 
 /// The recent steps of a run, the present one last.
@@ -49,6 +55,43 @@ impl<'a, P: Protocol> Observation<'a, P> {
     /// This step and those before it, the latest first.
     pub(crate) fn backwards(&self) -> impl Iterator<Item = Self> + use<'a, P> {
         std::iter::successors(Self::new(self.recent), Self::before)
+    }
+
+    /// What `find` finds at the latest step where it finds anything, and the step after that one, if any.
+    pub(crate) fn latest<T>(&self, find: impl Fn(&Self) -> Option<T>) -> Option<(T, Option<Self>)> {
+        let mut after = None;
+        for step in self.backwards() {
+            if let Some(found) = find(&step) {
+                return Some((found, after));
+            }
+            after = Some(step);
+        }
+        None
+    }
+
+    /// The cluster before and after each step in which a node acted, and that node; the latest first.
+    pub(crate) fn changes(&self) -> impl Iterator<Item = (Self, Self, NodeId)> + use<'a, P> {
+        self.backwards().filter_map(|after| {
+            let id = after.present.touched()?;
+            Some((after.before()?, after, id))
+        })
+    }
+
+    /// The message from another node that a node handled in this step, with its sender.
+    pub(crate) fn received(&self, id: NodeId) -> Option<(NodeId, &'a P::Message)> {
+        self.node(id).filter(|_| self.present.touched() == Some(id))?;
+        let (from, message) = self.before()?.present.taken(id, self.present)?;
+        Some((from, seen(&**message)))
+    }
+
+    /// The rules that a node keeps.
+    pub(crate) fn rules(&self, id: NodeId) -> RuleSet {
+        self.present.rules(id)
+    }
+
+    /// The number of nodes.
+    pub(crate) fn node_count(&self) -> u16 {
+        self.present.node_count()
     }
 
     /// The number of keys that the scenario's clients use, up to three. It is the same at every step.

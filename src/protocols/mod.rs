@@ -3,8 +3,10 @@
 pub mod abd;
 pub mod bank;
 mod clients;
+mod copies;
 pub mod gossip;
 pub mod multi_paxos;
+mod parts;
 pub mod paxos;
 pub mod paxos_commit;
 pub mod primary_backup;

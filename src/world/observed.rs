@@ -2,10 +2,10 @@
 
 use std::any::Any;
 
-use super::World;
+use super::{Payload, World};
 use crate::model::figure::Figure;
 use crate::model::history::History;
-use crate::model::ids::{NodeId, TimerId};
+use crate::model::ids::{Endpoint, MessageId, NodeId, RuleSet, TimerId};
 use crate::protocol::Opaque;
 use crate::protocol::observation::{Observed, RecentSteps};
 
@@ -43,6 +43,26 @@ impl Observed for World {
 
     fn now_ms(&self) -> u64 {
         self.now_ms
+    }
+
+    fn rules(&self, id: NodeId) -> RuleSet {
+        self.rules_of(id)
+    }
+
+    fn touched(&self) -> Option<NodeId> {
+        self.last.touched
+    }
+
+    fn is_in_flight(&self, message: MessageId) -> bool {
+        self.network.get(message).is_some()
+    }
+
+    fn taken(&self, to: NodeId, next: &dyn Observed) -> Option<(NodeId, &Opaque)> {
+        let mut in_flight = self.network.in_flight();
+        let envelope =
+            in_flight.find(|it| it.to == Endpoint::Node(to) && !next.is_in_flight(it.id))?;
+        let Payload::Protocol(message) = &envelope.payload else { return None };
+        Some((envelope.from.node()?, message))
     }
 
     fn timer(&self, id: NodeId, timer: TimerId) -> Option<(u64, u64)> {

@@ -59,7 +59,7 @@ function answers(playground) {
   for (let at = 0; at < Math.min(messages.length, MESSAGES * NUMBERS_OF_A_MESSAGE); at += NUMBERS_OF_A_MESSAGE)
     ids.push(messages[at]);
   return [
-    ...["nodes", "last", "checks", "meters"].map((method) => [method, playground[method]()]),
+    ...["nodes", "last", "checks", "meters", "figure"].map((method) => [method, playground[method]()]),
     ["inspect", playground.inspect(playground.last().touched ?? nodes - 1)],
     ...ids.map((id) => ["label", playground.label(id)]),
   ];

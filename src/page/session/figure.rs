@@ -79,3 +79,6 @@ fn key_count(scenario: &Scenario) -> u64 {
     }
     (keys.len() as u64).max((!scenario.config.disks.is_empty()).into())
 }
+
+#[cfg(test)]
+mod tests;

@@ -242,7 +242,7 @@ fn answer(
     outcome: Outcome,
 ) {
     let (_, store) = Quorum::of_query_and_store(context);
-    let stored_on = store.size(context);
+    let stored_on = store.size(context.rules);
     // Registers share no order in which the answer would have a place.
     context.reply(&operation.request, Answer::Done { outcome: outcome.clone(), as_of: 0 });
     let request = operation.request.clone();

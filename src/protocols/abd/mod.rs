@@ -46,6 +46,7 @@
 
 mod card;
 mod coordinator;
+mod figure;
 mod invariants;
 mod message;
 mod replica;
@@ -58,10 +59,12 @@ pub use message::Message;
 pub use state::{Disk, Known, Node, Operation, Phase, Put, Round, Tag, Version};
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{self, GET, PUT, Text};
 use crate::model::view::{Formula, MessageLabel, NodeView};
+use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
@@ -227,6 +230,10 @@ impl Protocol for Abd {
 
     fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(owner, disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

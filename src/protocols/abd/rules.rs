@@ -2,6 +2,7 @@
 //! and the quantities that may be adjusted.
 
 use super::Abd;
+use crate::model::ids::RuleSet;
 use crate::model::view::{self, Formula};
 use crate::protocol::sheet_macros::{rules, settings};
 use crate::protocol::{Context, SettingRange};
@@ -76,12 +77,17 @@ impl Quorum {
     /// Of a query and of a store: R and W. Where the settings do not meet, or say nothing,
     /// majorities do.
     pub fn of_query_and_store(context: &Context<'_, Abd>) -> (Self, Self) {
-        let count = u32::from(context.node_count);
-        let sized = |place: u8, default: u32| match context.setting(place) {
+        Self::of(context.node_count, context.settings)
+    }
+
+    /// The same, outside a handler.
+    pub fn of(nodes: u16, settings: &[u32]) -> (Self, Self) {
+        let count = u32::from(nodes);
+        let sized = |place: u8, default: u32| match settings[usize::from(place)] {
             0 => default,
             size => size.min(count),
         };
-        let majority = context.majority();
+        let majority = count / 2 + 1;
         let (read, write) = (sized(READ_QUORUM, majority), sized(WRITE_QUORUM, majority));
         let (read, write) = if read + write > count { (read, write) } else { (majority, majority) };
         // The half that is not a majority, where nobody says otherwise.
@@ -97,12 +103,8 @@ impl Quorum {
     }
 
     /// The number that is enough.
-    pub fn size(self, context: &Context<'_, Abd>) -> u32 {
-        if context.rules.contains(MAJORITY_QUORUMS) {
-            self.sound
-        } else {
-            self.sound.min(self.unsound)
-        }
+    pub fn size(self, rules: RuleSet) -> u32 {
+        if rules.contains(MAJORITY_QUORUMS) { self.sound } else { self.sound.min(self.unsound) }
     }
 }
 

@@ -17,6 +17,7 @@
 //! Records of transactions are kept for ever; a real bank would cut its log.
 
 mod desk;
+pub(super) mod figure;
 mod invariants;
 mod shard;
 mod view;

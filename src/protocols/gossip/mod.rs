@@ -41,6 +41,7 @@
 
 mod card;
 mod exchange;
+mod figure;
 mod invariants;
 mod merkle;
 mod message;
@@ -55,10 +56,12 @@ pub use message::Message;
 pub use state::{Content, Disk, Items, Node, Rumor, Stamp, Version, Written};
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{DELETE, GET, Operation, PUT, Text};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
+use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
@@ -255,6 +258,10 @@ impl Protocol for Gossip {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -38,6 +38,7 @@
 
 mod acceptor;
 mod card;
+mod figure;
 mod invariants;
 mod leader;
 mod message;
@@ -55,10 +56,12 @@ pub use pvalue::{Ballot, Command, Pvalue, Slots};
 pub use state::{Candidate, Disk, Leader, Node, Proposal, Quorums, Role};
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::Operation;
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
+use crate::protocol::observation::Observation;
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
@@ -261,6 +264,10 @@ impl Protocol for MultiPaxos {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -88,6 +88,16 @@ pub struct Ghost {
 }
 
 impl Ghost {
+    /// The values chosen, each with the ballot that chose it first.
+    pub(super) fn chosen(&self) -> &SortedMap<Text, Ballot> {
+        &self.chosen
+    }
+
+    /// The nodes that have ever accepted each proposal.
+    pub(super) fn accepted(&self) -> &SortedMap<Proposal, NodeSet> {
+        &self.accepted
+    }
+
     /// True if none of it was copied to be changed.
     pub(super) fn is_same(&self, other: &Ghost) -> bool {
         Arc::ptr_eq(&self.asked, &other.asked)

@@ -39,6 +39,7 @@
 mod acceptor;
 mod ballot;
 mod card;
+mod figure;
 mod invariants;
 mod learner;
 mod message;
@@ -55,10 +56,12 @@ pub use sizes::Sizes;
 pub use state::{Attempt, Disk, Node};
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{PROPOSE, TEXT_BYTES_MAX, Text};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
+use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::{Renaming, Symmetry};
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use stdx::Phrase;
@@ -252,6 +255,10 @@ impl Protocol for Paxos {
 
     fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(owner, disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -37,6 +37,7 @@
 
 mod acceptor;
 mod card;
+mod figure;
 mod invariants;
 mod leader;
 mod message;
@@ -51,9 +52,11 @@ pub use state::{Accepted, Acceptor, Ballot, Disk, Leading, Node, NodeIndex};
 
 use super::bank::{self, COORDINATOR, State};
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Quorum, WholeLog};
+use crate::protocol::observation::Observation;
 use crate::protocol::{Answer, Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use stdx::Phrase;
@@ -259,6 +262,10 @@ impl Protocol for PaxosCommit {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -46,6 +46,7 @@
 //! this playground: in the papers a server that crashed does not come back.
 
 mod card;
+mod figure;
 mod history;
 mod invariants;
 mod message;
@@ -66,12 +67,14 @@ pub use state::{Disk, Held, Node, Primary, Role, Round, Service, View, Waiting};
 use std::sync::Arc;
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{
     APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, PUT, STAMP, TRANSFER, UNLOCK,
 };
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::protocol::observation::Observation;
 use crate::protocol::{
     Cluster, CommandKind, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
@@ -321,6 +324,10 @@ impl Protocol for PrimaryBackup {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -48,6 +48,7 @@
 
 mod card;
 mod coordinator;
+mod figure;
 mod invariants;
 mod message;
 mod replica;
@@ -63,10 +64,12 @@ pub use state::{Answered, Disk, Made, Node, Operation, Phase, Round};
 pub use version::{Stamp, Version};
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{DELETE, GET, PUT, Text};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
+use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
@@ -283,6 +286,10 @@ impl Protocol for Quorum {
 
     fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(owner, disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

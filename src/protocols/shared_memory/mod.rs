@@ -50,6 +50,7 @@
 //! *Recoverable Mutual Exclusion*, PODC 2016, for locks whose owners crash.
 
 mod card;
+mod figure;
 mod invariants;
 mod memory;
 mod message;
@@ -63,10 +64,12 @@ pub use message::{Access, AccessId, Content, Message, Place};
 pub use state::{Answered, Disk, Memory, Node, Seen, Step, Task, Word, Work, Write};
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{GET, Operation, PUT, Text};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::protocol::observation::Observation;
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use stdx::Phrase;
 use stdx::worded;
@@ -215,6 +218,10 @@ impl Protocol for SharedMemory {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -42,6 +42,7 @@
 
 mod card;
 mod coordinator;
+mod figure;
 mod invariants;
 mod message;
 mod participant;
@@ -56,9 +57,11 @@ pub use state::{Disk, Node, Quorums, Voting};
 
 use super::bank::{self, COORDINATOR, State};
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Quorum, WholeLog};
+use crate::protocol::observation::Observation;
 use crate::protocol::{Answer, Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use stdx::Phrase;
@@ -257,6 +260,10 @@ impl Protocol for ThreePhaseCommit {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -13,15 +13,20 @@ pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
     let cell = |entry: &std::sync::Arc<super::log::Entry>| LogCell {
         index: entry.number,
         period: entry.epoch,
-        text: match &entry.fixed {
-            Some(value) => format!("{}={value}", entry.cast.request.operation.key()),
-            None => entry.cast.request.operation.brief(),
-        },
+        text: text(entry),
         committed: entry.number <= stable,
     };
     let skipped = log.len().saturating_sub(CARD_CELLS_MAX as u64) as usize;
     let cells = log.iter().skip(skipped).map(cell).collect();
     node.map_or_else(Card::default, activity).with_log(log.len(), cells)
+}
+
+/// A message in a few characters.
+pub fn text(entry: &super::log::Entry) -> String {
+    match &entry.fixed {
+        Some(value) => format!("{}={value}", entry.cast.request.operation.key()),
+        None => entry.cast.request.operation.brief(),
+    }
 }
 
 fn activity(node: &Node) -> Card {

@@ -44,6 +44,7 @@
 mod card;
 mod delivery;
 mod epoch;
+mod figure;
 mod invariants;
 mod log;
 mod message;
@@ -63,12 +64,14 @@ pub use recovery::{Recovery, Told};
 pub use state::{Collector, Disk, Node, Role};
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{
     APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, PUT, STAMP, TRANSFER, UNLOCK,
 };
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::protocol::observation::Observation;
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
@@ -300,6 +303,10 @@ impl Protocol for TotalOrder {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

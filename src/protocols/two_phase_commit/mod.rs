@@ -38,6 +38,7 @@
 
 mod card;
 mod coordinator;
+mod figure;
 mod invariants;
 mod message;
 mod participant;
@@ -51,9 +52,11 @@ pub use state::{Disk, Node, Voting};
 
 use super::bank::{self, COORDINATOR, State};
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::protocol::observation::Observation;
 use crate::protocol::{Answer, Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use stdx::Phrase;
@@ -284,6 +287,10 @@ impl Protocol for TwoPhaseCommit {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         card::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

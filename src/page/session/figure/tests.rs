@@ -1,0 +1,329 @@
+//! The figures of the built-in protocols at every step of every built-in scenario.
+
+use crate::model::figure::{Arrangement, CellState, Figure, Part, PartKind};
+use crate::model::ids::NodeId;
+use crate::page::session::Session;
+use crate::scenario::presets;
+use crate::timeline::BranchId;
+
+/// Every so many steps, the figure is also made by a session that has just come there.
+const SEEK_STEPS: u64 = 37;
+
+fn figure_at(session: &mut Session, step: u64) -> Figure {
+    session.timeline.seek(BranchId(0), step);
+    session.figure()
+}
+
+fn check_part(part: &Part, nodes: u16, place: &str) {
+    let is_ascending = part.cells.is_sorted_by(|one, next| one.at < next.at);
+    match part.kind {
+        PartKind::Tally | PartKind::Group => {
+            assert!(is_ascending, "{place}: a member twice in {part:?}");
+            assert!(part.cells.iter().all(|cell| cell.at < nodes.into()), "{place}: {part:?}");
+        }
+        PartKind::Track => {
+            let present = part.cells.iter().filter(|cell| cell.state == CellState::Now).count();
+            assert!(present <= 1, "{place}: two present steps in {part:?}");
+        }
+        PartKind::Log => {
+            assert!(
+                part.cells.iter().all(|cell| (1..=cell.to).contains(&cell.at)),
+                "{place}: {part:?}"
+            );
+        }
+        _ => {}
+    }
+}
+
+fn check(figure: &Figure, nodes: u16, kinds: usize, place: &str) {
+    let firsts = figure.tiles.iter().take(nodes.into()).map(|tile| tile.node);
+    assert!(firsts.eq(0..nodes), "{place}: the tiles are not in the order of the nodes");
+    assert!(!figure.summary.is_empty(), "{place}: no summary");
+    assert_eq!(figure.arrangement == Arrangement::Tiers, !figure.tiers.is_empty(), "{place}");
+    let is_tier = |tier: &u16| usize::from(*tier) < figure.tiers.len().max(1);
+    assert!(
+        figure.routes.iter().all(|route| route.len() == 2 && route.iter().all(is_tier)),
+        "{place}"
+    );
+    let has_second_tiles = figure.tiles.len() > nodes.into();
+    assert_eq!(figure.routes.len(), if has_second_tiles { kinds } else { 0 }, "{place}");
+    let count = |parts: &[Part], kind| parts.iter().filter(|part| part.kind == kind).count();
+    assert!(count(&figure.parts, PartKind::Group) <= 2, "{place}");
+    for (before, tile) in figure.tiles.iter().enumerate() {
+        assert!(is_tier(&tile.tier) && tile.node < nodes, "{place}: {tile:?}");
+        let mut others = figure.tiles[..before].iter();
+        assert!(others.all(|it| (it.node, it.tier) != (tile.node, tile.tier)), "{place}: {tile:?}");
+        let logs = usize::from(figure.arrangement == Arrangement::Rows);
+        assert_eq!(count(&tile.parts, PartKind::Log), logs, "{place}");
+    }
+    for part in figure.tiles.iter().flat_map(|tile| &tile.parts).chain(&figure.parts) {
+        check_part(part, nodes, place);
+    }
+}
+
+#[test]
+fn every_figure_is_well_formed_and_does_not_depend_on_the_way() {
+    let mut checked = 0;
+    for preset in presets::all().into_iter().filter(|preset| !preset.id.starts_with("written/")) {
+        let mut session = Session::from_text(preset.text).unwrap();
+        let (nodes, kinds) =
+            (session.world().config().nodes, session.world().sheet().messages.len());
+        if nodes > super::NODES_MAX {
+            assert_eq!(session.figure(), Figure::default(), "{}", preset.id);
+            continue;
+        }
+        let length = session.timeline.own_length();
+        for step in 0..=length {
+            let (figure, place) =
+                (figure_at(&mut session, step), format!("{} at {step}", preset.id));
+            check(&figure, nodes, kinds, &place);
+            if step % SEEK_STEPS == 0 || step == length {
+                session.recent = None;
+                assert_eq!(session.figure(), figure, "{place}");
+            }
+            checked += 1;
+        }
+    }
+    assert!(checked > 5000, "{checked} figures");
+}
+
+/// A part in one line; a state other than settled stands in brackets.
+fn part_text(part: &Part) -> String {
+    let marked = |words: [&str; 2], state| {
+        let text = words.join(" ").trim().to_owned();
+        if state == CellState::Settled { text } else { format!("{text} ({state:?})") }
+    };
+    let is_of_nodes = matches!(part.kind, PartKind::Tally | PartKind::Group);
+    let cells = part.cells.iter().map(|cell| match is_of_nodes {
+        true => NodeId(cell.at as u16).to_string(),
+        false => marked([&cell.text, &cell.note], cell.state),
+    });
+    let needed =
+        if part.kind == PartKind::Tally { format!(" of {}", part.size) } else { String::new() };
+    let name = marked([&part.name, &part.note], part.state);
+    format!("{name}[{}]{needed}", cells.collect::<Vec<_>>().join(", "))
+}
+
+/// A line for each tile, one for each other part, and the summary.
+fn lines(figure: Figure) -> Vec<String> {
+    let mut lines = Vec::new();
+    for tile in figure.tiles {
+        let mut words = vec![NodeId(tile.node).to_string()];
+        words
+            .extend([tile.chip, tile.status].into_iter().flatten().filter(|text| !text.is_empty()));
+        let drawn = tile.parts.iter().filter(|part| part.kind != PartKind::Tally || part.size > 0);
+        words.extend(drawn.map(part_text));
+        lines.push(words.join(" | "));
+    }
+    lines.extend(figure.parts.iter().map(part_text));
+    lines.push(figure.summary);
+    lines
+}
+
+/// Asserts that a scenario's figure at a step has these lines.
+#[track_caller]
+fn shows(scenario: &str, step: u64, expected: &[&str]) {
+    let preset = presets::all().into_iter().find(|preset| preset.id == scenario).unwrap();
+    let lines = lines(figure_at(&mut Session::from_text(preset.text).unwrap(), step));
+    for line in expected {
+        assert!(
+            lines.iter().any(|it| it == line),
+            "{scenario} at {step} lacks {line:?}: {lines:#?}"
+        );
+    }
+}
+
+#[test]
+fn raft_shows_votes_conflicts_and_a_majority_that_does_not_commit() {
+    shows(
+        "raft/figure-8",
+        7,
+        &["on 5 of 5 logs a majority, but of an earlier term[n1, n2, n3, n4, n5]"],
+    );
+    shows(
+        "raft/figure-8",
+        32,
+        &[
+            "n1 | index[x=1 (Open), x=2 (Bad)]",
+            "n5 | votes[n3, n4, n5] of 3 | index[x=1 (Open), x=3 (Open)]",
+        ],
+    );
+}
+
+#[test]
+fn paxos_shows_two_quorums_that_share_an_acceptor() {
+    shows(
+        "paxos/chosen-but-nobody-knows",
+        11,
+        &[
+            "n1 | ballot 11 | promises[n1, n2] of 2 | accepted[n1] of 2",
+            "n2 | acceptor | [promised 13, accepted 11: tea]",
+            "accepted 11: “tea” is chosen quorum of phase 2[n1, n2]",
+            "promised 13 quorum of phase 1[n2, n3]",
+        ],
+    );
+    shows(
+        "paxos/chosen-but-nobody-knows",
+        14,
+        &["n3 | ballot 13 | learned “tea” | promises[n2, n3] of 2 | accepted[n2, n3] of 2"],
+    );
+    shows("paxos/late-accept-without-the-rule", 16, &["More than one value is chosen."]);
+}
+
+#[test]
+fn a_crashed_coordinator_shows_its_logged_decision() {
+    shows(
+        "two_phase_commit/coordinator-crash-blocks",
+        18,
+        &[
+            "n1 | T1 | transfer a b 30 | yes votes[n2, n3] of 2 | [votes, commit, acks (Bad)] | \
+             [log commit T1]",
+            "n2 | T1 | a read is blocked | [voted yes, in doubt (Bad), outcome (Missing)] | [a = \
+             100 locked by T1 (Locked)]",
+        ],
+    );
+    shows(
+        "two_phase_commit/one-no-aborts",
+        6,
+        &[
+            "n1 | T1 | transfer a b 300 | yes votes[n3] of 2 | [votes, abort, acks (Missing)] | \
+             [log no record (Missing)]",
+            "n2 | T1 | participant | [voted no, prepared (Missing), aborted] | [a = 100]",
+        ],
+    );
+}
+
+#[test]
+fn a_site_that_takes_over_goes_through_the_pre_commit() {
+    shows(
+        "three_phase_commit/crash-after-pre-commit",
+        7,
+        &["n2 | T1 | participant | [voted yes, pre-commit (Now), outcome (Missing)] | [a = 100 \
+             locked by T1 (Locked)]"],
+    );
+    shows(
+        "three_phase_commit/crash-after-pre-commit",
+        13,
+        &[
+            "n3 | T1 | participant | [voted yes, pre-commit, committed] | [b = 80] | states[n2, n3] of 3",
+        ],
+    );
+}
+
+#[test]
+fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
+    shows(
+        "paxos_commit/leader-crash",
+        5,
+        &["n3 | T1 | acceptor | [n2’s vote yes, chosen, n3’s vote yes (Open)]"],
+    );
+    shows(
+        "paxos_commit/leader-crash",
+        10,
+        &["n2 | T1 | promised 1.n2 | [n2’s vote yes, chosen, n3’s vote yes, chosen]"],
+    );
+}
+
+#[test]
+fn the_primary_waits_for_a_backup_that_lacks_the_update() {
+    shows(
+        "primary_backup/five-steps",
+        32,
+        &[
+            "n1 | view 2 | view service | [primary n2, backups n3 n4]",
+            "n2 | view 2 | primary | [x=1 index 1, x=5 index 2 (Open)] | acks[n3] of 2",
+            "n4 | view 2 | backup | [x=1 index 1, index 2 not here yet (Missing)]",
+            "[1 initialise backups get the state, 2 detect is it a change?, 3 update the primary \
+             executes, 4 notify it sends the update, 5 acknowledge backups confirm (Now)]",
+        ],
+    );
+    shows(
+        "primary_backup/old-primary-returns",
+        16,
+        &["n2 | view 1 | deposed primary | [x=old index 1, y=lost diverged (Bad)]"],
+    );
+}
+
+#[test]
+fn strict_quorums_meet_and_sloppy_ones_need_not() {
+    shows(
+        "quorum/read-after-write",
+        11,
+        &[
+            "write quorum W = 2 of N = 3[n1, n2]",
+            "read quorum R = 2 of N = 3[n2, n3]",
+            "The read quorum meets the write quorum in n2.",
+        ],
+    );
+    shows("quorum/hand-off", 21, &["n4 | keeps a hint | [x = 5 hint for n2 (Open)]"]);
+    shows("quorum/hand-off", 44, &["The read quorum misses the write quorum."]);
+}
+
+#[test]
+fn abd_shows_its_round_and_the_stale_registers() {
+    shows(
+        "abd/read-write-back",
+        15,
+        &[
+            "n1 | coordinates the write | [x = new tag 2.n1] | acks[n1] of 2",
+            "n2 | replica | [x = old stale (Bad)]",
+            "n1: put x new[round 1: query find the highest tag, round 2: store with a higher tag \
+             (Now), answer tell the client (Missing)]",
+        ],
+    );
+}
+
+#[test]
+fn gossip_shows_who_told_whom() {
+    shows(
+        "gossip/death-certificate",
+        6,
+        &["n3 | behind | [x = 1 stale (Bad)]", "Up to date: 2 of 3 nodes."],
+    );
+    shows(
+        "gossip/death-certificate",
+        9,
+        &["n2 | got x from n1 | [x = ∅ deleted]", "n3 | got x from n2 | [x = ∅ deleted]"],
+    );
+}
+
+#[test]
+fn a_slot_is_chosen_before_its_leader_knows() {
+    shows(
+        "multi_paxos/catch-up",
+        17,
+        &[
+            "n1 | leader, in phase 2 | slot[x=1, x=2 (Open)]",
+            "accepted by 2 of 3 a quorum: chosen[n1, n2]",
+            "executed up to slot 1[]",
+        ],
+    );
+}
+
+#[test]
+fn a_message_after_a_gap_is_held_back() {
+    shows(
+        "total_order/messages-overtake",
+        6,
+        &["n2 | replica | number[gap (Missing), x=b held back (Open)]"],
+    );
+    shows(
+        "total_order/messages-overtake",
+        14,
+        &["n2 | replica | number[x=a delivered, x=b delivered]"],
+    );
+}
+
+#[test]
+fn memory_shows_half_a_write_and_a_torn_read() {
+    shows(
+        "shared_memory/no-check-after",
+        13,
+        &["n1 | memory | [counter 1, odd (Locked), x[0] new, x[1] old]"],
+    );
+    shows(
+        "shared_memory/early-release",
+        16,
+        &["n3 | reader | get x | [lock, load, unlock (Now)] | [x = new|old torn (Bad)]"],
+    );
+}

@@ -1,0 +1,130 @@
+//! What the figures of the commit protocols share: a participant's tile, and the state of a transaction.
+
+use super::{Record, Shard, State, Tx, accounts_of, shard_of};
+use crate::model::figure::{Cell, CellState, Part, Tile};
+use crate::model::ids::{NodeId, NodeSet};
+use crate::model::operation::Text;
+use crate::protocols::parts::{self, row};
+use stdx::worded;
+
+/// The tier of n1.
+pub const COORDINATOR_TIER: u16 = 0;
+/// The tier of the shards.
+pub const PARTICIPANTS_TIER: u16 = 1;
+
+/// A step of a track.
+pub type Step = (&'static str, CellState);
+
+/// The transaction that a tile shows: the oldest one that is undecided here, or else the last.
+pub fn shown(shard: &Shard) -> Option<(Tx, &Record)> {
+    let last = || shard.records.last_key_value().map(|(tx, record)| (*tx, record));
+    shard.undecided().next().or_else(last)
+}
+
+/// A tile whose chip names its transaction.
+pub fn tile(id: NodeId, tx: Option<Tx>, status: &str, parts: Vec<Part>) -> Tile {
+    let tier = if id == super::COORDINATOR { COORDINATOR_TIER } else { PARTICIPANTS_TIER };
+    let mut tile = parts::tile(id, tier, status, parts);
+    if let Some(tx) = tx {
+        (tile.chip, tile.colour) = (Some(tx.to_string()), tx.0.into());
+    }
+    tile
+}
+
+/// What a transaction does, as the client asked for it.
+pub fn purpose(record: Option<&Record>) -> String {
+    let request = record.and_then(|record| record.request.as_ref());
+    request.map_or_else(|| "idle".to_owned(), |request| request.operation.to_string())
+}
+
+/// A participant's vote. A shard without an account in the transaction has no reason to say no.
+pub fn vote(record: Option<&Record>, id: NodeId, nodes: u16) -> Step {
+    let Some(record) = record else { return ("vote", CellState::Missing) };
+    let Some(request) = &record.request else { return ("no vote", CellState::Missing) };
+    let is_involved = accounts_of(&request.operation).iter().any(|it| shard_of(it, nodes) == id);
+    (
+        if record.writes.is_empty() && is_involved { "voted no" } else { "voted yes" },
+        CellState::Settled,
+    )
+}
+
+/// The last step of a track.
+pub fn outcome(record: Option<&Record>) -> Step {
+    match record.map(|record| record.state).filter(|state| state.is_decided()) {
+        Some(state) => (state.word(), CellState::Settled),
+        None => ("outcome", CellState::Missing),
+    }
+}
+
+/// A participant's track where it is prepared between its vote and the outcome.
+pub fn track(record: Option<&Record>, id: NodeId, nodes: u16, is_in_doubt: bool) -> Part {
+    let (vote, outcome) = (vote(record, id, nodes), outcome(record));
+    let between = match (vote.0, outcome.1) {
+        ("voted yes", CellState::Settled) => ("prepared", CellState::Settled),
+        ("voted yes", _) if is_in_doubt => ("in doubt", CellState::Bad),
+        ("voted yes", _) => ("prepared", CellState::Now),
+        _ => ("prepared", CellState::Missing),
+    };
+    parts::track(&[vote, between, outcome])
+}
+
+/// A shard's accounts, the locked ones last. A scenario with many `keys` gets room for two.
+pub fn accounts(shard: &Shard, keys: u64) -> Part {
+    let account = |name: &Text| -> Cell {
+        let text = shard
+            .accounts
+            .get(name)
+            .map_or_else(|| name.to_string(), |it| format!("{name} = {it}"));
+        match shard.lock_on(name) {
+            Some(tx) => row(&text, &worded!("locked by {0}", tx), tx.0.into(), CellState::Locked),
+            None => row(&text, "", 0, CellState::Settled),
+        }
+    };
+    let free = shard.accounts.keys().filter(|name| shard.lock_on(name).is_none());
+    let locks = shard.undecided().filter(|(_, record)| !record.early);
+    let locked = locks.flat_map(|(_, record)| &record.writes).map(|write| &write.account);
+    let mut rows: Vec<Cell> = free.chain(locked).map(account).collect();
+    if rows.is_empty() {
+        rows.push(row("no account", "", 0, CellState::Missing));
+    }
+    parts::table(if keys > 2 || rows.len() > 1 { 2 } else { 1 }, rows)
+}
+
+/// A participant's status: who waits for its locks.
+pub fn status(reads: Option<&super::Reads>) -> &'static str {
+    match reads.map_or(0, |reads| reads.waiting.len()) {
+        0 => "participant",
+        1 => "a read is blocked",
+        _ => "reads are blocked",
+    }
+}
+
+/// The oldest transaction that is undecided at some node, or else the last. `shards` has one for each node.
+pub fn present(shards: &[&Shard]) -> Option<Tx> {
+    let all = || shards.iter().filter_map(|shard| shown(shard));
+    let open = all().filter(|(_, record)| !record.state.is_decided()).map(|(tx, _)| tx).min();
+    open.or_else(|| all().map(|(tx, _)| tx).max())
+}
+
+/// The state of the present transaction at the participants.
+pub fn summary(shards: &[&Shard]) -> String {
+    let Some(tx) = present(shards) else { return "No participant has voted yet.".to_owned() };
+    let (mut committed, mut aborted, mut open) = <(NodeSet, NodeSet, NodeSet)>::default();
+    for (id, shard) in (0..).map(NodeId).zip(shards).skip(1) {
+        match shard.state(tx) {
+            None => {}
+            Some(State::Committed) => committed.insert(id),
+            Some(State::Aborted) => aborted.insert(id),
+            Some(_) => open.insert(id),
+        }
+    }
+    match (committed.is_empty(), aborted.is_empty(), open.is_empty()) {
+        (false, false, _) => {
+            worded!("{0} is committed at {1}, but aborted at {2}.", tx, committed, aborted)
+        }
+        (_, _, false) => worded!("{0} waits for its outcome at {1}.", tx, open),
+        (false, ..) => worded!("{0} is committed at {1}.", tx, committed),
+        (_, false, _) => worded!("{0} is aborted at {1}.", tx, aborted),
+        _ => worded!("No participant has a record of {0}.", tx),
+    }
+}

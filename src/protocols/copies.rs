@@ -1,0 +1,126 @@
+//! What the figures of protocols share whose nodes keep copies of keys: the rows of the copies, and the
+//! quorums that wrote and read them.
+
+use super::parts::{self, row};
+use crate::model::figure::{Cell, CellState, Figure, Part, Tile};
+use crate::model::history::History;
+use crate::model::ids::{NodeId, NodeSet};
+use crate::model::operation::{Operation, Text};
+use stdx::worded;
+
+/// The most characters of a row.
+const ROW_CHARS_MAX: usize = 22;
+
+/// Up to `count` keys in alphabetical order: those that clients used last, then those on disks.
+pub fn shown_keys<'a>(
+    history: &'a History,
+    on_disks: &mut dyn Iterator<Item = &'a Text>,
+    count: u64,
+) -> Vec<&'a Text> {
+    let mut keys: Vec<&Text> = Vec::new();
+    for key in history.records().iter().rev().map(|record| record.operation.key()).chain(on_disks) {
+        if keys.len() as u64 == count {
+            break;
+        }
+        if !keys.contains(&key) {
+            keys.insert(keys.partition_point(|other| *other < key), key);
+        }
+    }
+    keys
+}
+
+/// A node's copy of a key; without a value, the key is deleted. The version is left out if it is too long.
+pub fn copy(key: &str, value: Option<&str>, version: &str, colour: u64, is_stale: bool) -> Cell {
+    let text = format!("{key} = {}", value.unwrap_or("∅"));
+    if is_stale {
+        return row(&text, "stale", colour, CellState::Bad);
+    }
+    let fits = text.chars().count() + version.chars().count() <= ROW_CHARS_MAX;
+    row(&text, if fits { version } else { "" }, colour, CellState::Settled)
+}
+
+/// The row of a key that a node does not have. It is missing if another node has a value.
+pub fn no_copy(key: &str, is_elsewhere: bool) -> Cell {
+    row(key, if is_elsewhere { "missing" } else { "no value" }, 0, CellState::Missing)
+}
+
+/// One round of an operation: its coordinator asks, and waits for a quorum.
+#[derive(Clone, Copy)]
+pub struct Round<'a> {
+    pub coordinator: NodeId,
+    /// The operation's number at its coordinator.
+    pub number: u32,
+    pub operation: &'a Operation,
+    /// True if it asks for copies, false if it stores one.
+    pub reads: bool,
+    pub answered_by: NodeSet,
+    pub needed: u32,
+    pub is_open: bool,
+}
+
+/// The latest write round of the latest key, and a read round that is later or of the same operation.
+/// `rounds` has the open ones first, then the others from the latest back.
+fn compared<'a>(rounds: &[Round<'a>]) -> [Option<Round<'a>>; 2] {
+    let (mut write, mut read) = (None::<Round<'a>>, None);
+    for round in rounds.iter().filter(|round| round.operation.key() == rounds[0].operation.key()) {
+        let is_with = |write: Round<'_>| {
+            round.is_open || (write.coordinator, write.number) == (round.coordinator, round.number)
+        };
+        if !round.reads {
+            write = write.or(Some(*round));
+        } else if write.is_none_or(is_with) {
+            read = read.or(Some(*round));
+        }
+    }
+    [write, read]
+}
+
+/// The tile of a replica with these rows, and with the round that it coordinates.
+pub fn replica(id: NodeId, role: &str, table: Part, rounds: &[Round<'_>]) -> Tile {
+    let shown = compared(rounds);
+    let is_shown = |round: &&Round<'_>| {
+        let is_same = |other: &Round<'_>| (other.coordinator, other.number) == (id, round.number);
+        round.coordinator == id && (round.is_open || shown.iter().flatten().any(is_same))
+    };
+    let Some(round) = rounds.iter().find(is_shown) else {
+        return parts::tile(id, 0, role, vec![table, parts::no_tally()]);
+    };
+    let status = match (round.is_open, round.operation.is_read()) {
+        (true, true) => "coordinates the read",
+        (true, false) => "coordinates the write",
+        (false, true) => "coordinated the read",
+        (false, false) => "coordinated the write",
+    };
+    let name = if round.reads { "replies" } else { "acks" };
+    parts::tile(id, 0, status, vec![table, parts::tally(name, round.needed, round.answered_by)])
+}
+
+/// Adds the write quorum and the read quorum of `replicas` nodes, and says where they meet.
+pub fn add_quorums(figure: &mut Figure, rounds: &[Round<'_>], replicas: u32) {
+    let [write, read] = compared(rounds);
+    for round in [write, read].iter().flatten().filter(|round| !round.answered_by.is_empty()) {
+        let (name, letter) = if round.reads { ("read quorum", 'R') } else { ("write quorum", 'W') };
+        let note = worded!("{0} = {1} of N = {2}", letter, round.needed, replicas);
+        let mut group = parts::quorum(name, 0, round.answered_by, round.needed, &note);
+        if !round.is_open && group.state == CellState::Open {
+            (group.state, group.note) = (CellState::Bad, "less than a quorum".to_owned());
+        }
+        figure.parts.push(group);
+    }
+    figure.summary = match (rounds.first(), write.zip(read)) {
+        (None, _) => "No operation is under way.".to_owned(),
+        (Some(round), _) if round.is_open => worded!(
+            "{0} has {1} of the {2} answers that it needs.",
+            round.coordinator,
+            round.answered_by.len(),
+            round.needed
+        ),
+        (_, Some((write, read))) => match write.answered_by.intersection(read.answered_by) {
+            both if both.is_empty() => "The read quorum misses the write quorum.".to_owned(),
+            both => worded!("The read quorum meets the write quorum in {0}.", both),
+        },
+        (Some(round), None) => {
+            worded!("{0} had answers from {1}.", round.coordinator, round.answered_by)
+        }
+    };
+}

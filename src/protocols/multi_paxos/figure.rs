@@ -1,0 +1,83 @@
+//! The figure of Multi-Paxos: the slots of all nodes aligned. Each is decided by itself, so there are holes.
+
+use super::{Command, MultiPaxos, Node, Role};
+use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
+use crate::model::ids::{NodeId, NodeSet};
+use crate::protocol::observation::Observation;
+use crate::protocols::parts::{self, LOG_CELLS_MAX};
+use stdx::worded;
+
+type Seen<'a> = Observation<'a, MultiPaxos>;
+
+pub fn figure(seen: &Seen<'_>) -> Figure {
+    let mut figure = Figure { arrangement: Arrangement::Rows, ..Figure::default() };
+    for id in seen.ids() {
+        let (disk, node) = (seen.disk(id), seen.node(id));
+        let last = disk.accepted.last().max(node.map_or(0, |node| node.decided.last()));
+        let slots =
+            (last.saturating_sub(LOG_CELLS_MAX) + 1..=last).map(|slot| cell(seen, id, slot));
+        let log = Part::new(PartKind::Log, "slot", 0, slots.collect());
+        let (status, promises) = match node.map(|node| (node, &node.role)) {
+            Some((node, Role::Candidate(own))) => {
+                ("phase 1: prepare", parts::tally("promises", node.quorums.phase_1, own.promised))
+            }
+            Some((_, Role::Leader(_))) => ("leader, in phase 2", parts::no_tally()),
+            _ => ("acceptor", parts::no_tally()),
+        };
+        figure
+            .tiles
+            .push(Tile { status: Some(status.to_owned()), ..Tile::of(id, vec![promises, log]) });
+    }
+    let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
+    let executed = running().map(|(_, node)| node.executed).max().unwrap_or(0);
+    let mark = worded!("executed up to slot {0}", executed);
+    figure.parts.push(Part::new(PartKind::Mark, &mark, executed, Vec::new()));
+    let highest = running()
+        .filter_map(|(id, node)| Some((id, node, node.own_ballot()?)))
+        .max_by_key(|it| it.2);
+    figure.summary = match highest {
+        None => "No node leads.".to_owned(),
+        Some((id, node, ballot)) if node.is_leader() => {
+            worded!("{0} leads ballot {1}.", id, ballot)
+        }
+        Some((id, _, ballot)) => worded!("{0} asks for promises for ballot {1}.", id, ballot),
+    };
+    figure.parts.extend(highest.and_then(|(_, node, _)| acceptors(seen, node)));
+    figure
+}
+
+fn cell(seen: &Seen<'_>, id: NodeId, slot: u64) -> Cell {
+    let decided_at = |id| seen.node(id)?.decided.get(slot);
+    let (decided, accepted) = (decided_at(id), seen.disk(id).accepted.get(slot));
+    let Some(command) = decided.or(accepted.map(|own| &own.command)) else {
+        return Cell::entry(slot, "hole".to_owned(), 0, CellState::Missing);
+    };
+    let state = match decided {
+        _ if seen.ids().filter_map(decided_at).any(|other| other != command) => CellState::Bad,
+        Some(_) => CellState::Settled,
+        None => CellState::Open,
+    };
+    let text = match &**command {
+        Command::Request(request) => request.operation.brief(),
+        Command::NoOp => command.to_string(),
+    };
+    match accepted.filter(|own| own.command == *command) {
+        Some(own) => Cell::entry(slot, text, own.ballot.number(), state),
+        // A decision carries no ballot.
+        None => Cell { note: "learned".to_owned(), ..Cell::entry(slot, text, 0, state) },
+    }
+}
+
+/// The nodes that have accepted a leader's first open proposal.
+fn acceptors(seen: &Seen<'_>, node: &Node) -> Option<Part> {
+    let Role::Leader(leader) = &node.role else { return None };
+    let (slot, proposal) = leader.proposals.first_key_value()?;
+    let has = |id: &NodeId| {
+        let own = seen.disk(*id).accepted.get(*slot);
+        own.is_some_and(|own| own.ballot == leader.ballot && own.command == proposal.command)
+    };
+    let nodes: NodeSet = seen.ids().filter(has).collect();
+    let name = worded!("accepted by {0} of {1}", nodes.len(), seen.node_count());
+    (!nodes.is_empty())
+        .then(|| parts::quorum(&name, *slot, nodes, node.quorums.phase_2, "a quorum: chosen"))
+}

@@ -1,0 +1,128 @@
+//! The figure of Paxos Commit: the leader, the participants, and the acceptors with one instance of Paxos for
+//! each participant's vote.
+
+use super::state::acceptor_count;
+use super::{Ballot, Message, PaxosCommit};
+use crate::model::figure::{Cell, CellState, Figure, Tile};
+use crate::model::ids::{NodeId, NodeSet};
+use crate::protocol::observation::Observation;
+use crate::protocols::bank::figure::{self as bank, COORDINATOR_TIER, PARTICIPANTS_TIER};
+use crate::protocols::bank::{COORDINATOR, Shard, Tx, participants_of_a_transfer};
+use crate::protocols::parts::{self, row};
+use stdx::worded;
+
+type Seen<'a> = Observation<'a, PaxosCommit>;
+
+const ACCEPTORS_TIER: u16 = 2;
+/// The most instances that a tile has a line for.
+const INSTANCES_MAX: u32 = 3;
+/// A participant that takes over has no tile in the first tier, and leads from its own.
+const ROUTES: &[[u16; 2]] = &[
+    [COORDINATOR_TIER, PARTICIPANTS_TIER],
+    [COORDINATOR_TIER, ACCEPTORS_TIER],
+    [ACCEPTORS_TIER, COORDINATOR_TIER],
+    [PARTICIPANTS_TIER, ACCEPTORS_TIER],
+    [ACCEPTORS_TIER, COORDINATOR_TIER],
+    [COORDINATOR_TIER, PARTICIPANTS_TIER],
+];
+
+pub fn figure(seen: &Seen<'_>) -> Figure {
+    let mut figure = parts::tiers(&["Leader", "Participants", "Acceptors"], ROUTES);
+    let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
+    let lines = participants_of_a_transfer(seen.node_count(), seen.settings()).min(INSTANCES_MAX);
+    let acceptors = NodeSet::all(acceptor_count(seen.settings()) as u16);
+    figure.tiles.push(leader(seen, lines as usize, acceptors.len() / 2 + 1));
+    figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id)));
+    let tx = bank::present(&shards);
+    let records = shards.iter().filter_map(|shard| shard.records.get(&tx?));
+    let instances = records.fold(NodeSet::default(), |all, record| all.union(record.participants));
+    for id in acceptors.iter() {
+        let row = |instance| Some(accepted(seen, acceptors, id, (tx?, instance)));
+        let rows = instances.iter().take(lines as usize).filter_map(row).collect();
+        let promised = tx.and_then(|tx| seen.disk(id).acceptors.get(&tx)).map(|it| it.promised);
+        let promised = promised.filter(|ballot| *ballot != Ballot::ZERO);
+        let status =
+            promised.map_or_else(|| "acceptor".to_owned(), |it| worded!("promised {0}", it));
+        let tile = bank::tile(id, tx, &status, vec![parts::table(lines.into(), rows)]);
+        figure.tiles.push(Tile { tier: ACCEPTORS_TIER, leads: Some(false), ..tile });
+    }
+    figure.summary = bank::summary(&shards);
+    figure
+}
+
+/// The words for a node that leads a transaction in a ballot of its own.
+fn leads(seen: &Seen<'_>, id: NodeId, tx: Option<Tx>) -> Option<String> {
+    let ballot = seen.node(id)?.leading.get(&tx?)?.ballot;
+    (id != COORDINATOR || ballot != Ballot::ZERO).then(|| worded!("leads ballot {0}", ballot))
+}
+
+/// n1, with the acceptances that it has counted in each instance.
+fn leader(seen: &Seen<'_>, lines: usize, majority: u32) -> Tile {
+    let (tx, record) = bank::shown(&seen.disk(COORDINATOR).shard).unzip();
+    let mut tallies = Vec::new();
+    let found = seen.latest(|past| past.node(COORDINATOR)?.leading.get(&tx?));
+    if let Some((record, (leading, after))) = record.zip(found) {
+        let last = match after.and_then(|after| after.received(COORDINATOR)) {
+            Some((from, Message::Phase2b { instance, vote, .. })) => Some((from, *instance, *vote)),
+            Some((_, Message::Phase2a { instance, vote, .. })) => {
+                Some((COORDINATOR, *instance, *vote))
+            }
+            _ => None,
+        };
+        for instance in record.participants.iter() {
+            let (mut vote, by) = leading.accepted.get(&instance).copied().unzip();
+            let mut by = by.unwrap_or_default();
+            if let Some((from, _, last)) = last.filter(|(_, of, _)| *of == instance) {
+                vote = Some(last);
+                by.insert(from);
+            }
+            let name = match vote {
+                Some(Ok(())) => worded!("{0}: yes", instance),
+                Some(Err(_)) => worded!("{0}: no", instance),
+                None => format!("{instance}: ?"),
+            };
+            tallies.push(parts::tally(&name, majority, by));
+        }
+    }
+    tallies.resize(lines, parts::no_tally());
+    let status = match record.filter(|record| record.state.is_decided()) {
+        Some(record) => record.state.word().to_owned(),
+        None => leads(seen, COORDINATOR, tx).unwrap_or_else(|| bank::purpose(record)),
+    };
+    bank::tile(COORDINATOR, tx, &status, tallies)
+}
+
+fn participant(seen: &Seen<'_>, id: NodeId) -> Tile {
+    let shard = &seen.disk(id).shard;
+    let (tx, record) = bank::shown(shard).unzip();
+    let leads = leads(seen, id, tx);
+    let status = leads.as_deref().unwrap_or(bank::status(seen.node(id).map(|node| &node.reads)));
+    let parts =
+        vec![bank::track(record, id, seen.node_count(), false), bank::accounts(shard, seen.keys())];
+    Tile { leads: Some(leads.is_some()), ..bank::tile(id, tx, status, parts) }
+}
+
+/// What an acceptor holds in one instance. It is chosen once a majority has held it in one ballot.
+fn accepted<'a>(
+    seen: &Seen<'a>,
+    acceptors: NodeSet,
+    id: NodeId,
+    (tx, instance): (Tx, NodeId),
+) -> Cell {
+    let held = |step: &Seen<'a>, id| step.disk(id).acceptors.get(&tx)?.accepted.get(&instance);
+    let text = worded!("{0}’s vote", instance);
+    let Some((_, vote)) = held(seen, id) else {
+        return row(&text, "nothing", 0, CellState::Missing);
+    };
+    let is_chosen = seen.backwards().any(|step| {
+        let all = || acceptors.iter().filter_map(|id| held(&step, id)).filter(|(_, it)| it == vote);
+        all().any(|one| all().filter(|other| *other == one).count() as u32 > acceptors.len() / 2)
+    });
+    let (note, state) = match (vote.is_ok(), is_chosen) {
+        (true, true) => ("yes, chosen", CellState::Settled),
+        (false, true) => ("no, chosen", CellState::Settled),
+        (true, false) => ("yes", CellState::Open),
+        (false, false) => ("no", CellState::Open),
+    };
+    row(&text, note, tx.0.into(), state)
+}

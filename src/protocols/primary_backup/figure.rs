@@ -1,0 +1,161 @@
+//! The figure of primary-backup: the five steps, the view service beside the primary, and the backups below.
+
+use super::{Disk, Node, Primary, PrimaryBackup, Role, Round, VIEW_SERVICE, rules};
+use crate::model::figure::{Cell, CellState, Figure, Part, Tile};
+use crate::model::ids::NodeId;
+use crate::model::operation::Operation;
+use crate::protocol::observation::Observation;
+use crate::protocols::parts::{self, row};
+use stdx::worded;
+
+type Seen<'a> = Observation<'a, PrimaryBackup>;
+
+/// The number of updates that a server shows.
+const UPDATES: u64 = 2;
+const STEPS: [(&str, &str); 5] = [
+    ("1 initialise", "backups get the state"),
+    ("2 detect", "is it a change?"),
+    ("3 update", "the primary executes"),
+    ("4 notify", "it sends the update"),
+    ("5 acknowledge", "backups confirm"),
+];
+
+pub fn figure(seen: &Seen<'_>) -> Figure {
+    let mut figure = parts::tiers(&["", ""], &[]);
+    let primaries =
+        seen.ids().filter(|id| *id != VIEW_SERVICE && seen.disk(*id).view.primary == Some(*id));
+    let latest = primaries.max_by_key(|id| seen.disk(*id).view.number);
+    figure.tiles.push(service(seen.disk(VIEW_SERVICE)));
+    figure.tiles.extend(seen.ids().skip(1).map(|id| server(seen, id, latest)));
+    figure.parts.push(steps(seen, latest.and_then(|id| seen.node(id))));
+    figure.summary = match latest.map(|id| (id, seen.node(id), seen.disk(id).view.number)) {
+        None => "No server is the primary.".to_owned(),
+        Some((id, None, view)) => worded!("{0}, the primary of view {1}, has crashed.", id, view),
+        Some((id, _, view)) => worded!("{0} is the primary of view {1}.", id, view),
+    };
+    figure
+}
+
+fn primary_of(node: &Node) -> Option<&Primary> {
+    let Role::Primary(primary) = &node.role else { return None };
+    Some(primary)
+}
+
+fn tile(id: NodeId, disk: &Disk, tier: u16, status: &str, parts: Vec<Part>) -> Tile {
+    let mut tile = parts::tile(id, tier, status, parts);
+    if disk.view.number > 0 {
+        (tile.chip, tile.colour) = (Some(worded!("view {0}", disk.view.number)), disk.view.number);
+    }
+    tile
+}
+
+fn service(disk: &Disk) -> Tile {
+    let state = if disk.is_acknowledged() { CellState::Settled } else { CellState::Open };
+    let named = |role, names: Option<String>| match names {
+        Some(names) => row(role, &names, disk.view.number, state),
+        None => row(role, "nobody", 0, CellState::Missing),
+    };
+    let backups = disk.view.backups;
+    let rows = vec![
+        named("primary", disk.view.primary.map(|id| id.to_string())),
+        named("backups", (!backups.is_empty()).then(|| backups.to_string())),
+    ];
+    tile(VIEW_SERVICE, disk, 0, "view service", vec![parts::table(2, rows)])
+}
+
+fn server(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Tile {
+    let disk = seen.disk(id);
+    let table = parts::table(UPDATES, updates(seen, id, latest));
+    if disk.view.primary == Some(id) {
+        let is_deposed = seen.disk(VIEW_SERVICE).view.primary.is_some_and(|other| other != id)
+            && seen.disk(VIEW_SERVICE).view.number > disk.view.number;
+        let status = if is_deposed { "deposed primary" } else { "primary" };
+        return tile(
+            id,
+            disk,
+            0,
+            status,
+            vec![table, acks(seen, id).unwrap_or_else(parts::no_tally)],
+        );
+    }
+    let status = match (disk.view.backups.contains(id), disk.is_acknowledged()) {
+        (true, true) => "backup",
+        (true, false) => "backup, uninitialised",
+        (false, _) => "idle",
+    };
+    tile(id, disk, 1, status, vec![table])
+}
+
+/// A server's last updates beside those of the latest primary.
+fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Cell> {
+    let (history, theirs) = (&seen.disk(id).history, seen.disk(latest.unwrap_or(id)));
+    let last = history.last().max(if theirs.view.backups.contains(id) {
+        theirs.history.last()
+    } else {
+        0
+    });
+    let waiting =
+        latest.and_then(|id| primary_of(seen.node(id)?)).map_or(&[][..], |it| &it.waiting);
+    let cell = |place: u64| {
+        let index = worded!("index {0}", place);
+        let Some(update) = history.after(place - 1, 1).pop() else {
+            return row(&index, "not here yet", 0, CellState::Missing);
+        };
+        let is_awaited =
+            waiting.iter().any(|it| it.place == place && !it.request.operation.is_read());
+        let (note, state) = if history.chain_at(place) != theirs.history.chain_at(place) {
+            ("diverged", CellState::Bad)
+        } else {
+            (&*index, if is_awaited { CellState::Open } else { CellState::Settled })
+        };
+        row(&update.change.brief(), note, update.view, state)
+    };
+    (last.saturating_sub(UPDATES) + 1..=last).map(cell).collect()
+}
+
+/// The backups that have acknowledged what the first client waits for, or else the last update.
+fn acks(seen: &Seen<'_>, id: NodeId) -> Option<Part> {
+    let (disk, primary) = (seen.disk(id), primary_of(seen.node(id)?)?);
+    let awaited = primary.waiting.first().map(|waiting| (waiting.place, waiting.round));
+    let (place, round) = awaited.unwrap_or((disk.history.last(), Round::default()));
+    let needed = rules::needed(seen.settings(), disk.view.backups.len(), primary.is_alone.0);
+    let holders = primary.holders(disk.view.backups, place, round);
+    (needed > 0 && primary.detected.is_some()).then(|| parts::tally("acks", needed, holders))
+}
+
+/// The step that the latest primary is at.
+fn steps(seen: &Seen<'_>, node: Option<&Node>) -> Part {
+    let Some((node, primary)) = node.zip(node.and_then(primary_of)) else {
+        return parts::banner(&STEPS, 0, CellState::Missing);
+    };
+    let (backups, last) = (node.disk.view.backups, node.disk.history.last());
+    let has_last = |id| seen.disk(id).history.chain_at(last) == node.disk.history.chain_at(last);
+    let is_read = primary.detected.as_ref().is_some_and(Operation::is_read);
+    let has_updated =
+        node.disk.history.last_update().is_some_and(|it| it.view == node.disk.view.number);
+    let present = if !backups.without(primary.initialised).is_empty() {
+        0
+    } else if primary.detected.is_none() || (primary.waiting.is_empty() && !is_read && !has_updated)
+    {
+        1
+    } else if primary.waiting.is_empty()
+        && primary.holders(backups, last, Round::default()) == backups
+    {
+        STEPS.len()
+    } else if backups.iter().any(has_last) {
+        4
+    } else {
+        3
+    };
+    let mut banner = parts::banner(&STEPS, present, CellState::Now);
+    if present > 2 && is_read {
+        banner.cells[2] = row(STEPS[2].0, "not for a read", 0, CellState::Missing);
+        banner.cells[3] = row(STEPS[3].0, "not for a read", 0, CellState::Missing);
+    }
+    if primary.waiting.is_empty() && backups.is_empty() {
+        for place in [0, 3, 4] {
+            banner.cells[place] = row(STEPS[place].0, "no backup", 0, CellState::Missing);
+        }
+    }
+    banner
+}

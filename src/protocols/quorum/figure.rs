@@ -1,0 +1,124 @@
+//! The figure of the quorum store: each node's copies, and the write quorum that the read quorum should meet.
+
+use super::ring::Sizes;
+use super::version::{add, has_all, stamps, values};
+use super::{Operation, Phase, Quorum};
+use crate::model::figure::{Cell, CellState, Figure};
+use crate::model::ids::{NodeId, NodeSet};
+use crate::model::operation::Text;
+use crate::protocol::observation::Observation;
+use crate::protocols::copies::{self, Round};
+use crate::protocols::parts::{self, row};
+use stdx::worded;
+
+type Seen<'a> = Observation<'a, Quorum>;
+
+pub fn figure(seen: &Seen<'_>) -> Figure {
+    let sizes = Sizes::of(seen.node_count(), seen.settings());
+    let size = seen.keys().max(1);
+    let keys = copies::shown_keys(
+        seen.history(),
+        &mut seen.ids().flat_map(|id| seen.disk(id).data.keys()),
+        size,
+    );
+    let (rounds, mut figure) = (rounds(seen, &sizes), Figure::default());
+    for id in seen.ids() {
+        let rows = keys.iter().map(|key| copy(seen, &sizes, id, key)).collect();
+        let role = if !seen.disk(id).hints.is_empty() {
+            "keeps a hint"
+        } else if keys.is_empty() || keys.iter().any(|key| sizes.homes(key).contains(&id)) {
+            "replica"
+        } else {
+            "not a replica"
+        };
+        figure.tiles.push(copies::replica(id, role, parts::table(size, rows), &rounds));
+    }
+    copies::add_quorums(&mut figure, &rounds, sizes.n);
+    figure
+}
+
+fn copy(seen: &Seen<'_>, sizes: &Sizes, id: NodeId, key: &Text) -> Cell {
+    let mut newest = Vec::new();
+    for version in seen.ids().flat_map(|other| seen.disk(other).known(key)) {
+        add(&mut newest, &version);
+    }
+    let disk = seen.disk(id);
+    let hint = disk.hints.iter().find(|((_, of), _)| of == key);
+    let Some(own) = disk.data.get(key).or(hint.map(|(_, it)| it)).filter(|own| !own.is_empty())
+    else {
+        if !sizes.homes(key).contains(&id) {
+            return row(key, "not its key", 0, CellState::Missing);
+        }
+        return copies::no_copy(key, newest.iter().any(|version| version.value.is_some()));
+    };
+    let value = own.iter().any(|version| version.value.is_some()).then(|| values(own));
+    let version = match (own.len(), &value) {
+        (_, None) => "tombstone".to_owned(),
+        (1, _) => stamps(own),
+        _ => "siblings".to_owned(),
+    };
+    let colour = own.iter().map(|version| version.stamp.period()).max().unwrap_or(0);
+    let is_superseded =
+        own.iter().all(|version| !newest.iter().any(|it| it.stamp == version.stamp));
+    let mut cell = copies::copy(key, value.as_deref(), &version, colour, is_superseded);
+    if let Some(((home, _), _)) = hint.filter(|_| !disk.data.contains_key(key)) {
+        (cell.note, cell.state) = (worded!("hint for {0}", home), CellState::Open);
+    } else if !is_superseded && !has_all(own, &newest) {
+        (cell.note, cell.state) = ("concurrent".to_owned(), CellState::Open);
+    }
+    cell
+}
+
+/// The round that an operation waits in; `None` once its client has the answer.
+fn open<'a>(id: NodeId, operation: &'a Operation, sizes: &Sizes) -> Option<Round<'a>> {
+    let (reads, answered_by): (bool, NodeSet) = match &operation.phase {
+        Phase::Reading(replies) => (true, replies.iter().map(|(who, _)| *who).collect()),
+        Phase::WritingBack { found, replies } => (
+            true,
+            replies.iter().filter(|(_, told)| has_all(told, found)).map(|(who, _)| *who).collect(),
+        ),
+        Phase::Writing { holders, is_answered: false, .. } => {
+            (false, holders.iter().map(|(_, holder)| *holder).collect())
+        }
+        Phase::Writing { .. } | Phase::Repairing(_) => return None,
+    };
+    let (number, operation) = (operation.number, &operation.request.operation);
+    let needed = if reads { sizes.r } else { sizes.w };
+    Some(Round { coordinator: id, number, operation, reads, answered_by, needed, is_open: true })
+}
+
+/// The open rounds, then those that ended with an answer to the client, from the latest back.
+fn rounds<'a>(seen: &Seen<'a>, sizes: &Sizes) -> Vec<Round<'a>> {
+    let open_at = |step: &Seen<'a>, id| {
+        let operations = step.node(id).map_or(&[][..], |node| &node.operations);
+        operations.iter().rev().filter_map(move |operation| open(id, operation, sizes))
+    };
+    let mut rounds: Vec<Round<'a>> = seen.ids().flat_map(|id| open_at(seen, id)).collect();
+    for (before, after, id) in seen.changes() {
+        let answered = |step: &Seen<'a>| step.node(id)?.answered.as_ref();
+        let Some(answer) = answered(&after) else { continue };
+        let (number, operation) = (answer.number, &answer.request.operation);
+        if answered(&before).is_some_and(|earlier| earlier.number == number) {
+            continue;
+        }
+        let reads = operation.is_read();
+        let waited =
+            open_at(&before, id).find(|round| round.number == number && round.reads == reads);
+        // Without a wait, the coordinator's own copy was enough.
+        let mut answered_by = waited.map_or(NodeSet::of(id), |round| round.answered_by);
+        if let Some((from, _)) = after.received(id).filter(|_| waited.is_some()) {
+            answered_by.insert(from);
+        }
+        let needed = if reads { sizes.r } else { sizes.w };
+        rounds.push(Round {
+            coordinator: id,
+            number,
+            operation,
+            reads,
+            answered_by,
+            needed,
+            is_open: false,
+        });
+    }
+    rounds
+}

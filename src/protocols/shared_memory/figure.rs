@@ -1,0 +1,125 @@
+//! The figure of shared memory: the memory word by word, and below it the threads with what they have loaded.
+
+use super::state::joined;
+use super::{MEMORY, Node, SharedMemory, Step, Task, WRITER, Work, rules};
+use crate::model::figure::CellState::{Bad, Locked, Missing, Now, Open, Settled};
+use crate::model::figure::{Cell, Figure, Part, Tile};
+use crate::model::ids::NodeId;
+use crate::model::operation::{Operation, Outcome, Text};
+use crate::protocol::observation::Observation;
+use crate::protocols::copies;
+use crate::protocols::parts::{self, row};
+use stdx::worded;
+
+type Seen<'a> = Observation<'a, SharedMemory>;
+
+/// The memory shows several registers only while they have at most so many words together.
+const WORDS_MAX: u64 = 3;
+
+pub fn figure(seen: &Seen<'_>) -> Figure {
+    let setting = |place: u8| seen.settings()[usize::from(place)];
+    let has_counter = setting(rules::PROTOCOL) == rules::PROTOCOL_SEQUENCE_LOCK;
+    let words = u64::from(setting(rules::WORDS));
+    let count = seen.keys().min(WORDS_MAX / words).max(1);
+    let memory = &seen.disk(MEMORY).memory;
+    let keys = copies::shown_keys(seen.history(), &mut memory.registers.keys(), count);
+    let mut figure = parts::tiers(&["Memory", "Threads"], &[]);
+    let (guard, summary) = match (has_counter, memory.counter, memory.lock) {
+        (true, count, _) if count % 2 == 1 => (
+            row("counter", &worded!("{0}, odd", count), 0, Locked),
+            "The counter is odd.".to_owned(),
+        ),
+        (true, count, _) => (
+            row("counter", &worded!("{0}, even", count), 0, Settled),
+            "The counter is even.".to_owned(),
+        ),
+        (false, _, Some(id)) => (
+            row("lock", &worded!("held by {0}", id), 0, Locked),
+            worded!("{0} holds the lock.", id),
+        ),
+        (false, _, None) => (row("lock", "free", 0, Settled), "The lock is free.".to_owned()),
+    };
+    let mut rows = vec![guard];
+    for key in keys {
+        for place in 0..words as usize {
+            rows.push(match memory.registers.get(key).and_then(|all| all.get(place)?.as_ref()) {
+                Some(word) => row(&format!("{key}[{place}]"), &word.value, word.write, Settled),
+                None => row(&format!("{key}[{place}]"), "no value", 0, Missing),
+            });
+        }
+    }
+    figure.tiles.push(parts::tile(
+        MEMORY,
+        0,
+        "memory",
+        vec![parts::table(1 + count * words, rows)],
+    ));
+    figure.tiles.extend(seen.ids().skip(1).map(|id| thread(seen, id, has_counter, words)));
+    figure.summary = summary;
+    figure
+}
+
+fn thread(seen: &Seen<'_>, id: NodeId, has_counter: bool, words: u64) -> Tile {
+    let node = seen.node(id);
+    let task = node.and_then(|node| node.task.as_ref());
+    let status = match task.map(|task| (task.step, &task.work)) {
+        None => "idle".to_owned(),
+        Some((Step::Spin, _)) => "spins".to_owned(),
+        Some((_, Work::Read(reads))) => reads[0].operation.to_string(),
+        Some((_, Work::Write(write))) => write.request.operation.to_string(),
+        Some((_, Work::Mend)) => "recovers".to_owned(),
+    };
+    let rows = node.and_then(|node| value(node, words)).into_iter().collect();
+    let parts = vec![track(seen, id, task, has_counter, words), parts::table(1, rows)];
+    let role = if id == WRITER { "writer" } else { "reader" };
+    Tile { chip: Some(role.to_owned()), leads: Some(false), ..parts::tile(id, 1, &status, parts) }
+}
+
+/// A thread's way in, through the words, and out. Without its rule, a thread skips the way in.
+fn track(seen: &Seen<'_>, id: NodeId, task: Option<&Task>, has_counter: bool, words: u64) -> Part {
+    let writes = task.map_or(id == WRITER, |task| !matches!(task.work, Work::Read(_)));
+    let [enter, access, leave] = match (has_counter, writes) {
+        (false, false) => ["lock", "load", "unlock"],
+        (false, true) => ["lock", "store", "unlock"],
+        (true, false) => ["check", "load", "recheck"],
+        (true, true) => ["odd", "store", "even"],
+    };
+    let is_odd = seen.disk(MEMORY).memory.counter % 2 == 1;
+    let states = task.map_or([Missing; 3], |task| {
+        let has_entered = task.holds || task.counter.is_some() || (has_counter && writes && is_odd);
+        match task.step {
+            Step::Spin => [Bad, Missing, Missing],
+            Step::Acquire | Step::Test | Step::Set | Step::Before | Step::Odd => {
+                [Now, Missing, Missing]
+            }
+            Step::Word => [if has_entered { Settled } else { Missing }, Now, Missing],
+            _ if matches!(task.work, Work::Mend) => [Missing, Missing, Now],
+            Step::After | Step::Release if u64::from(task.next) < words => [Settled, Bad, Now],
+            Step::After | Step::Release => [Settled, Settled, Now],
+        }
+    });
+    parts::track(&[(enter, states[0]), (access, states[1]), (leave, states[2])])
+}
+
+/// The words that a read has loaded so far, or else the thread's last result.
+fn value(node: &Node, words: u64) -> Option<Cell> {
+    let cell = |key: &Text, text: &str, found: &super::Seen, note, state| {
+        let (note, state) = if found.is_torn { ("torn", Bad) } else { (note, state) };
+        row(&format!("{key} = {text}"), note, found.write.unwrap_or(0), state)
+    };
+    if let Some(task) = &node.task {
+        let Work::Read(reads) = &task.work else { return None };
+        let rest = if (task.loaded.len() as u64) < words { "|…" } else { "" };
+        let (text, found) = (joined(&task.loaded) + rest, super::Seen::of(&task.loaded));
+        return (!task.loaded.is_empty())
+            .then(|| cell(reads[0].operation.key(), &text, &found, "loaded", Open));
+    }
+    let answered = node.answered.as_ref()?;
+    let operation = &answered.requests.last()?.operation;
+    let note = if operation.is_read() { "returned" } else { "written" };
+    let text = match (&answered.seen.outcome, operation) {
+        (_, Operation::Put { value, .. }) | (Outcome::Found(value), _) => &**value,
+        _ => "∅",
+    };
+    Some(cell(operation.key(), text, &answered.seen, note, Settled))
+}

@@ -1,0 +1,82 @@
+//! The figure of two-phase commit: the coordinator with its votes and its log, and the participants with
+//! their locks.
+
+use super::{Message, TwoPhaseCommit};
+use crate::model::figure::CellState::{Bad, Missing, Now, Settled};
+use crate::model::figure::{Figure, Tile};
+use crate::model::ids::NodeId;
+use crate::model::operation::Outcome;
+use crate::protocol::observation::Observation;
+use crate::protocols::bank::{COORDINATOR, Shard, State, figure as bank};
+use crate::protocols::parts::{self, row};
+use stdx::worded;
+
+type Seen<'a> = Observation<'a, TwoPhaseCommit>;
+
+pub fn figure(seen: &Seen<'_>) -> Figure {
+    let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
+    figure.tiles.push(coordinator(seen));
+    figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id)));
+    let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
+    figure.summary = bank::summary(&shards);
+    figure
+}
+
+fn coordinator(seen: &Seen<'_>) -> Tile {
+    let commits = &seen.disk(COORDINATOR).commits;
+    let first_voting = |step: &Seen<'_>| step.node(COORDINATOR)?.voting.keys().next().copied();
+    let tx = first_voting(seen)
+        .or_else(|| commits.keys().next().copied())
+        .or_else(|| Some(seen.latest(first_voting)?.0));
+    let mut steps = [("votes", Missing), ("decision", Missing), ("acks", Missing)];
+    let (mut status, mut votes) = ("idle".to_owned(), parts::no_tally());
+    let found = seen.latest(|past| past.node(COORDINATOR)?.voting.get(&tx?));
+    if let Some((tx, (voting, after))) = tx.zip(found) {
+        let mut yes = voting.yes;
+        match after {
+            None => steps[0].1 = Now,
+            Some(after) if after.node(COORDINATOR).is_none() => steps[0].1 = Bad,
+            Some(after) => {
+                if let Some((from, Message::Vote { vote: Ok(()), .. })) =
+                    after.received(COORDINATOR)
+                {
+                    yes.insert(from);
+                }
+                let answer = after.disk(COORDINATOR).register.answered.earlier(&voting.request);
+                let commit = answer == Some(&Outcome::Done);
+                steps[0].1 = Settled;
+                steps[1] = (if commit { "commit" } else { "abort" }, Settled);
+                let is_done = |id| seen.disk(id).shard.state(tx) == Some(State::Committed);
+                if commit && voting.participants.iter().all(is_done) {
+                    steps[2].1 = Settled;
+                }
+            }
+        }
+        status = voting.request.operation.to_string();
+        votes = parts::tally("yes votes", voting.participants.len(), yes);
+    } else if tx.is_some() {
+        status = "waits for acks".to_owned();
+    }
+    let mut record = row("log", "no record", 0, Missing);
+    if let Some(tx) = tx.filter(|tx| commits.contains_key(tx)) {
+        let waits = if seen.node(COORDINATOR).is_some() { Now } else { Bad };
+        steps = [("votes", Settled), ("commit", Settled), ("acks", waits)];
+        record = row("log", &worded!("commit {0}", tx), tx.0.into(), Settled);
+    } else if let Some(other) = commits.keys().next() {
+        record = row("log", &worded!("commit {0}", other), other.0.into(), Settled);
+    }
+    let parts = vec![votes, parts::track(&steps), parts::table(1, vec![record])];
+    bank::tile(COORDINATOR, tx, &status, parts)
+}
+
+fn participant(seen: &Seen<'_>, id: NodeId) -> Tile {
+    let (disk, node) = (seen.disk(id), seen.node(id));
+    let (tx, record) = bank::shown(&disk.shard).unzip();
+    let is_in_doubt = node.zip(tx).is_some_and(|(node, tx)| node.in_doubt.contains_key(&tx));
+    let status = match tx.and_then(|tx| disk.by_hand.0.get(&tx)) {
+        Some(_) => "ended by an operator",
+        None => bank::status(node.map(|node| &node.reads)),
+    };
+    let track = bank::track(record, id, seen.node_count(), is_in_doubt);
+    bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())])
+}
