@@ -1,1 +1,1 @@
-import{a}from"./shared-share-tiers.js";import"./shared-compare-course-editor-explore-forms-inbox-buttons-main-open-overlays-panels-parts-rows-scenario-share-tiers.js";import"./shared-compare-course-editor-explore-forms-inbox-buttons-messages-open-overlays-panels-parts-rows-scenario-share-tiers-zh-zh.compare-zh.course-zh.editor-zh.explore-zh.forms-zh.history-zh.more-zh.overlays-zh.share-zh.steps-zh.workloads.js";export{a as arrange};
+import{a}from"./shared-share-tiers.js";import"./shared.js";export{a as default};
