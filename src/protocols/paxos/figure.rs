@@ -109,7 +109,7 @@ fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
         let state = if is_chosen { CellState::Settled } else { CellState::Open };
         rows[1] = row("accepted", &format!("{ballot}: {value}"), ballot.number(), state);
     }
-    parts::tile(id, ACCEPTORS, status, vec![parts::table(2, rows)])
+    Tile { leads: Some(false), ..parts::tile(id, ACCEPTORS, status, vec![parts::table(2, rows)]) }
 }
 
 /// The acceptors of what is chosen, or else of the highest proposal; and those that promised a higher ballot.
@@ -144,7 +144,7 @@ fn add_quorums(figure: &mut Figure, seen: &Seen<'_>, sizes: Sizes) {
     if let Some(highest) = sizes.acceptors().map(promised).max().filter(|highest| *highest > shown)
     {
         let nodes = sizes.acceptors().filter(|id| promised(*id) == highest).collect();
-        let name = worded!("promised {0}", highest);
+        let name = worded!("promised ballot {0}", highest);
         figure.parts.push(group(&name, nodes, sizes.phase_1, "quorum of phase 1"));
     }
 }

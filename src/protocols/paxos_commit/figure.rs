@@ -42,7 +42,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let promised = tx.and_then(|tx| seen.disk(id).acceptors.get(&tx)).map(|it| it.promised);
         let promised = promised.filter(|ballot| *ballot != Ballot::ZERO);
         let status =
-            promised.map_or_else(|| "acceptor".to_owned(), |it| worded!("promised {0}", it));
+            promised.map_or_else(|| "acceptor".to_owned(), |it| worded!("promised ballot {0}", it));
         let tile = bank::tile(id, tx, &status, vec![parts::table(lines.into(), rows)]);
         figure.tiles.push(Tile { tier: ACCEPTORS_TIER, leads: Some(false), ..tile });
     }

@@ -159,7 +159,7 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
             "n1 | ballot 11 | promises[n1, n2] of 2 | accepted[n1] of 2",
             "n2 | acceptor | [promised 13, accepted 11: tea]",
             "accepted 11: “tea” is chosen quorum of phase 2[n1, n2]",
-            "promised 13 quorum of phase 1[n2, n3]",
+            "promised ballot 13 quorum of phase 1[n2, n3]",
         ],
     );
     shows(
@@ -220,7 +220,7 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
     shows(
         "paxos_commit/leader-crash",
         10,
-        &["n2 | T1 | promised 1.n2 | [n2’s vote yes, chosen, n3’s vote yes, chosen]"],
+        &["n2 | T1 | promised ballot 1.n2 | [n2’s vote yes, chosen, n3’s vote yes, chosen]"],
     );
 }
 
