@@ -238,7 +238,7 @@ fn the_page_knows_no_protocol() {
     }
     // The scenario that a first visitor sees must be named somewhere, once.
     places.retain(|place| {
-        let is_default = place.ends_with("/leader-election”");
+        let is_default = place.ends_with("/who-leads”");
         !is_default
     });
     assert!(places.is_empty(), "the view model lacks a field:\n{}", places.join("\n"));

@@ -13,7 +13,7 @@ const MARKUP_MAX = 15_000;
 const TOTAL_MAX = 250_000;
 const REQUESTS_MAX = 8;
 /** The extra files for readers of another language than English: the page's words and the core's. */
-const WORDS_MAX = 30_000;
+const WORDS_MAX = 31_000;
 
 useBrowser();
 

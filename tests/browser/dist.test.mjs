@@ -95,7 +95,7 @@ test("a scenario's page and a lesson's has its title and leads to it; a frame wo
   await page.goto(`${address}l/election/`);
   await page.locator(".lesson").waitFor();
   assert.equal(new URL(page.url()).search, "?lesson=election");
-  assert.equal(await page.evaluate(() => probe.scenarioId), "raft/leader-election");
+  assert.equal(await page.evaluate(() => probe.scenarioId), "raft/who-leads");
   await page.goto(`${address}s/${list[0].id}/`);
   await ready(page);
   assert.equal(await page.evaluate(() => probe.scenarioId), list[0].id);
@@ -124,7 +124,7 @@ function another(site, name) {
 
 /** This site with its first scenario alone: caching hundreds of them is most of the time that a visit takes. */
 function withOneScenario(site) {
-  const isKept = (path) => !/(^|\/)scenarios\//.test(path) || path.endsWith("/raft/leader-election.txt");
+  const isKept = (path) => !/(^|\/)scenarios\//.test(path) || path.endsWith("/raft/who-leads.txt");
   const shorter = (_, files) =>
     `const FILES = ${JSON.stringify(Object.fromEntries(Object.entries(JSON.parse(files)).filter(([path]) => isKept(path))))};`;
   const worker = site

@@ -58,7 +58,7 @@ test("a link without narration says what the run is, and what has failed", async
   const { page } = await open(browser, server.address, "?protocol=raft&nodes=3", LAPTOP);
   await showPanel(page, "share");
   await page.evaluate(() => probe.act({ type: "crash", node: 1 }));
-  await page.waitForFunction(() => location.hash.length > 1);
+  await page.waitForFunction((link) => location.hash === `#${link}`, await page.evaluate(() => probe.link()));
   const { page: receiver } = await open(browser, server.address, new URL(page.url()).hash, LAPTOP);
   await receiver.getByText(/^Raft on 3 nodes\. Crashed: n2\. Step back/).waitFor();
   await Promise.all([page.close(), receiver.close()]);

@@ -121,7 +121,7 @@ export async function open(browser, address, query = "", { clock = false, landin
     if (protocol.startsWith("http") && origin !== new URL(address).origin) complaints.push(`left: ${request.url()}`);
   });
   await page.addInitScript(skipFrames);
-  await page.goto(address + (landing ? query : withRun(query)));
+  await page.goto(address + (landing || /[?#]/.test(address) ? query : withRun(query)));
   await page.waitForSelector("body.ready, #error:not([hidden])", { state: "attached" });
   return { page, complaints, calm: () => assert.deepEqual(complaints, []) };
 }

@@ -216,7 +216,8 @@ test("what a node does is written whole at 390 px, however long it is", async ()
     const activities = new Set();
     for (let index = 0; index <= probe.frame.cursor.length; index++) {
       probe.seek(index);
-      for (const { view, card } of probe.frame.nodes) activities.add(card.activity || view.role);
+      for (const { node, status } of probe.frame.figure.tiles)
+        activities.add(status || probe.frame.nodes[node].view.role);
       await pendingWork.idle();
     }
     return { texts: [...texts], activities: [...activities] };

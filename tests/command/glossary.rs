@@ -40,6 +40,8 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
     // A gloss beside the term. The role `liar` and the examples' comments are part of scenarios and links.
     ("liar*", &["byzantine", "among liars", "a liar is in both"]),
     ("lying", &["a lying commander", "a lying leader gets", "a lying leader replaces"]),
+    // The arrangement of nodes, which is no cycle of dependencies.
+    ("circle*", &["circle of nodes", "figure or circle", "figure 或 circle", "figure, circle"]),
     // A field's name, which scenarios spell in `expect n2 ended-by-hand`.
     ("by hand", &["ended by hand"]),
     // The library for parallel searches, and the adjective in its usual meaning.

@@ -165,7 +165,8 @@ export function pick(language, words) {
 }
 
 /** A text before its callouts, such as ` @n5: It has the newest entry.`; then the node and text of each. @param {Language} language @param {Parameters<typeof pick>[1]} words */
-const piecesOf = (language, words) => (words?.[language] ?? words?.en ?? words?.zh ?? "").split(/ @n([1-9]\d*): /);
+const piecesOf = (language, words) =>
+  (words?.[language] ?? words?.en ?? words?.zh ?? "").split(/ @n([1-9]\d*)(?:: |：)/);
 
 /**
  * The callouts of a note.

@@ -35,7 +35,7 @@ export default {
 
   "stage.section": "Stage",
   "stage.label":
-    "The cluster: nodes on a ring, clients on the left, messages between them. The buttons that follow name every node.",
+    "A figure of the cluster: nodes, clients and the messages between them. The buttons that follow name every node.",
   "stage.cut": "cut · click to heal",
   "stage.has": "{what}: {count} of {of}",
   "stage.nothing": "nothing yet",

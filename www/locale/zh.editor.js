@@ -33,7 +33,7 @@ export default {
   "task.undecided": "无法判定：有一项搜索没有完成，或没有可检查的内容。",
   "task.ready": "你的解答已通过。请把这个链接发给学生；其他链接都含有解答。",
   "task.trivial":
-    "这个任务留着空缺也能通过。请添加一个只有正确答案才能达到的目标：一行“#: reach n1 字段 值”。可用的字段有：{fields}。",
+    "这个任务留着空缺也能通过。请添加一个只有正确答案才能达到的目标：一行“#: reach n1 FIELD VALUE”。可用的字段有：{fields}。",
   "task.mistake": "第 {line} 行：{why}",
   "task.handoutMistake": "去掉隐藏的几行后，代码无法运行：{why}",
   "task.invariants": "每次运行都必须保持不变式。",

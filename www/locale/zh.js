@@ -32,7 +32,7 @@ export default {
   "theme.dark": "深色",
 
   "stage.section": "演示画面",
-  "stage.label": "集群：节点排成一圈，客户端在左侧，消息在它们之间传递。随后的按钮逐一说明每个节点。",
+  "stage.label": "集群的图：节点、客户端和它们之间的消息。随后的按钮逐一说明每个节点。",
   "stage.cut": "已切断 · 点击恢复",
   "stage.has": "{what}：{count}/{of}",
   "stage.nothing": "尚无内容",

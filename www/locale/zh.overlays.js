@@ -46,7 +46,7 @@ export default {
   "more.protocol": "编写协议",
   "view.menu": "显示方式",
   "view.figure": "协议自己的图",
-  "view.circle": "圆圈",
+  "view.circle": "节点排成圆圈",
   "view.lanes": "时空图",
   "view.presentation": "演示模式",
   "view.endPresentation": "结束演示",

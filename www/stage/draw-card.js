@@ -18,8 +18,9 @@ const PAD = 0.6;
 export const RADIUS = 10;
 /** Between the lines that hatch a crashed node. */
 const HATCH = 11;
-/** A timer's dial is a polygon, which a saved replay can move. */
-const DIAL_POINTS = 12;
+/** A timer's dial is a polygon, which a saved replay can move; it goes in steps, each of which a replay stores once. */
+const DIAL_POINTS = 12,
+  DIAL_STEPS = 16;
 
 /**
  * @param {Context} pen
@@ -35,9 +36,10 @@ export function drawCard(pen, tile, { x, y, w, h }, scene) {
   const tally = partOfKind(tile, "tally");
   drawOutline(pen, tile, box, scene);
   drawHead(pen, tile, head, scene, shown.some(({ part }) => part === tally) ? undefined : tally);
+  const pad = w < 11 * em ? 4 : PAD * em;
   let top = box.y + head.h + 0.15 * em;
   for (const { part, lines: count } of shown) {
-    const room = { x: box.x + PAD * em, y: top, w: w - 2 * PAD * em, h: (count * HEIGHTS.line - 0.2) * em };
+    const room = { x: box.x + pad, y: top, w: w - 2 * pad, h: (count * HEIGHTS.line - 0.2) * em };
     top += count * HEIGHTS.line * em;
     if (part.kind === "tally") drawTally(pen, part, room, scene);
     else if (part.cells.length === 0) continue;
@@ -170,10 +172,11 @@ export function drawHead(pen, tile, box, scene, tally) {
  * @param {boolean} isNext
  */
 function drawDial(pen, x, y, r, part, colour, isNext) {
+  const shown = Math.round(Math.min(1, Math.max(0, part)) * DIAL_STEPS) / DIAL_STEPS;
   pen.beginPath();
   pen.moveTo(x, y);
   for (let point = 0; point <= DIAL_POINTS; point++) {
-    const angle = (2 * Math.PI * Math.min(1, Math.max(0, part)) * point) / DIAL_POINTS;
+    const angle = (2 * Math.PI * shown * point) / DIAL_POINTS;
     pen.lineTo(x - r * Math.sin(angle), y - r * Math.cos(angle));
   }
   pen.globalAlpha = 0.55;

@@ -53,30 +53,40 @@ export function drawCell(pen, { colour, state }, { x, y, w, h }, colours) {
  * @param {Part} table
  * @param {Rect} box
  * @param {Scene} scene
- * @param {number} rows how many there is room for; the last ones are shown
+ * @param {number} rows how many there is room for, of the last `size` ones
  */
-export function drawTable(pen, { cells }, { x, y, w, h }, { layout: { small }, colours }, rows) {
+export function drawTable(pen, { cells, size }, { x, y, w, h }, { layout: { small }, colours }, rows) {
   const apart = (h + GAP) / rows;
-  cells.slice(-rows).forEach((cell, row) => {
-    const box = { x, y: y + row * apart, w, h: apart - GAP };
-    const colour = drawCell(pen, cell, box, colours);
-    const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" ? 400 : 700];
-    const more = row === 0 && cells.length > rows ? `+${cells.length - rows} ` : "";
-    let left = x + 7 + write(pen, more, x + 7, middle, { size: small, colour: colours.soft });
-    if (cell.state === "locked") {
-      drawIcon(pen, "lock", left + small / 2 - 1, middle, small * 1.1, colour, 1.7);
-      left += small + 3;
-    }
-    const right = x + w - 7;
-    // The remark has priority over the end of a long text, but not over its first half.
-    const note = textWidth(pen, cell.note, font(small));
-    const wide = textWidth(pen, cell.text, font(small, weight));
-    const hasNote = note > 0 && wide * 0.87 + note * 0.87 + 6 <= right - left;
-    const squeeze = hasNote ? Math.min(1, (right - left - 6) / (wide + note)) : 1;
-    write(pen, cell.text, left, middle, { size: small, weight, colour, room: hasNote ? wide * squeeze : right - left });
-    const remark = { size: small, colour: cell.state === "bad" ? colours.bad : colour, room: note * squeeze };
-    if (hasNote) write(pen, cell.note, right, middle, { ...remark, align: "right" });
-  });
+  cells
+    .slice(-size)
+    .slice(0, rows)
+    .forEach((cell, row) => {
+      const box = { x, y: y + row * apart, w, h: apart - GAP };
+      const colour = drawCell(pen, cell, box, colours);
+      const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" ? 400 : 700];
+      const pad = w < 10 * small ? 4 : 7;
+      const more = row === rows - 1 && cells.length > rows ? `+${cells.length - rows}` : "";
+      let left = x + pad;
+      if (cell.state === "locked") {
+        drawIcon(pen, "lock", left + small / 2 - 1, middle, small * 1.1, colour, 1.7);
+        left += small + 3;
+      }
+      const counted = write(pen, more, x + w - pad, middle, { size: small, colour: colours.soft, align: "right" });
+      const right = x + w - pad - (counted && counted + 6);
+      // The remark is left out before the text is cut.
+      const note = textWidth(pen, cell.note, font(small));
+      const wide = textWidth(pen, cell.text, font(small, weight));
+      const hasNote = note > 0 && wide * 0.87 + note * 0.87 + 6 <= right - left;
+      const squeeze = hasNote ? Math.min(1, (right - left - 6) / (wide + note)) : 1;
+      write(pen, cell.text, left, middle, {
+        size: small,
+        weight,
+        colour,
+        room: hasNote ? wide * squeeze : right - left,
+      });
+      const remark = { size: small, colour: cell.state === "bad" ? colours.bad : colour, room: note * squeeze };
+      if (hasNote) write(pen, cell.note, right, middle, { ...remark, align: "right" });
+    });
 }
 
 /**

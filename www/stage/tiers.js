@@ -4,7 +4,7 @@ import { cardHeight, linesWanted } from "./figure.js";
 import { paint, write } from "./pen.js";
 
 /** The widths of a card, in em: the most, and the least with parts and without. */
-const WIDTH = { most: 19, least: 12, bare: 7.2 };
+const WIDTH = { most: 19, least: 12, narrow: 9.4, bare: 7.2 };
 /** The least room between two tiers, for messages, and the most; in em. */
 const BETWEEN = { least: 3.4, most: 10 };
 const NAME = { beside: 8, above: 1.5 };
@@ -15,7 +15,10 @@ const NAME = { beside: 8, above: 1.5 };
  */
 function arrange({ figure, box, narrow, ems }) {
   const tiers = figure.tiers
-    .map((name, tier) => ({ name, tiles: figure.tiles.filter((tile) => tile.tier === tier) }))
+    .map((name, tier) => ({
+      name,
+      tiles: figure.tiles.filter((tile) => tile.tier === tier).sort((a, b) => a.node - b.node),
+    }))
     .filter(({ tiles }) => tiles.length > 0);
   const isBeside = box.right - box.left >= 1000;
   for (let lines = linesWanted(figure.tiles); lines >= -1; lines--) {
@@ -23,7 +26,9 @@ function arrange({ figure, box, narrow, ems }) {
       const left = box.left + (isBeside ? NAME.beside * em : 0);
       // Groups are drawn around the cards.
       const [wide, gap] = [box.right - 8 - left, (narrow ? 0.7 : 1.6) * em];
-      const across = Math.floor((wide + gap) / ((lines > 0 ? WIDTH.least : WIDTH.bare) * em + gap));
+      const across = Math.floor(
+        (wide + gap) / ((lines > 0 ? WIDTH[narrow ? "narrow" : "least"] : WIDTH.bare) * em + gap),
+      );
       const bands = tiers.map(({ name, tiles }) => {
         const rows = Math.ceil(tiles.length / Math.max(1, across));
         const h = cardHeight(null, { em, lines: Math.min(lines, linesWanted(tiles)) });

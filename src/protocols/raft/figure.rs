@@ -70,22 +70,22 @@ fn majority(seen: &Seen<'_>, id: NodeId) -> u64 {
     u64::from(voters.unwrap_or(0)) / 2 + 1
 }
 
-/// The votes that a node has counted. A leader has forgotten them, so they are read from the voters' disks.
+/// The votes that a node has counted. A leader has forgotten them, but the steps before tell.
 fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
     let (mut name, mut voters) = ("votes", NodeSet::default());
     match seen.node(id).map(|node| &node.role) {
         Some(Role::PreCandidate { granted }) => (name, voters) = ("pre-votes", *granted),
         Some(Role::Candidate { granted }) => voters = *granted,
         Some(Role::Leader(_)) => {
-            for other in seen.ids() {
-                let disk = seen.disk(other);
-                if disk.term == seen.disk(id).term && disk.voted_for == Some(id) {
-                    voters.insert(other);
+            let counted = |past: &Seen<'_>| match past.node(id)?.role {
+                Role::Candidate { granted } => Some(granted),
+                _ => None,
+            };
+            if let Some((granted, Some(won))) = seen.latest(counted) {
+                voters = granted;
+                if let Some((last, _)) = won.received(id) {
+                    voters.insert(last);
                 }
-            }
-            // Voters that have gone on to a later term no longer tell.
-            if u64::from(voters.len()) < majority(seen, id) {
-                voters = NodeSet::default();
             }
         }
         _ => {}

@@ -64,8 +64,8 @@ fn strip(records: &[Record], culprits: &[usize]) -> String {
         clients.entry(record.client).or_insert(next);
     }
     let rows = clients.len().clamp(1, ROWS_MAX);
-    let span = last.saturating_sub(first).max(1) as f64;
-    let cell = |time: u64| ((time - first) as f64 / span * (CELLS - 1) as f64) as usize;
+    let span = u128::from(last.saturating_sub(first).max(1));
+    let cell = |time: u64| (u128::from(time - first) * (CELLS as u128 - 1) / span) as usize;
     // A row ends with a cell that stays empty, and so ends every stroke.
     let width = CELLS + CULPRIT_CELLS;
     let mut filled = vec![false; CLASSES.len() * rows * width];
