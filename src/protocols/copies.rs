@@ -46,7 +46,7 @@ pub fn no_copy(key: &str, is_elsewhere: bool) -> Cell {
 
 /// One round of an operation: its coordinator asks, and waits for a quorum.
 #[derive(Clone, Copy)]
-pub struct Round<'a> {
+pub(crate) struct Round<'a> {
     pub coordinator: NodeId,
     /// The operation's number at its coordinator.
     pub number: u32,

@@ -43,6 +43,8 @@ export default {
   "more.text": "This run as text",
   "more.quiz": "Ask me what happens next",
   "more.protocol": "Write a protocol",
+  "landing.next": "Why is there never a second leader in one term?",
+  "landing.lesson": "Open the Raft lesson",
   "view.menu": "Picture",
   "view.figure": "The protocol’s figure",
   "view.circle": "Circle of nodes",

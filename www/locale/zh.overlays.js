@@ -44,6 +44,8 @@ export default {
   "more.text": "本次运行的文本",
   "more.quiz": "考考我接下来会怎样",
   "more.protocol": "编写协议",
+  "landing.next": "为什么一个任期内不会有第二个领导者？",
+  "landing.lesson": "打开 Raft 这一课",
   "view.menu": "显示方式",
   "view.figure": "协议自己的图",
   "view.circle": "节点排成圆圈",

@@ -44,7 +44,7 @@ export function dotLayout({ count, box, ems }) {
  * @param {Box} box
  */
 function dots(count, box) {
-  const outside = 30;
+  const outside = 40;
   const ring = ringPlaces(count, { w: 2 * outside, h: 2 * outside }, box, false);
   const { centre, rx, ry } = ring;
   const apart = (Math.PI * (3 * (rx + ry) - Math.sqrt((3 * rx + ry) * (rx + 3 * ry)))) / Math.max(1, count);

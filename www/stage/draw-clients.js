@@ -26,8 +26,12 @@ export function drawClients(pen, { frame, layout, colours, look }) {
     const operation = open ?? last;
     const fitting = (/** @type {string[]} */ texts, weight = 400) =>
       texts.find((text) => textWidth(pen, text, font(size, weight)) <= room) ?? texts[texts.length - 1];
-    const asked = operation ? fitting([operation.text, operation.brief], 700) : "";
-    const told = open ? words.waits : last ? `→ ${last.outcome ?? words.noAnswer}` : fitting(words.ask);
+    let asked = operation ? fitting([operation.text, operation.brief], 700) : "";
+    let told = open ? words.waits : last ? `→ ${last.outcome ?? words.noAnswer}` : fitting(words.ask);
+    // An answer of several values that is too long takes both lines.
+    const second = told.indexOf("|") + 1;
+    if (second > 0 && textWidth(pen, told, font(size)) > room)
+      [asked, told] = [told.slice(0, second), told.slice(second)];
     const colour = open || !last ? colours.soft : last.outcome === null ? colours.bad : colours.ink;
     const style = { size, room, align: /** @type {CanvasTextAlign} */ (isBelow ? "center" : "left") };
     const [from, line] = isBelow ? [x, y + r + 12] : [x + r + 5, y - (asked && h >= 28 ? 7.5 : 0)];

@@ -163,9 +163,10 @@ function drawColumn(pen, log, column, room, { layout: { small, em }, colours, lo
     const w = (room.w - (shown.length - 1) * 4) / shown.length;
     const box = { ...room, x: room.x + place * (w + 4), w };
     const isMixed = kept.some(({ colour, state }) => colour !== cell.colour || state !== cell.state) && !isSingle;
+    const isSettled = kept.every(({ state }) => state === "settled");
     // A log may end within a stretch of several periods.
     const ends = !isSingle && cell.to < column.to ? `≤ ${cell.to}` : "…";
-    const colour = drawCell(pen, isMixed ? { colour: 0, state: "open" } : cell, box, colours);
+    const colour = drawCell(pen, isMixed ? { colour: 0, state: isSettled ? "settled" : "open" } : cell, box, colours);
     const fits = (/** @type {string} */ text, weight = 400) =>
       text !== "" && textWidth(pen, text, font(small, weight)) * (text.length > 2 ? 1 : 0.9) <= w - 4;
     const periods = cell.colour > 0 && words.period ? [`${words.period} ${cell.colour}`, String(cell.colour)] : [];

@@ -9,7 +9,7 @@ use super::script::{END_MS, Script};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BandsClaim"))]
 #[serde(tag = "claim", rename_all = "camelCase")]
-pub enum Claim {
+pub(crate) enum Claim {
     NoOperations,
     NoWrites,
     /// The partition keeps this client's operation waiting.

@@ -13,7 +13,7 @@ use crate::scenario::link::{self, Link};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BandsPanel"))]
 #[serde(rename_all = "camelCase")]
-pub struct Panel {
+pub(crate) struct Panel {
     /// `strong`, `weak` or `eventual`.
     pub id: &'static str,
     /// The same run as a link of the playground.
@@ -33,7 +33,7 @@ pub struct Panel {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BandsHeld"))]
 #[serde(rename_all = "camelCase")]
-pub struct Held {
+pub(crate) struct Held {
     pub value: usize,
     pub from_ms: u64,
     pub to_ms: u64,
@@ -43,7 +43,7 @@ pub struct Held {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BandsOperation"))]
 #[serde(rename_all = "camelCase")]
-pub struct Sent {
+pub(crate) struct Sent {
     /// Later than the script says if its client was still waiting; null if it waited to the end.
     pub sent_ms: Option<u64>,
     pub answered_ms: Option<u64>,
@@ -61,7 +61,7 @@ pub struct Sent {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BandsEnding"))]
 #[serde(rename_all = "camelCase")]
-pub enum Ending {
+pub(crate) enum Ending {
     /// They never differed.
     Unchanged,
     /// They have held the same value since the last agreement.

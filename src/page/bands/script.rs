@@ -35,7 +35,7 @@ const QUOTED_MAX: usize = 40;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BandsPartition"))]
 #[serde(rename_all = "camelCase")]
-pub struct Partition {
+pub(crate) struct Partition {
     pub replica: usize,
     pub from_ms: u64,
     pub to_ms: u64,
@@ -45,7 +45,7 @@ pub struct Partition {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BandsCall"))]
 #[serde(rename_all = "camelCase")]
-pub struct Call {
+pub(crate) struct Call {
     pub client: usize,
     pub is_write: bool,
     pub at_ms: u64,
@@ -53,7 +53,7 @@ pub struct Call {
 
 /// Calls keep their places in the list when they are moved, so that edits can name them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Script {
+pub(crate) struct Script {
     pub partition: Option<Partition>,
     pub calls: Vec<Call>,
 }

@@ -1,5 +1,6 @@
 // Everything on the main page that opens on request. It is loaded at the first sign of the user.
 
+import { offerLessonAfterCrash } from "./landing.js";
 import { openGallery } from "../../features/scenarios/gallery.js";
 import { fetchWords } from "../../i18n/i18n.js";
 import { addStyles } from "../../lib/workers.js";
@@ -14,6 +15,7 @@ document.addEventListener("click", submits);
 
 /** Called before anything opens. @param {import("../../run/app.js").App} app */
 export async function prepare(app) {
+  offerLessonAfterCrash(app);
   await addStyles("pages/main/overlays.css");
   createEditButton(app);
 }
