@@ -38,6 +38,10 @@ pub(crate) enum Arrangement {
     Rows,
     /// In named tiers.
     Tiers,
+    /// One behind the other, below the tiles of the first tier.
+    Line,
+    /// Around a circle, beside a ring or a matrix.
+    Panel,
 }
 
 /// A node in a figure.
@@ -97,6 +101,14 @@ pub(crate) enum PartKind {
     Mark,
     /// A timer of each node, armed `at` and due `to`, as they stood at the time `size`; zero for now.
     Race,
+    /// The nodes of a line in their order, or those of a ring, each at the tick `to`.
+    Order,
+    /// The ticks of a ring.
+    Ring,
+    /// The keys on a ring, each just before the tick `at`.
+    Keys,
+    /// A cell in row `at` and column `to` for each pair of `size` nodes, between headings and a last row.
+    Matrix,
 }
 
 /// An entry, row, step or member.

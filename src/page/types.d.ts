@@ -87,7 +87,7 @@ violated: Array<string>,
 /**
  * The placement of a figure's tiles.
  */
-export type Arrangement = "circle" | "rows" | "tiers";
+export type Arrangement = "circle" | "rows" | "tiers" | "line" | "panel";
 
 /**
  * A task, with the teacher's solution or a student's answer in its gaps.
@@ -1321,7 +1321,7 @@ cells: Array<Cell>,
 /**
  * The kinds of part.
  */
-export type PartKind = "log" | "table" | "tally" | "track" | "group" | "mark" | "race";
+export type PartKind = "log" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
 
 /**
  * A sentence or word, or something that is written the same in every language.

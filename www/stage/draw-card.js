@@ -91,7 +91,7 @@ export function drawHead(pen, tile, box, scene, tally) {
   const { em, small } = layout;
   const { words } = look;
   const node = frame.nodes[tile.node];
-  const [isDown, { isByzantine }] = [node.status === "down", tile];
+  const [isDown, isByzantine] = [node.status === "down", frame.figure?.byzantine.includes(tile.node)];
   const leads = !isDown && (tile.leads ?? node.view.shape === "double");
   const isFilled = leads || (isByzantine && !isDown);
   if (isFilled) {

@@ -3,6 +3,8 @@
 const MODULES = {
   rows: () => import("./rows.js"),
   tiers: () => import("./tiers.js"),
+  line: () => import("./line.js"),
+  panel: () => import("./panel.js"),
   inboxes: () => import("./inbox-buttons.js"),
   parts: () => import("./parts.js"),
 };

@@ -3,7 +3,7 @@
 /**
  * @typedef {import("../../src/page/types.js").Part} Part
  * @typedef {import("../../src/page/types.js").Cell} Cell
- * @typedef {import("../../src/page/types.js").Tile & {isByzantine?: boolean}} Tile
+ * @typedef {import("../../src/page/types.js").Tile} Tile
  * @typedef {import("../../src/page/types.js").Figure} Figure
  * @typedef {import("../core/types.js").Frame} Frame
  * @typedef {"figure" | "circle" | "lanes"} View
@@ -19,7 +19,7 @@ export const CARDS_MAX = 24;
  */
 export function figureOf({ figure, nodes }, view) {
   if (!figure?.tiles.length) {
-    const tiles = nodes.length > CARDS_MAX ? [] : nodes.map((state, node) => tileOf(state, node, figure?.byzantine));
+    const tiles = nodes.length > CARDS_MAX ? [] : nodes.map(tileOf);
     return { arrangement: "circle", tiers: [], tiles, parts: [], routes: [], byzantine: [], summary: "" };
   }
   if (view !== "circle" || figure.arrangement === "circle") return figure;
@@ -33,10 +33,9 @@ export function figureOf({ figure, nodes }, view) {
 /**
  * @param {import("../core/types.js").NodeState} state
  * @param {number} node
- * @param {number[]} [byzantine]
  * @returns {Tile}
  */
-function tileOf({ card: { tally, cells, skipped } }, node, byzantine) {
+function tileOf({ card: { tally, cells, skipped } }, node) {
   const part = (/** @type {Part["kind"]} */ kind, /** @type {number} */ size, /** @type {Partial<Cell>[]} */ some) =>
     /** @type {Part} */ ({ kind, size, name: "", note: "", state: "settled", cells: some });
   const entries = cells.map(({ period, text }, at) => {
@@ -54,7 +53,6 @@ function tileOf({ card: { tally, cells, skipped } }, node, byzantine) {
     colour: 0,
     leads: null,
     parts,
-    isByzantine: byzantine?.includes(node),
   };
 }
 

@@ -27,7 +27,7 @@ const INSET = 5;
  * @param {import("./layout.js").Room} room
  * @returns {import("./layout.js").Arranged | null}
  */
-export function arrange({ count, box, narrow, ems }) {
+export function arrange({ figure, count, box, narrow, ems }) {
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
   // The margin on the right, or else below, is for the names of groups and for callouts.
   const margin = wide >= 1000 ? 190 : 0;
@@ -48,6 +48,9 @@ export function arrange({ count, box, narrow, ems }) {
   const all = { x: left, y: top - 3.3 * em, w: right - left, h: count * apart - GAP + 3.3 * em };
   const wall = { x: all.x + all.w / 2, y: all.y + all.h / 2, halfW: all.w / 2, halfH: all.h / 2 };
   const head = narrow ? (h >= 4.6 * em ? 6.6 : 7.4) * em : (wide < 800 ? 9 : 11) * em;
+  // A node without a log stands apart: it is a head alone.
+  for (const tile of figure.tiles.slice(0, count))
+    if (!partOfKind(tile, "log")) Object.assign(nodes[tile.node], { x: left + head / 2, w: head });
 
   /** @type {NonNullable<import("./layout.js").Arranged["route"]>} */
   const route = (layout, from, to) => {
@@ -102,7 +105,7 @@ function drawRows(pen, scene, head, all) {
     }
   });
 
-  const word = partOfKind(tiles[0], "log")?.name ?? "";
+  const word = partOfKind(tiles[tiles.length - 1], "log")?.name ?? "";
   const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
   const hasWords = columns.every(({ at, to, w }) => at === to && wide(`${word} ${to}`) + 8 <= w);
   const [y, style] = [all.y + 2.5 * em, { size: small, colour: colours.soft }];

@@ -1,17 +1,19 @@
 //! A program: what its text declares, checked as a whole.
 
+mod show;
 mod usage;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::parse::{DECLARATIONS, Line, parse};
-use crate::problem::{Checked, Problem, Spot, perhaps, problem};
+use crate::problem::{Checked, Problem, Spot, problem};
 use crate::resolve::resolve;
 use crate::run::Run;
 use crate::tree::{Expression, Function, Name};
 use crate::value::{Graph, Value};
 use stdx::worded;
+pub use show::SHOWN;
 use usage::Mentions;
 
 /// The version of the language. A text is read by the rules of the version with which it was stored.
@@ -56,6 +58,7 @@ pub struct Program {
     pub settings: Vec<(Arc<str>, i64)>,
     /// The fields that the text names as role, period, log, badge or cut, or as holding nodes.
     pub shown: Vec<(Arc<str>, Arc<str>)>,
+    show_calls: Vec<show::Call>,
     pub(crate) start: Option<u16>,
     pub(crate) lies: Option<u16>,
     pub(crate) functions: Vec<Function>,
@@ -227,6 +230,7 @@ fn read(source: &str) -> Checked<Program> {
         is_randomised: false,
         settings,
         shown: Vec::new(),
+        show_calls: Vec::new(),
         start: handlers.start,
         lies: handlers.lies,
         functions: Vec::new(),
@@ -292,36 +296,8 @@ fn read(source: &str) -> Checked<Program> {
     program.is_randomised = uses.is_randomised;
     program.functions = functions;
     program.initial = Run::initial(&program, &initial)?;
-    program.shown = checked_shown(&program, shown)?;
+    shown.into_iter().try_for_each(|call| program.take_show(call))?;
     Ok(program)
-}
-
-/// Fields that may be shown in a way of their own, by the words of `show(…)`.
-pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
-
-fn checked_shown(
-    program: &Program,
-    shown: Vec<(Name, Expression)>,
-) -> Checked<Vec<(Arc<str>, Arc<str>)>> {
-    let check = |(name, value): (Name, Expression)| {
-        if !SHOWN.contains(&&*name.text) {
-            return problem(
-                name.spot,
-                format!("expected role, period, log, badge, cut or node, found “{}”", name.text),
-            );
-        }
-        let Expression::Constant(Value::Text(field)) = value else {
-            return problem(name.spot, "expected the name of a field in quotation marks");
-        };
-        let is_sent = &*name.text == "node"
-            && program.messages.iter().any(|kind| kind.fields.contains(&field));
-        if !is_sent && !program.fields.iter().any(|known| known.name == field) {
-            let near = perhaps(&field, program.fields.iter().map(|known| &*known.name));
-            return problem(name.spot, near.after(worded!("a node has no field “{0}”", field)));
-        }
-        Ok((name.text, field))
-    };
-    shown.into_iter().map(check).collect()
 }
 
 impl Program {
@@ -358,7 +334,7 @@ struct Reading {
     about: Option<Arc<str>>,
     /// Name, initial value, and whether it survives a crash.
     fields: Vec<(Name, Expression, bool)>,
-    shown: Vec<(Name, Expression)>,
+    shown: Vec<Vec<(Name, Expression)>>,
     settings: Vec<(Arc<str>, i64)>,
     /// Settings first, then the other constants.
     constants: Vec<(Name, Expression)>,
@@ -407,7 +383,7 @@ impl Reading {
                         self.constants.push((name, value));
                     }
                 }
-                _ => self.shown.extend(all),
+                _ => self.shown.push(all),
             },
         }
         Ok(())

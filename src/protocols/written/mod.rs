@@ -6,6 +6,7 @@
 mod blame;
 mod check;
 mod comments;
+mod figure;
 mod kept;
 mod lies;
 mod node_names;
@@ -19,10 +20,12 @@ use std::sync::Arc;
 use language::{Effect, Event, Graph, Surroundings, Value};
 
 use crate::model::card::Card;
+use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{OPERATION_KINDS, Outcome, Text};
 use crate::model::view::{MessageLabel, Meter, NodeView, WholeLog};
+use crate::protocol::observation::Observation;
 use crate::protocol::{
     Answer, Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source,
 };
@@ -325,6 +328,10 @@ impl Protocol for Written {
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         view::card(disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        figure::figure(seen)
     }
 
     fn disk_view(&self, disk: &Disk) -> NodeView {

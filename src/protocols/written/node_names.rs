@@ -11,13 +11,17 @@ const GROUPS: &[&str] = &["votes", "voters", "in_sync", "suspected"];
 
 /// The printed value of a node's or a message's field, with names in place of node numbers.
 pub fn named(program: &Program, field: &str, printed: String) -> String {
-    let is_declared = program.shown.iter().any(|(way, name)| **way == *"node" && **name == *field);
-    let usual = if printed.starts_with(['[', '{']) { GROUPS } else { SINGLE };
-    if is_declared || usual.contains(&field) {
+    if holds_nodes(program, field, printed.starts_with(['[', '{'])) {
         with_names(&printed).unwrap_or(printed)
     } else {
         printed
     }
+}
+
+/// True if the numbers in a field are nodes.
+pub fn holds_nodes(program: &Program, field: &str, is_collection: bool) -> bool {
+    let is_declared = program.shown.iter().any(|(way, name)| **way == *"node" && **name == *field);
+    is_declared || if is_collection { GROUPS } else { SINGLE }.contains(&field)
 }
 
 /// `None` unless the value is a node number, or a list or set of them.

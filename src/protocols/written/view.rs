@@ -15,9 +15,9 @@ const ROLES: &[&str] = &["role", "state", "status", "mode"];
 const PERIODS: &[&str] = &["term", "ballot", "view", "epoch", "round"];
 const LOGS: &[&str] = &["log", "entries"];
 const COMMITTED: &[&str] = &["committed", "commit", "commit_index"];
-const DATA: &[&str] = &["data", "store", "values", "registers"];
+pub const DATA: &[&str] = &["data", "store", "values", "registers"];
 const BADGES: &[&str] = &["value", "total", "count", "leader", "holder"];
-const LEADS: &[&str] = &["leader", "primary", "coordinator", "master", "holder"];
+pub const LEADS: &[&str] = &["leader", "primary", "coordinator", "master", "holder"];
 const TRIES: &[&str] = &["candidate", "proposer", "waiting", "preparing"];
 /// The longest badge, in characters.
 const BADGE_CHARS_MAX: usize = 14;
@@ -45,8 +45,26 @@ const BADGE: &str = "badge";
 
 /// The name of the field that counts terms, ballots or views.
 pub fn period_field(program: &Program) -> Option<&str> {
-    let place = *places(program, "period", PERIODS).first()?;
-    Some(&program.fields[place].name)
+    first_field(program, "period", PERIODS)
+}
+
+/// The name of the field that holds the role.
+pub fn role_field(program: &Program) -> Option<&str> {
+    first_field(program, "role", ROLES)
+}
+
+/// The name of the field that is a log.
+pub fn log_field(program: &Program) -> Option<&str> {
+    first_field(program, "log", LOGS)
+}
+
+/// The name of the field that counts the committed entries.
+pub fn committed_field(program: &Program) -> Option<&str> {
+    first_field(program, "", COMMITTED)
+}
+
+fn first_field<'a>(program: &'a Program, word: &str, usual: &[&str]) -> Option<&'a str> {
+    Some(&program.fields[*places(program, word, usual).first()?].name)
 }
 
 /// A field's value for the stage and for sentences. The inspector and `expect` have it as the text has.

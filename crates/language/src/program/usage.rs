@@ -53,6 +53,8 @@ impl Program {
             self.messages.iter().flat_map(|kind| [Some(kind.function), kind.obsolete]);
         let others = of_messages.chain([self.start, self.lies]).flatten();
         let outside = self.mentions.last().into_iter().flat_map(|it| it.functions.iter().copied());
+        let shown = (0..).zip(&self.functions).filter(|(_, it)| self.is_shown(&it.name));
+        let others = others.chain(shown.map(|(number, _)| number));
         let is_called = self.reached(handlers.chain(others).chain(outside));
         let mut uncalled = Vec::new();
         for (number, function) in (0..).zip(&self.functions) {
@@ -72,7 +74,7 @@ impl Program {
     pub fn unread_constants(&self) -> Vec<Arc<str>> {
         let is_read = |place| self.mentions.iter().any(|it| it.constants.contains(&place));
         let constants = (0..).zip(&self.constants).skip(self.settings.len());
-        constants.filter(|(place, _)| !is_read(*place)).map(|(_, it)| Arc::clone(&it.0)).collect()
+        constants.filter(|(place, it)| !is_read(*place) && !self.is_shown(&it.0)).map(|(_, it)| Arc::clone(&it.0)).collect()
     }
 
     /// True if a function `obsolete_…` says which messages are not needed.

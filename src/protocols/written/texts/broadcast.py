@@ -36,3 +36,10 @@ def always_in_order(nodes):
             if number > 1 and (who, number - 1) not in a.log[:place]:
                 return False
     return True
+
+# The figure. Nothing from here on changes a run.
+
+show(table = ["said"], log = "delivered")
+
+def delivered():
+    return [("n%d #%d" % (node + 1, number), "", "", node + 1) for node, number in my.log]

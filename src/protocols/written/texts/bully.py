@@ -57,3 +57,7 @@ def eventually_one_leader(nodes):
     """All nodes know one leader."""
     leaders = {a.leader for a in nodes}
     return len(leaders) == 1 and None not in leaders
+
+# The figure. Nothing from here on changes a run.
+
+show(table = ["leader"])

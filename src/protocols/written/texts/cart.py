@@ -36,3 +36,12 @@ def always_taken_out(nodes):
 def eventually_equal(nodes):
     """All copies hold the same."""
     return len({tuple(sorted(a.cart)) for a in nodes}) <= 1
+
+# The figure. Nothing from here on changes a run.
+
+show(table = "things")
+
+def things():
+    gone = [(thing, "removed", "gone") for thing in sorted(my.removed - my.cart)]
+    kept = [(thing, "in cart", "bad" if thing in my.taken else "") for thing in sorted(my.cart)]
+    return [("n%d #%d" % (node + 1, count), note, state, node + 1) for (node, count), note, state in gone + kept]

@@ -40,3 +40,13 @@ def is_below(chat, place):
     writer, clock = chat[place]
     above = [line[0] for line in chat[:place]]
     return all(above.count(node) >= clock[node] - (node == writer) for node in range(len(clock)))
+
+# The figure. Nothing from here on changes a run.
+
+show(table = "progress", log = "lines", rows = 2)
+
+def progress():
+    return {"clock": " ".join([str(count) for count in my.clock]), "held back": len(my.early)}
+
+def lines():
+    return [("n%d #%d" % (writer + 1, clock[writer]), "", "", writer + 1) for writer, clock in my.chat]

@@ -77,3 +77,25 @@ def always_reads_are_kept(nodes):
     """Every node of the chain has what clients have read."""
     members = [a for a in nodes if a.id != 0 and not any(a.id in b.removed for b in nodes)]
     return all(a.told <= len(b.log) for a in nodes for b in members)
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "line", apart = 0, order = "chain", role = "position", log = "configuration")
+show(table = "versions", rows = 2)
+
+def configuration():
+    return ["n%d" % (node + 1) for node in chain()] if me == 0 else None
+
+def position(nodes):
+    live = [a.id for a in nodes[1:] if a.id not in nodes[0].removed]
+    if me not in live:
+        return "master" if me == 0 else "removed"
+    return " and ".join(["head"] * (me == live[0]) + ["tail"] * (me == live[-1])) or "middle"
+
+def versions(nodes):
+    logs = [a.log for a in nodes[1:] if a.id not in nodes[0].removed]
+    rows = []
+    for entry in my.log + [entry for log in logs[:1] for entry in log if entry not in my.log]:
+        state = ("clean", "") if entry in logs[-1] else ("dirty", "open")
+        rows.append(("%s = %s" % entry[:2],) + (state if entry in my.log else ("not here", "missing")))
+    return rows if me != 0 else None

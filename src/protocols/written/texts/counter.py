@@ -37,3 +37,10 @@ def always_not_too_many(nodes):
 def eventually_the_same_total(nodes):
     """All nodes come to the same total."""
     return len({a.total for a in nodes}) <= 1
+
+# The figure. Nothing from here on changes a run.
+
+show(table = ["total"], log = "counts")
+
+def counts():
+    return ["n%d: %d" % (node + 1, my.others.get(node, my.own * (node == me))) for node in range(node_count())]

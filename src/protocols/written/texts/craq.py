@@ -52,3 +52,15 @@ def on_Count(sender, client, key, count):
 def always_reads_are_everywhere(nodes):
     """What a client has read is on every node."""
     return all(a.told <= len(b.log) for a in nodes for b in nodes)
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "line", role = "position", table = "versions", rows = 2)
+
+def position():
+    return "tail" if me == last_node() else "head" if me == 0 else "middle"
+
+def versions(nodes):
+    states = [("clean", "")] * my.committed + [("dirty", "open")] * (len(my.log) - my.committed)
+    states += [("not here", "missing")] * len(nodes[0].log)
+    return [("%s = %s" % entry[1:3],) + states[entry[0] - 1] for entry in nodes[0].log]

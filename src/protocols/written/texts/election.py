@@ -67,3 +67,7 @@ def always_one_leader_a_term(nodes):
 def eventually_a_leader(nodes):
     """A node leads."""
     return any(a.role == "leader" for a in nodes)
+
+# The figure. Nothing from here on changes a run.
+
+show(table = ["voted_for"], tally = "votes")

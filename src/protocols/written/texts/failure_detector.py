@@ -96,3 +96,7 @@ def always_objections_count(nodes):
 def eventually_all_alive(nodes):
     """No running node is taken for dead."""
     return all(b.id not in a.dead for a in nodes for b in nodes)
+
+# The figure. Nothing from here on changes a run.
+
+show(matrix = "known", name = "incarnation")

@@ -47,3 +47,10 @@ def lies(nodes):
 def always_one_plan(nodes):
     """All honest generals follow the same plan."""
     return len({a.plan for a in nodes if a.plan != None}) <= 1
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "tiers", apart = 0, log = "reports")
+
+def reports():
+    return [("n%d: %s" % (node + 1, plan), "", "", 1 + (plan == "attack")) for node, plan in enumerate(my.heard) if plan]

@@ -78,3 +78,27 @@ def always_no_key_lost(nodes):
             if a.ready and owner(entry[0], a.members) == a.id and entry not in a.log:
                 return False
     return True
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "ring", apart = 0, order = "members", ticks = "letters", place = "place", keys = "all_keys")
+show(role = "duty", table = "held")
+
+def all_keys(nodes):
+    return sorted({entry[0] for a in nodes for entry in a.log})
+
+def duty(nodes):
+    if me not in nodes[0].members:
+        return "directory" if me == 0 else "outside"
+    return "member" if my.ready else "joining"
+
+def held(nodes):
+    values = {key: value for key, value, writer in my.log}
+    rows = []
+    for key in all_keys(nodes):
+        is_mine = owner(key, nodes[0].members) == me
+        if key in values:
+            rows.append(("%s = %s" % (key, values[key]), "", "" if is_mine else "gone", me + 1))
+        elif is_mine:
+            rows.append((key, "not here", "missing"))
+    return rows if me != 0 else None

@@ -106,3 +106,11 @@ def lies(nodes):
 def always_one_decision(nodes):
     """No two nodes decide differently."""
     return len({a.decided for a in nodes if a.decided != None}) <= 1
+
+# The figure. Nothing from here on changes a run.
+
+show(table = "progress", rows = 2)
+show(tally = "voters", need = "quorum", name = "votes")
+
+def progress():
+    return {"locked": my.locked[-1:], "decided": my.decided}

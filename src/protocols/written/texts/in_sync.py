@@ -100,3 +100,9 @@ def always_records_are_kept(nodes):
     leaders = [a for a in nodes if a.role == "leader"]
     older = [(a, b) for a in nodes for b in leaders if a.epoch <= b.epoch]
     return all(a.log[:a.committed] == b.log[:a.committed] for a, b in older)
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "rows", apart = 0)
+show(mark = "committed", name = "high watermark")
+show(group = "in_sync", name = "ISR")

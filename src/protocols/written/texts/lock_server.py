@@ -43,3 +43,17 @@ def decide(client, what, file):
 def always_one_holder(nodes):
     """No lock is held by two clients."""
     return all(len(holders) <= 1 for a in nodes for holders in a.holders.values())
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "tiers", apart = 0, role = "duty", table = "locks", rows = 2)
+
+def duty():
+    return "lock server" if me == 0 else "proxy"
+
+def locks():
+    rows = []
+    for file, holders in my.holders.items():
+        names = ", ".join(["ABCDEFGHIJKLMNOPQRSTUVWXYZ"[who % 26] for who in holders])
+        rows.append((file, names or "free", ["missing", "locked", "bad"][min(2, len(holders))]))
+    return rows if me == 0 else None

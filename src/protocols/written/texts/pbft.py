@@ -131,3 +131,22 @@ def lies(nodes):
 def always_one_decision(nodes):
     """No two nodes decide differently."""
     return len({a.decided for a in nodes if a.decided != None}) <= 1
+
+# The figure. Nothing from here on changes a run.
+
+show(table = "progress", rows = 2)
+show(tally = "preparers", need = "quorum", name = "prepares")
+show(tally = "committers", need = "quorum", name = "commits")
+
+def progress():
+    return {"prepared": my.prepared[1:], "decided": my.decided}
+
+def senders(votes):
+    return [vote[2] for vote in votes if vote[:2] == (my.view, my.accepted.get(my.view))]
+
+def preparers():
+    is_open = my.view in my.accepted and my.prepared[:1] != (my.view,)
+    return [leader(my.view)] + senders(my.prepares) if is_open else []
+
+def committers():
+    return senders(my.commits) if my.decided == None else []

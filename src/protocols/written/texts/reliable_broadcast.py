@@ -84,3 +84,19 @@ def always_one_value(nodes):
 def eventually_all_or_none(nodes):
     """All honest nodes take a value, or none does."""
     return len({a.taken for a in nodes}) <= 1
+
+# The figure. Nothing from here on changes a run.
+
+show(table = ["ready", "taken"])
+show(tally = "echoers", need = "enough", name = "echoes")
+show(tally = "ready_nodes", need = "enough", name = "readies")
+
+def largest(said):
+    groups = [[sender for heard, sender in said if heard == value] for value, other in said]
+    return max([(0, [])] + [(len(group), group) for group in groups])[1]
+
+def echoers():
+    return largest(my.echoes)
+
+def ready_nodes():
+    return largest(my.readies) if my.taken == None else []

@@ -42,3 +42,10 @@ def timeout_leave():
 def always_one_inside(nodes):
     """No two nodes are inside at the same time."""
     return len([a for a in nodes if a.role == "inside"]) <= 1
+
+# The figure. Nothing from here on changes a run.
+
+show(table = ["clock"], tally = "allowed", need = "others")
+
+def others():
+    return node_count() - 1

@@ -66,3 +66,14 @@ def knows_the_same(a, b):
 def eventually_equal(nodes):
     """All copies hold the same."""
     return len({a.text for a in nodes}) <= 1
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "rows", role = "reading", log = "cells", name = "position")
+
+def reading():
+    return "“%s”" % my.text[-8:]
+
+def cells():
+    typed = {id: letter for id, target, letter in my.edits}
+    return [(typed[id], "%d, n%d" % (id[0], id[1] + 1), "" if it else "gone", id[1] + 1) for id, it in my.letters]

@@ -55,3 +55,7 @@ def always_no_coin_lost_or_doubled(nodes):
     """When every node has counted, the sum is what there was at the beginning."""
     is_over = len(nodes) == node_count() and all(a.saved != None and a.awaited == [] for a in nodes)
     return not is_over or sum(a.saved + a.way for a in nodes) == 10 * len(nodes)
+
+# The figure. Nothing from here on changes a run.
+
+show(table = ["money", "saved", "way"])

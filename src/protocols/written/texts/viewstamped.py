@@ -109,3 +109,7 @@ def always_records_are_kept(nodes):
     leaders = [a for a in nodes if a.role == "leader"]
     older = [(a, b) for a in nodes for b in leaders if a.normal <= b.normal]
     return all(a.log[:a.committed] == b.log[:a.committed] for a, b in older)
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "rows", mark = "committed", name = "commit number")

@@ -1,0 +1,177 @@
+//! `show(…)`: how a text wants its nodes to be drawn. Nothing here can change a run.
+
+use std::sync::Arc;
+
+use super::{NODE, Program};
+use crate::event::{Node, Surroundings};
+use crate::problem::{Checked, Spot, perhaps, problem};
+use crate::run::Run;
+use crate::tree::{Expression, Name};
+use crate::value::{Graph, Object, Value};
+use stdx::worded;
+
+/// Fields that may be shown in a way of their own, by the words of `show(…)`.
+pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
+/// The further words, which describe a figure.
+const DRAWN: [&str; 14] = [
+    "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need", "group",
+    "mark", "matrix", "name",
+];
+const ARRANGEMENTS: [&str; 5] = ["circle", "rows", "tiers", "line", "ring"];
+/// A word, and those of which the same call must have one.
+const COMPANIONS: [(&str, &[&str]); 8] = [
+    ("apart", &["arrange"]),
+    ("order", &["arrange"]),
+    ("ticks", &["arrange"]),
+    ("place", &["arrange"]),
+    ("keys", &["arrange"]),
+    ("rows", &["table"]),
+    ("need", &["tally"]),
+    ("name", &["log", "tally", "group", "mark", "matrix"]),
+];
+
+/// The words of one `show(…)`, each with a text or a number. A list is its word several times.
+pub(super) type Call = Vec<(Arc<str>, Value)>;
+
+impl Program {
+    /// Checks one `show(…)`, and keeps it.
+    pub(super) fn take_show(&mut self, given: Vec<(Name, Expression)>) -> Checked<()> {
+        let has = |word: &str| given.iter().any(|(name, _)| *name.text == *word);
+        let mut call = Call::new();
+        for (name, value) in &given {
+            let values = match value {
+                Expression::List(all) if *name.text == *"table" => &all[..],
+                one => std::slice::from_ref(one),
+            };
+            for value in values {
+                let value = self.checked_word(name, value)?;
+                call.push((Arc::clone(&name.text), value));
+            }
+            let mut needed = Vec::new();
+            needed.extend(COMPANIONS.iter().filter(|it| *it.0 == *name.text).map(|it| it.1));
+            if *name.text == *"arrange" && call.last().is_some_and(|it| it.1 == Value::text("ring")) {
+                needed.extend([&["ticks"][..], &["place"]]);
+            }
+            if let Some(words) = needed.iter().find(|words| !words.iter().any(|word| has(word))) {
+                let text = worded!(
+                    "“{0}” needs another word in the same “show(…)”; expected one of: {1}",
+                    name.text,
+                    words.join(", ")
+                );
+                return problem(name.spot, text);
+            }
+        }
+        self.show_calls.push(call);
+        Ok(())
+    }
+
+    fn checked_word(&mut self, name: &Name, value: &Expression) -> Checked<Value> {
+        let (word, spot) = (&*name.text, name.spot);
+        let words = || SHOWN.into_iter().chain(DRAWN);
+        if !words().any(|known| known == word) {
+            return unknown(word, &words().collect::<Vec<_>>(), spot);
+        }
+        let text = match (word, value) {
+            ("apart", Expression::Constant(number @ Value::Int(0..=8)))
+            | ("rows" | "need", Expression::Constant(number @ Value::Int(1..=9))) => {
+                return Ok(number.clone());
+            }
+            ("apart" | "rows", _) | ("need", Expression::Constant(Value::Int(_))) => {
+                let least = u8::from(word != "apart");
+                let text = worded!("expected a number from {0} to {1} for “{2}”", least, least + 8, word);
+                return problem(spot, text);
+            }
+            (_, Expression::Constant(Value::Text(text))) => text,
+            _ => return problem(spot, worded!("expected a name in quotation marks for “{0}”", word)),
+        };
+        match word {
+            "arrange" if !ARRANGEMENTS.contains(&&**text) => return unknown(text, &ARRANGEMENTS, spot),
+            "arrange" | "name" => {}
+            _ => self.check_source(name, text)?,
+        }
+        Ok(Value::Text(Arc::clone(text)))
+    }
+
+    /// Checks the name of the field, function or constant that a word gets its value from.
+    fn check_source(&mut self, name: &Name, source: &Arc<str>) -> Checked<()> {
+        let word = &*name.text;
+        let is_sent = word == "node" && self.messages.iter().any(|kind| kind.fields.contains(source));
+        if is_sent || self.fields.iter().any(|field| field.name == *source) {
+            if SHOWN.contains(&word) {
+                self.shown.push((Arc::clone(&name.text), Arc::clone(source)));
+            }
+            return Ok(());
+        }
+        let fields = self.fields.iter().map(|field| &*field.name);
+        if ["period", "badge", "cut", "node"].contains(&word) {
+            let near = perhaps(source, fields);
+            return problem(name.spot, near.after(worded!("a node has no field “{0}”", source)));
+        }
+        if let Some(function) = self.functions.iter().find(|function| function.name == *source) {
+            let text = match (word, &function.inputs[..]) {
+                ("place", [_]) => return Ok(()),
+                ("place", _) => worded!("expected “def {0}({1}):”", source, "node"),
+                (_, []) => return Ok(()),
+                (_, [input]) if *input.text == *"nodes" => return Ok(()),
+                _ => worded!("expected “def {0}():” or “def {0}(nodes):”", source),
+            };
+            return problem(name.spot, text);
+        }
+        if self.constants.iter().any(|(constant, _)| constant == source) {
+            return Ok(());
+        }
+        let near = perhaps(source, fields.chain(self.functions.iter().map(|it| &*it.name)));
+        problem(name.spot, near.after(worded!("a node has no field or function “{0}”", source)))
+    }
+
+    /// The calls of `show(…)`: their words, each with a text or a number.
+    pub fn show_calls(&self) -> impl Iterator<Item = &[(Arc<str>, Value)]> {
+        self.show_calls.iter().map(|call| &call[..])
+    }
+
+    /// True if `show(…)` takes a value from this name.
+    pub(super) fn is_shown(&self, name: &str) -> bool {
+        self.show_calls.iter().flatten().any(|(word, value)| {
+            !["arrange", "name"].contains(&&**word) && matches!(value, Value::Text(text) if **text == *name)
+        })
+    }
+
+    /// The value at a node of a function or constant that `show(…)` names, as the one root of a graph. A
+    /// function is given all nodes or the node's number, as its input asks. `None` if it fails.
+    pub fn evaluate_shown<'a>(
+        &'a self,
+        name: &str,
+        node: &Node,
+        nodes: &[&Node],
+        surroundings: Surroundings<'a>,
+    ) -> Option<Graph> {
+        let Some(number) = self.functions.iter().position(|function| *function.name == *name) else {
+            let set = self.setting(name).and_then(|place| surroundings.settings.get(place));
+            let (_, value) = self.constants.iter().find(|(constant, _)| **constant == *name)?;
+            let value = set.map_or_else(|| value.clone(), |number| Value::Int(*number));
+            return Some(Graph { roots: vec![value], objects: Vec::new() });
+        };
+        let mut run = Run::new(self, surroundings);
+        run.may_act = false;
+        run.my = run.heap.load(node);
+        let input = match self.functions[number].inputs.first() {
+            Some(input) if *input.text == *"nodes" => {
+                let mut all = Vec::new();
+                for node in nodes {
+                    let fields = run.heap.load(node);
+                    all.push(run.heap.make(Object::Record(NODE, fields)));
+                }
+                Some(run.heap.make(Object::List(all)))
+            }
+            Some(_) => node.roots.first().cloned(),
+            None => None,
+        };
+        let value = run.call(number as u16, input.into_iter().collect()).ok()?;
+        Some(run.heap.graph(&[value]))
+    }
+}
+
+fn unknown<T>(word: &str, known: &[&str], spot: Spot) -> Checked<T> {
+    let text = worded!("“show(…)” does not know “{0}”; expected one of: {1}", word, known.join(", "));
+    problem(spot, perhaps(word, known.iter().copied()).after(text))
+}

@@ -1,0 +1,120 @@
+//! A value of a program, and its plain words. Values may be huge or contain themselves, so all is bounded.
+
+use std::sync::Arc;
+
+use language::{Graph, Object, Value};
+
+use crate::model::ids::{NodeId, NodeSet};
+
+/// The most values of a collection that are put into words, and the most characters of a text.
+const WORDED_MAX: usize = 8;
+const CHARS_MAX: usize = 40;
+/// The most numbers that are taken from a range.
+const RANGE_MAX: usize = 64;
+
+#[derive(Clone)]
+pub struct Datum {
+    graph: Arc<Graph>,
+    pub value: Value,
+}
+
+impl Datum {
+    pub fn root(graph: Arc<Graph>, place: usize) -> Option<Self> {
+        Some(Datum { value: graph.roots.get(place)?.clone(), graph })
+    }
+
+    fn with(&self, value: Value) -> Self {
+        Datum { graph: Arc::clone(&self.graph), value }
+    }
+
+    pub fn object(&self) -> Option<&Object> {
+        let Value::Object(number) = self.value else { return None };
+        self.graph.objects.get(number as usize).map(|object| &**object)
+    }
+
+    pub fn len(&self) -> usize {
+        self.object().map_or(0, Object::len)
+    }
+
+    pub fn number(&self) -> Option<u64> {
+        self.value.number()?.try_into().ok()
+    }
+
+    pub fn is_tuple(&self) -> bool {
+        matches!(self.object(), Some(Object::Tuple(_)))
+    }
+
+    pub fn is_dictionary(&self) -> bool {
+        matches!(self.object(), Some(Object::Dict(_)))
+    }
+
+    /// The key and the value at a place. Outside dictionaries the place is the key.
+    pub fn pair(&self, place: usize) -> Option<(Datum, Datum)> {
+        let key = Value::Int(place as i64);
+        let (key, value) = match self.object()? {
+            Object::List(all) | Object::Tuple(all) | Object::Set(all) | Object::Record(_, all) => {
+                (key, all.get(place)?.clone())
+            }
+            Object::Dict(all) => all.get(place)?.clone(),
+            Object::Range(from, _, step) if place < self.len().min(RANGE_MAX) => {
+                (key, Value::Int(from.saturating_add(step.saturating_mul(place as i64))))
+            }
+            Object::Range(..) => return None,
+        };
+        Some((self.with(key), self.with(value)))
+    }
+
+    /// The first values of a collection.
+    pub fn first(&self, most: usize) -> Vec<Datum> {
+        (0..most).map_while(|place| Some(self.pair(place)?.1)).collect()
+    }
+
+    /// The nodes that a collection names, in its order; of a dictionary, its keys.
+    pub fn nodes(&self, count: usize) -> Vec<NodeId> {
+        let (mut nodes, mut seen) = (Vec::new(), NodeSet::default());
+        for (key, value) in (0..RANGE_MAX).map_while(|place| self.pair(place)) {
+            let number = if self.is_dictionary() { key } else { value }.number();
+            if let Some(id) = number.filter(|it| *it < count as u64).map(|it| NodeId(it as u16))
+                && !seen.contains(id)
+            {
+                seen.insert(id);
+                nodes.push(id);
+            }
+        }
+        nodes
+    }
+
+    /// Without brackets and quotation marks; empty for `None` and for what is empty.
+    pub fn words(&self, is_nodes: bool) -> String {
+        self.words_within(is_nodes, 3)
+    }
+
+    fn words_within(&self, is_nodes: bool, depth: u8) -> String {
+        match &self.value {
+            Value::None => String::new(),
+            Value::Bool(is_so) => if *is_so { "yes" } else { "no" }.to_owned(),
+            Value::Int(number @ 0..=255) if is_nodes => NodeId(*number as u16).to_string(),
+            Value::Int(number) => number.to_string(),
+            Value::Text(text) => text.chars().take(CHARS_MAX).collect(),
+            Value::Object(_) if depth == 0 => "…".to_owned(),
+            Value::Object(_) => {
+                let mut all = Vec::new();
+                for (key, value) in (0..WORDED_MAX).map_while(|place| self.pair(place)) {
+                    let words = value.words_within(is_nodes, depth - 1);
+                    if self.is_dictionary() {
+                        all.push(format!("{}: {words}", key.words_within(false, 0)));
+                    } else if !(words.is_empty() || self.is_tuple() && value.is_client()) {
+                        all.push(words);
+                    }
+                }
+                all.extend((self.len() > WORDED_MAX).then(|| "…".to_owned()));
+                all.join(if self.is_tuple() { " · " } else { ", " })
+            }
+        }
+    }
+
+    /// True for the four numbers by which handlers know a request. They tell a reader nothing.
+    pub fn is_client(&self) -> bool {
+        self.is_tuple() && self.len() == 4 && self.first(4).iter().all(|it| it.number().is_some())
+    }
+}

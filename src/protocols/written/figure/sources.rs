@@ -1,0 +1,96 @@
+//! Where a figure gets its values: the fields and functions that `show(…)` names, at each node.
+
+use std::sync::Arc;
+
+use language::{Graph, Program, Surroundings, Value};
+
+use super::super::state::Setup;
+use super::super::{Written, view};
+use super::datum::Datum;
+use crate::model::ids::NodeId;
+use crate::protocol::observation::Observation;
+
+pub type Seen<'a> = Observation<'a, Written>;
+
+/// One `show(…)`.
+#[derive(Clone, Copy, Default)]
+pub struct Call<'a>(pub &'a [(Arc<str>, Value)]);
+
+impl<'a> Call<'a> {
+    pub fn texts(self, word: &'a str) -> impl Iterator<Item = &'a str> {
+        self.0.iter().filter_map(move |(known, value)| match value {
+            Value::Text(text) if **known == *word => Some(&**text),
+            _ => None,
+        })
+    }
+
+    pub fn text(self, word: &'a str) -> Option<&'a str> {
+        self.texts(word).next()
+    }
+
+    pub fn number(self, word: &str) -> Option<u64> {
+        self.0.iter().find(|(known, _)| **known == *word)?.1.number()?.try_into().ok()
+    }
+}
+
+/// The nodes of one step. Crashed ones are there with their disks.
+pub struct Sources<'a> {
+    pub seen: &'a Seen<'a>,
+    pub program: &'a Program,
+    states: Vec<Arc<Graph>>,
+    setup: Setup,
+}
+
+impl<'a> Sources<'a> {
+    pub fn new(seen: &'a Seen<'a>, program: &'a Program) -> Self {
+        let state = |id: NodeId| match seen.node(id) {
+            Some(node) => Arc::clone(&node.state),
+            None => Arc::new(program.node(id.0, seen.disk(id).state.as_deref())),
+        };
+        let states: Vec<_> = seen.ids().map(state).collect();
+        Sources { seen, program, setup: Setup::new(states.len() as u16, seen.settings()), states }
+    }
+
+    pub fn count(&self) -> usize {
+        self.states.len()
+    }
+
+    /// The first few calls that have a word, each with what the word names.
+    pub fn calls(&self, word: &'a str) -> impl Iterator<Item = (Call<'a>, &'a str)> + use<'a> {
+        let calls = self.program.show_calls().map(Call);
+        calls.filter_map(move |call| Some((call, call.text(word)?))).take(4)
+    }
+
+    /// The place of a field.
+    pub fn field(&self, name: &str) -> Option<usize> {
+        self.program.fields.iter().position(|field| *field.name == *name)
+    }
+
+    /// A field, a function's result or a constant at a node; `None` if the function fails.
+    pub fn value(&self, name: &str, id: NodeId) -> Option<Datum> {
+        let state = self.states.get(usize::from(id.0))?;
+        if let Some(place) = self.field(name) {
+            return Datum::root(Arc::clone(state), place + 1);
+        }
+        let mut random = |least, _| least;
+        let rules = self.seen.rules(id).0;
+        let surroundings = Surroundings { rules, ..self.setup.surroundings(&mut random) };
+        let nodes: Vec<&Graph> = self.states.iter().map(|state| &**state).collect();
+        Datum::root(Arc::new(self.program.evaluate_shown(name, state, &nodes, surroundings)?), 0)
+    }
+
+    /// The node that leads in the latest period.
+    pub fn leader(&self) -> Option<NodeId> {
+        let (role, period) = (view::role_field(self.program)?, view::period_field(self.program));
+        let leads = |id: &NodeId| {
+            self.value(role, *id).is_some_and(|role| view::LEADS.contains(&&*role.words(false)))
+        };
+        self.seen.ids().filter(leads).max_by_key(|id| self.value(period?, *id)?.number())
+    }
+}
+
+/// A field of a node at any step.
+pub fn field_at(seen: &Seen<'_>, id: NodeId, place: usize) -> Option<Datum> {
+    let state = seen.node(id).map(|node| &node.state).or_else(|| seen.disk(id).state.as_ref())?;
+    Datum::root(Arc::clone(state), place + 1)
+}

@@ -1,0 +1,188 @@
+//! The parts of one node: its log, its table and its tally.
+
+use language::Value;
+
+use super::super::{node_names, view};
+use super::datum::Datum;
+use super::sources::{Call, Sources, field_at};
+use crate::model::figure::{Cell, CellState, Part, PartKind};
+use crate::model::ids::NodeId;
+use stdx::worded;
+
+/// The last entries of a log are cells of their own; those before are one cell.
+const ENTRIES_MAX: usize = 16;
+/// For how many steps an entry that was truncated or overwritten is still shown.
+const GONE_STEPS: usize = 24;
+/// The rows of a table, unless the text says otherwise.
+const ROWS: usize = 3;
+/// The most characters of a row that fit on a card.
+const ROW_CHARS_MAX: usize = 18;
+const STATES: [(&str, CellState); 5] = [
+    ("open", CellState::Open),
+    ("missing", CellState::Missing),
+    ("gone", CellState::Gone),
+    ("bad", CellState::Bad),
+    ("locked", CellState::Locked),
+];
+
+/// What a function returns for a cell: a value, or `(text, note, state, colour)` or a beginning of that.
+fn described(datum: &Datum) -> Cell {
+    let parts = if datum.is_tuple() { datum.first(4) } else { vec![datum.clone()] };
+    let words = |place: usize| parts.get(place).map(|part| part.words(false)).unwrap_or_default();
+    let state = STATES.iter().find(|(word, _)| *word == words(2)).map(|(_, state)| *state);
+    let colour = parts.get(3).and_then(Datum::number).map_or(0, |it| it.min(u32::MAX.into()));
+    Cell { note: words(1), ..Cell::new(words(0), colour, state.unwrap_or_default()) }
+}
+
+/// An entry of a field. In a protocol with periods, the number that it begins with is its period.
+fn entry(datum: &Datum, has_periods: bool) -> Cell {
+    if !datum.is_tuple() {
+        return Cell::new(datum.words(false), 0, CellState::Settled);
+    }
+    let parts = datum.first(6);
+    let period = parts.first().and_then(Datum::number).filter(|_| has_periods);
+    let rest = parts.iter().skip(period.is_some().into()).filter(|part| !part.is_client());
+    let words: Vec<String> = rest.map(|it| it.words(false)).filter(|it| !it.is_empty()).collect();
+    Cell::new(words.join(" · "), period.unwrap_or(0).min(u32::MAX.into()), CellState::Settled)
+}
+
+fn entries(log: &Datum, cell: &dyn Fn(&Datum) -> Cell) -> Vec<Cell> {
+    let skipped = log.len().saturating_sub(ENTRIES_MAX);
+    let mut cells = Vec::new();
+    if skipped > 0 {
+        cells.push(Cell { at: 1, ..Cell::entry(skipped as u64, "…".into(), 0, CellState::Settled) });
+    }
+    for place in skipped..log.len() {
+        let Some((_, value)) = log.pair(place) else { break };
+        cells.push(Cell { at: place as u64 + 1, to: place as u64 + 1, ..cell(&value) });
+    }
+    cells
+}
+
+/// The field or function that is the log.
+pub fn log_source<'a>(sources: &Sources<'a>) -> Option<(Call<'a>, &'a str)> {
+    let usual = || Some((Call::default(), view::log_field(sources.program)?));
+    sources.calls("log").last().or_else(usual)
+}
+
+/// A node's log, followed by the entries that it has just lost.
+pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
+    let (call, source) = log_source(sources)?;
+    let mut part = Part::new(PartKind::Log, call.text("name").unwrap_or("index"), 0, Vec::new());
+    let Some(log) = sources.value(source, id) else { return Some(part) };
+    let Some(place) = sources.field(source) else {
+        part.cells = entries(&log, &described);
+        return (log.value != Value::None).then_some(part);
+    };
+    let has_periods = view::period_field(sources.program).is_some();
+    let cell = |datum: &Datum| entry(datum, has_periods);
+    part.cells = entries(&log, &cell);
+    let committed = view::committed_field(sources.program).and_then(|it| sources.value(it, id));
+    if let Some(committed) = committed.and_then(|it| it.number()) {
+        part.cells.iter_mut().filter(|it| it.to > committed).for_each(|it| it.state = CellState::Open);
+    }
+    let is_lost = |old: &Cell| {
+        let now = log.pair(old.at as usize - 1).map(|(_, now)| cell(&now));
+        old.text != "…" && now.is_none_or(|now| (&now.text, now.colour) != (&old.text, old.colour))
+    };
+    for past in sources.seen.backwards().take(GONE_STEPS) {
+        let Some(old) = field_at(&past, id, place) else { continue };
+        let lost: Vec<Cell> = entries(&old, &cell).into_iter().filter(is_lost).collect();
+        if !lost.is_empty() {
+            part.cells.extend(lost.into_iter().map(|old| Cell { state: CellState::Gone, ..old }));
+            break;
+        }
+    }
+    Some(part)
+}
+
+/// `name = value`; of a long collection, its size.
+fn row(name: &str, datum: &Datum, is_nodes: bool) -> Cell {
+    let words = datum.words(is_nodes);
+    if words.is_empty() {
+        return Cell::new(format!("{name} = –"), 0, CellState::Missing);
+    }
+    let mut text = format!("{name} = {words}");
+    if text.chars().count() > ROW_CHARS_MAX && datum.object().is_some() && !datum.is_tuple() {
+        text = worded!("{0}: {1} in all", name, datum.len());
+    }
+    Cell::new(text, 0, CellState::Settled)
+}
+
+/// The fields that a table shows unasked: the badges, or else those that nothing else shows, plain ones first.
+fn usual_fields<'a>(sources: &Sources<'a>) -> Vec<&'a str> {
+    let program = sources.program;
+    let badges = program.shown.iter().filter(|(word, _)| **word == *"badge");
+    let mut fields: Vec<&str> = badges.map(|(_, field)| &**field).collect();
+    if fields.is_empty() {
+        let log = log_source(sources).map(|(_, source)| source);
+        let tally = sources.calls("tally").next().map(|(_, source)| source);
+        let shown = [view::role_field(program), view::period_field(program), log, tally];
+        let initial = program.node(0, None);
+        for is_plain in [true, false] {
+            for (field, value) in program.fields.iter().zip(&initial.roots[1..]) {
+                let is_data = view::DATA.contains(&&*field.name);
+                let is_first = is_data || !matches!(value, Value::Object(_));
+                if is_first == is_plain && !shown.contains(&Some(&*field.name)) {
+                    fields.push(&field.name);
+                }
+            }
+        }
+    }
+    fields.truncate(ROWS);
+    fields
+}
+
+/// A node's table: a row for each field, for each key of a lone dictionary, or for each cell of a function.
+pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
+    let call = sources.calls("table").next().map(|(call, _)| call);
+    let names = call.map_or_else(|| usual_fields(sources), |it| it.texts("table").take(9).collect());
+    let (mut cells, mut rows) = (Vec::new(), 0);
+    for name in &names {
+        let (datum, field) = (sources.value(name, id), sources.field(name));
+        let last = |datum: &Datum| -> Vec<(Datum, Datum)> {
+            (datum.len().saturating_sub(ENTRIES_MAX)..datum.len()).map_while(|at| datum.pair(at)).collect()
+        };
+        match (datum, field) {
+            (None, _) => rows += ROWS,
+            (Some(datum), None) if datum.value == Value::None => {}
+            (Some(datum), _) if datum.is_dictionary() && (names.len() == 1 || field.is_none()) => {
+                rows += ROWS;
+                cells.extend(last(&datum).iter().map(|(key, it)| row(&key.words(false), it, false)));
+            }
+            (Some(datum), None) if datum.object().is_some() => {
+                rows += ROWS;
+                cells.extend(last(&datum).iter().map(|(_, it)| described(it)));
+            }
+            (Some(datum), _) => {
+                rows += 1;
+                let is_nodes = node_names::holds_nodes(sources.program, name, datum.object().is_some());
+                let is_lost = sources.seen.node(id).is_none()
+                    && field.is_some_and(|place| !sources.program.fields[place].is_durable);
+                cells.push(match is_lost {
+                    true => Cell::new(format!("{name} = –"), 0, CellState::Missing),
+                    false => row(name, &datum, is_nodes && !datum.is_dictionary()),
+                });
+            }
+        }
+    }
+    let size = call.and_then(|call| call.number("rows")).unwrap_or(rows.min(9) as u64);
+    (rows > 0).then(|| Part::new(PartKind::Table, "", size, cells))
+}
+
+/// The first of a node's tallies in which somebody has answered.
+pub fn tally(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
+    let mut empty = None;
+    for (call, source) in sources.calls("tally") {
+        let mut part = Part::new(PartKind::Tally, call.text("name").unwrap_or(source), 0, Vec::new());
+        part.cells = super::members(sources, source, id);
+        if !part.cells.is_empty() {
+            let said = || sources.value(call.text("need")?, id)?.number();
+            let count = sources.count() as u64;
+            part.size = call.number("need").or_else(said).unwrap_or(count / 2 + 1).min(count);
+            return Some(part);
+        }
+        empty.get_or_insert(part);
+    }
+    empty
+}

@@ -1,0 +1,46 @@
+// Draws a matrix: a cell for each pair of nodes, with headings above and on the left, and a last row below a line.
+
+import { drawCell } from "./draw-parts.js";
+import { partOfKind } from "./figure.js";
+import { font, paint, textWidth, write } from "./pen.js";
+
+/**
+ * @param {import("./pen.js").Context} pen
+ * @param {import("./place.js").Rect} box
+ * @param {import("./scene.js").Scene} scene
+ */
+export function drawMatrix(pen, box, { figure, layout: { small }, colours }) {
+  const matrix = partOfKind(figure, "matrix");
+  if (!matrix) return;
+  const { size: count, name } = matrix;
+  const edge = Math.min(2 * small, box.h / (count + 2));
+  const first = Math.min(5 * small, box.w / (count + 1));
+  const [w, h] = [(box.w - first) / count, (box.h - 2 * edge) / count];
+  const fitting = (/** @type {string[]} */ texts, /** @type {number} */ room, weight = 400) =>
+    texts.find((text) => textWidth(pen, text, font(small, weight)) * 0.88 <= room) ?? "";
+  for (const cell of matrix.cells) {
+    const { at, to, text, note } = cell;
+    const [isTop, isLast] = [at === 0, at > count];
+    const room = {
+      x: to === 0 ? box.x : box.x + first + (to - 1) * w + 2,
+      y: isTop ? box.y : box.y + edge + (at - 1) * h + 2,
+      w: (to === 0 ? first : w) - 4,
+      h: (isTop || isLast ? edge : h) - 4,
+    };
+    const isInner = !isTop && !isLast && to > 0;
+    const truth = cell.state === "bad" ? colours.bad : to > 0 ? colours.ok : colours.soft;
+    const colour = isInner ? drawCell(pen, cell, room, colours) : isLast ? truth : colours.ink;
+    const style = { size: small, colour, room: room.w - 4, align: /** @type {const} */ ("center") };
+    const weight = isInner && cell.colour === 0 ? 400 : 700;
+    const title = fitting([...(isTop ? [`${note} ${text}`] : []), text, text.slice(0, 4)], style.room, weight);
+    const notes = isInner && note ? [`${name} ${note}`.trim(), note] : [note];
+    const remark = room.h >= 2.3 * small && !isTop ? fitting(notes, style.room) : "";
+    const [x, y] = [room.x + room.w / 2, room.y + room.h / 2];
+    write(pen, title, x, y - (remark ? 0.58 * small : 0), { ...style, weight });
+    write(pen, remark, x, y + 0.62 * small, style);
+  }
+  pen.beginPath();
+  pen.moveTo(box.x, box.y + box.h - edge + 1);
+  pen.lineTo(box.x + box.w, box.y + box.h - edge + 1);
+  paint(pen, null, colours.soft);
+}
