@@ -29,7 +29,10 @@ export function drawRing(pen, box, { frame, figure, layout: { small }, colours }
   for (let first = 0, last = 0; first < ticks.length; first = ++last) {
     while (ticks[last + 1]?.colour === ticks[first].colour) last++;
     const along = Array.from({ length: (last - first + 1) * PIECES + 1 }, (_, piece) => first - 1 + piece / PIECES);
-    const outline = [...along.map((at) => point(at, radius + band)), ...along.reverse().map((at) => point(at, radius - band))];
+    const outline = [
+      ...along.map((at) => point(at, radius + band)),
+      ...along.reverse().map((at) => point(at, radius - band)),
+    ];
     pen.beginPath();
     outline.forEach((corner, place) => (place === 0 ? pen.moveTo(...corner) : pen.lineTo(...corner)));
     pen.closePath();

@@ -12,8 +12,8 @@ use crate::resolve::resolve;
 use crate::run::Run;
 use crate::tree::{Expression, Function, Name};
 use crate::value::{Graph, Value};
-use stdx::worded;
 pub use show::SHOWN;
+use stdx::worded;
 use usage::Mentions;
 
 /// The version of the language. A text is read by the rules of the version with which it was stored.

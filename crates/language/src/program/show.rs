@@ -14,8 +14,8 @@ use stdx::worded;
 pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
 /// The further words, which describe a figure.
 const DRAWN: [&str; 14] = [
-    "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need", "group",
-    "mark", "matrix", "name",
+    "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need",
+    "group", "mark", "matrix", "name",
 ];
 const ARRANGEMENTS: [&str; 5] = ["circle", "rows", "tiers", "line", "ring"];
 /// A word, and those of which the same call must have one.
@@ -49,7 +49,8 @@ impl Program {
             }
             let mut needed = Vec::new();
             needed.extend(COMPANIONS.iter().filter(|it| *it.0 == *name.text).map(|it| it.1));
-            if *name.text == *"arrange" && call.last().is_some_and(|it| it.1 == Value::text("ring")) {
+            if *name.text == *"arrange" && call.last().is_some_and(|it| it.1 == Value::text("ring"))
+            {
                 needed.extend([&["ticks"][..], &["place"]]);
             }
             if let Some(words) = needed.iter().find(|words| !words.iter().any(|word| has(word))) {
@@ -78,14 +79,19 @@ impl Program {
             }
             ("apart" | "rows", _) | ("need", Expression::Constant(Value::Int(_))) => {
                 let least = u8::from(word != "apart");
-                let text = worded!("expected a number from {0} to {1} for “{2}”", least, least + 8, word);
+                let text =
+                    worded!("expected a number from {0} to {1} for “{2}”", least, least + 8, word);
                 return problem(spot, text);
             }
             (_, Expression::Constant(Value::Text(text))) => text,
-            _ => return problem(spot, worded!("expected a name in quotation marks for “{0}”", word)),
+            _ => {
+                return problem(spot, worded!("expected a name in quotation marks for “{0}”", word));
+            }
         };
         match word {
-            "arrange" if !ARRANGEMENTS.contains(&&**text) => return unknown(text, &ARRANGEMENTS, spot),
+            "arrange" if !ARRANGEMENTS.contains(&&**text) => {
+                return unknown(text, &ARRANGEMENTS, spot);
+            }
             "arrange" | "name" => {}
             _ => self.check_source(name, text)?,
         }
@@ -95,7 +101,8 @@ impl Program {
     /// Checks the name of the field, function or constant that a word gets its value from.
     fn check_source(&mut self, name: &Name, source: &Arc<str>) -> Checked<()> {
         let word = &*name.text;
-        let is_sent = word == "node" && self.messages.iter().any(|kind| kind.fields.contains(source));
+        let is_sent =
+            word == "node" && self.messages.iter().any(|kind| kind.fields.contains(source));
         if is_sent || self.fields.iter().any(|field| field.name == *source) {
             if SHOWN.contains(&word) {
                 self.shown.push((Arc::clone(&name.text), Arc::clone(source)));
@@ -132,7 +139,8 @@ impl Program {
     /// True if `show(…)` takes a value from this name.
     pub(super) fn is_shown(&self, name: &str) -> bool {
         self.show_calls.iter().flatten().any(|(word, value)| {
-            !["arrange", "name"].contains(&&**word) && matches!(value, Value::Text(text) if **text == *name)
+            !["arrange", "name"].contains(&&**word)
+                && matches!(value, Value::Text(text) if **text == *name)
         })
     }
 
@@ -145,7 +153,8 @@ impl Program {
         nodes: &[&Node],
         surroundings: Surroundings<'a>,
     ) -> Option<Graph> {
-        let Some(number) = self.functions.iter().position(|function| *function.name == *name) else {
+        let Some(number) = self.functions.iter().position(|function| *function.name == *name)
+        else {
             let set = self.setting(name).and_then(|place| surroundings.settings.get(place));
             let (_, value) = self.constants.iter().find(|(constant, _)| **constant == *name)?;
             let value = set.map_or_else(|| value.clone(), |number| Value::Int(*number));
@@ -172,6 +181,7 @@ impl Program {
 }
 
 fn unknown<T>(word: &str, known: &[&str], spot: Spot) -> Checked<T> {
-    let text = worded!("“show(…)” does not know “{0}”; expected one of: {1}", word, known.join(", "));
+    let text =
+        worded!("“show(…)” does not know “{0}”; expected one of: {1}", word, known.join(", "));
     problem(spot, perhaps(word, known.iter().copied()).after(text))
 }

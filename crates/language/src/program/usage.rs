@@ -74,7 +74,10 @@ impl Program {
     pub fn unread_constants(&self) -> Vec<Arc<str>> {
         let is_read = |place| self.mentions.iter().any(|it| it.constants.contains(&place));
         let constants = (0..).zip(&self.constants).skip(self.settings.len());
-        constants.filter(|(place, it)| !is_read(*place) && !self.is_shown(&it.0)).map(|(_, it)| Arc::clone(&it.0)).collect()
+        constants
+            .filter(|(place, it)| !is_read(*place) && !self.is_shown(&it.0))
+            .map(|(_, it)| Arc::clone(&it.0))
+            .collect()
     }
 
     /// True if a function `obsolete_…` says which messages are not needed.

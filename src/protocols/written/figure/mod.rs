@@ -56,7 +56,12 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     }
     for (call, source) in sources.calls("group") {
         let cells = members(sources, source, authority);
-        figure.parts.push(Part::new(PartKind::Group, call.text("name").unwrap_or(source), 0, cells));
+        figure.parts.push(Part::new(
+            PartKind::Group,
+            call.text("name").unwrap_or(source),
+            0,
+            cells,
+        ));
     }
     for (call, source) in sources.calls("mark") {
         marks(sources, call.text("name").unwrap_or(source), source, leader, &mut figure.parts);
@@ -69,7 +74,8 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
     let log = tile::log(sources, id).filter(|_| !(is_row && is_apart));
     let table = if is_row { None } else { tile::table(sources, id) };
     // A table that shows the log's content makes the usual log needless.
-    let has_log = is_row || sources.calls("log").next().is_some() || sources.calls("table").next().is_none();
+    let has_log =
+        is_row || sources.calls("log").next().is_some() || sources.calls("table").next().is_none();
     let parts = [table, log.filter(|_| has_log), tile::tally(sources, id)];
     let mut tile = Tile::of(id, parts.into_iter().flatten().collect());
     tile.tier = (!is_apart).into();
@@ -97,7 +103,13 @@ fn members(sources: &Sources<'_>, source: &str, id: NodeId) -> Vec<Cell> {
 }
 
 /// The leader's mark, or else the furthest one. Where a mark was further before, that stands there too.
-fn marks(sources: &Sources<'_>, name: &str, source: &str, leader: Option<NodeId>, to: &mut Vec<Part>) {
+fn marks(
+    sources: &Sources<'_>,
+    name: &str,
+    source: &str,
+    leader: Option<NodeId>,
+    to: &mut Vec<Part>,
+) {
     let seen = sources.seen;
     let length = |id| tile::log_source(sources).and_then(|(_, log)| sources.value(log, id));
     let length = |id| length(id).map_or(0, |log| log.len() as u64);

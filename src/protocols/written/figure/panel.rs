@@ -18,7 +18,12 @@ fn is_before(one: &Value, other: &Value) -> bool {
 }
 
 /// The ticks, the members and the keys of a ring. Each has the colour of its owner, the next member clockwise.
-pub fn ring(sources: &Sources<'_>, call: Call<'_>, at: NodeId, order: &[Cell]) -> Option<[Part; 3]> {
+pub fn ring(
+    sources: &Sources<'_>,
+    call: Call<'_>,
+    at: NodeId,
+    order: &[Cell],
+) -> Option<[Part; 3]> {
     let given = sources.value(call.text("ticks")?, at)?;
     let ticks: Vec<(Value, String)> = match &given.value {
         Value::Text(text) => {
@@ -70,7 +75,8 @@ pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Part {
         let row = seen.node(id).and_then(|_| sources.value(source, id));
         let pairs: Vec<_> = (0..count as usize).map_while(|at| row.as_ref()?.pair(at)).collect();
         for other in 0..count {
-            let Some((_, belief)) = pairs.iter().find(|(key, _)| key.number() == Some(other)) else {
+            let Some((_, belief)) = pairs.iter().find(|(key, _)| key.number() == Some(other))
+            else {
                 put(place, other + 1, String::new(), "", CellState::Missing);
                 continue;
             };
@@ -81,9 +87,11 @@ pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Part {
         }
     }
     // What differs from a node's word for itself stands out.
-    let own = cells.iter().find(|it| it.at == it.to && !it.text.is_empty()).map(|it| it.text.clone());
+    let own =
+        cells.iter().find(|it| it.at == it.to && !it.text.is_empty()).map(|it| it.text.clone());
     for cell in cells.iter_mut().filter(|it| (1..=count).contains(&it.at) && it.to > 0) {
-        cell.colour = if Some(&cell.text) == own.as_ref() { u64::from(cell.at == cell.to) } else { 2 };
+        cell.colour =
+            if Some(&cell.text) == own.as_ref() { u64::from(cell.at == cell.to) } else { 2 };
     }
     Part::new(PartKind::Matrix, call.text("name").unwrap_or(""), count, cells)
 }

@@ -30,7 +30,9 @@ fn texts(part: &Part) -> Vec<&str> {
 
 #[test]
 fn fields_are_named_and_plain_without_asking() {
-    let figure = own("disk(log = [(1, 'x', (0, 1, 1, 0))], term = 1, leader = 1, votes = {0, 2}, best = None)\n");
+    let figure = own(
+        "disk(log = [(1, 'x', (0, 1, 1, 0))], term = 1, leader = 1, votes = {0, 2}, best = None)\n",
+    );
     let [table, log] = &figure.tiles[0].parts[..] else { panic!("{figure:?}") };
     assert_eq!(texts(table), ["leader = n2", "best = –", "votes = n1, n3"]);
     assert_eq!((texts(log), log.cells[0].colour), (vec!["x"], 1));
@@ -41,8 +43,7 @@ fn wrong_values_and_endless_functions_show_less() {
     let figure = own("disk(log = 7, big = range(1000), loop = [])\n\
          show(table = ['loop', 'big', 'slow'], tally = 'big', mark = 'loop', group = 'log', matrix = 'log')\n\
          def on_start():\n    my.loop.append(my.loop)\n\
-         def slow():\n    return [a for a in range(100000) for b in range(100000)]\n"
-);
+         def slow():\n    return [a for a in range(100000) for b in range(100000)]\n");
     assert_eq!(texts(&figure.tiles[0].parts[0]), ["loop = …", "big: 1000 in all"]);
     assert_eq!(figure.tiles[0].parts[1].cells.len(), 3);
 }
@@ -68,7 +69,10 @@ fn a_write_is_dirty_until_the_tail_has_it() {
     assert!(all.iter().any(|figure| notes(figure) == ["dirty", "dirty", "not here"]));
     assert!(all.iter().any(|figure| notes(figure) == ["clean"; 3]));
     let roles: Vec<_> = all[0].tiles.iter().map(|tile| tile.status.as_deref().unwrap()).collect();
-    assert_eq!((all[0].arrangement, roles), (Arrangement::Line, vec!["master", "head", "middle", "tail"]));
+    assert_eq!(
+        (all[0].arrangement, roles),
+        (Arrangement::Line, vec!["master", "head", "middle", "tail"])
+    );
 }
 
 #[test]
@@ -81,7 +85,8 @@ fn keys_have_the_colours_of_their_owners() {
 
 #[test]
 fn suspicions_tombstones_tallies_and_byzantine_nodes_are_seen() {
-    let has = |name, is_it: &dyn Fn(&Figure) -> bool| assert!(shipped(name).iter().any(is_it), "{name}");
+    let has =
+        |name, is_it: &dyn Fn(&Figure) -> bool| assert!(shipped(name).iter().any(is_it), "{name}");
     has("slow-node-objects", &|it| {
         it.parts[0].cells.iter().any(|cell| cell.text == "suspected" && cell.colour == 2)
     });
@@ -93,5 +98,7 @@ fn suspicions_tombstones_tallies_and_byzantine_nodes_are_seen() {
         let tally = it.tiles[1].parts.last().unwrap();
         (&*tally.name, tally.cells.len(), tally.size) == ("commits", 2, 3)
     });
-    has("one-liar-of-four", &|it| it.tiles.iter().any(|it| it.status.as_deref() == Some("Byzantine")));
+    has("one-liar-of-four", &|it| {
+        it.tiles.iter().any(|it| it.status.as_deref() == Some("Byzantine"))
+    });
 }

@@ -50,7 +50,10 @@ fn entries(log: &Datum, cell: &dyn Fn(&Datum) -> Cell) -> Vec<Cell> {
     let skipped = log.len().saturating_sub(ENTRIES_MAX);
     let mut cells = Vec::new();
     if skipped > 0 {
-        cells.push(Cell { at: 1, ..Cell::entry(skipped as u64, "…".into(), 0, CellState::Settled) });
+        cells
+            .push(Cell {
+                at: 1, ..Cell::entry(skipped as u64, "…".into(), 0, CellState::Settled)
+            });
     }
     for place in skipped..log.len() {
         let Some((_, value)) = log.pair(place) else { break };
@@ -79,7 +82,10 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     part.cells = entries(&log, &cell);
     let committed = view::committed_field(sources.program).and_then(|it| sources.value(it, id));
     if let Some(committed) = committed.and_then(|it| it.number()) {
-        part.cells.iter_mut().filter(|it| it.to > committed).for_each(|it| it.state = CellState::Open);
+        part.cells
+            .iter_mut()
+            .filter(|it| it.to > committed)
+            .for_each(|it| it.state = CellState::Open);
     }
     let is_lost = |old: &Cell| {
         let now = log.pair(old.at as usize - 1).map(|(_, now)| cell(&now));
@@ -136,19 +142,23 @@ fn usual_fields<'a>(sources: &Sources<'a>) -> Vec<&'a str> {
 /// A node's table: a row for each field, for each key of a lone dictionary, or for each cell of a function.
 pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     let call = sources.calls("table").next().map(|(call, _)| call);
-    let names = call.map_or_else(|| usual_fields(sources), |it| it.texts("table").take(9).collect());
+    let names =
+        call.map_or_else(|| usual_fields(sources), |it| it.texts("table").take(9).collect());
     let (mut cells, mut rows) = (Vec::new(), 0);
     for name in &names {
         let (datum, field) = (sources.value(name, id), sources.field(name));
         let last = |datum: &Datum| -> Vec<(Datum, Datum)> {
-            (datum.len().saturating_sub(ENTRIES_MAX)..datum.len()).map_while(|at| datum.pair(at)).collect()
+            (datum.len().saturating_sub(ENTRIES_MAX)..datum.len())
+                .map_while(|at| datum.pair(at))
+                .collect()
         };
         match (datum, field) {
             (None, _) => rows += ROWS,
             (Some(datum), None) if datum.value == Value::None => {}
             (Some(datum), _) if datum.is_dictionary() && (names.len() == 1 || field.is_none()) => {
                 rows += ROWS;
-                cells.extend(last(&datum).iter().map(|(key, it)| row(&key.words(false), it, false)));
+                cells
+                    .extend(last(&datum).iter().map(|(key, it)| row(&key.words(false), it, false)));
             }
             (Some(datum), None) if datum.object().is_some() => {
                 rows += ROWS;
@@ -156,7 +166,8 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
             }
             (Some(datum), _) => {
                 rows += 1;
-                let is_nodes = node_names::holds_nodes(sources.program, name, datum.object().is_some());
+                let is_nodes =
+                    node_names::holds_nodes(sources.program, name, datum.object().is_some());
                 let is_lost = sources.seen.node(id).is_none()
                     && field.is_some_and(|place| !sources.program.fields[place].is_durable);
                 cells.push(match is_lost {
@@ -174,7 +185,8 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
 pub fn tally(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     let mut empty = None;
     for (call, source) in sources.calls("tally") {
-        let mut part = Part::new(PartKind::Tally, call.text("name").unwrap_or(source), 0, Vec::new());
+        let mut part =
+            Part::new(PartKind::Tally, call.text("name").unwrap_or(source), 0, Vec::new());
         part.cells = super::members(sources, source, id);
         if !part.cells.is_empty() {
             let said = || sources.value(call.text("need")?, id)?.number();
