@@ -85,7 +85,10 @@ impl Program {
             }
             (_, Expression::Constant(Value::Text(text))) => text,
             _ => {
-                return problem(spot, worded!("expected a name in quotation marks for “{0}”", word));
+                return problem(
+                    spot,
+                    worded!("expected a name in quotation marks for “{0}”", word),
+                );
             }
         };
         match word {

@@ -86,10 +86,11 @@ impl Datum {
 
     /// Without brackets and quotation marks; empty for `None` and for what is empty.
     pub fn words(&self, is_nodes: bool) -> String {
-        self.words_within(is_nodes, 3)
+        self.words_within(is_nodes, 2)
     }
 
-    fn words_within(&self, is_nodes: bool, depth: u8) -> String {
+    /// Collections that lie deeper are left out.
+    pub fn words_within(&self, is_nodes: bool, depth: u8) -> String {
         match &self.value {
             Value::None => String::new(),
             Value::Bool(is_so) => if *is_so { "yes" } else { "no" }.to_owned(),

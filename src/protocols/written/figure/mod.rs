@@ -1,4 +1,4 @@
-//! The figure of a written protocol: what its `show(…)` asks for, or else its log and a table of its fields.
+//! The figure of a written protocol: what `show(…)` asks for, or else its log and a table of its fields.
 //! A value of the wrong type, or a function that fails, shows less and does no harm.
 
 mod datum;

@@ -17,7 +17,7 @@ fn is_before(one: &Value, other: &Value) -> bool {
     }
 }
 
-/// The ticks, the members and the keys of a ring. Each has the colour of its owner, the next member clockwise.
+/// The ticks, keys and members of a ring. Each has the colour of its owner, the next member clockwise.
 pub fn ring(
     sources: &Sources<'_>,
     call: Call<'_>,
@@ -91,7 +91,7 @@ pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Part {
         cells.iter().find(|it| it.at == it.to && !it.text.is_empty()).map(|it| it.text.clone());
     for cell in cells.iter_mut().filter(|it| (1..=count).contains(&it.at) && it.to > 0) {
         cell.colour =
-            if Some(&cell.text) == own.as_ref() { u64::from(cell.at == cell.to) } else { 2 };
+            if Some(&cell.text) == own.as_ref() { 2 * u64::from(cell.at == cell.to) } else { 1 };
     }
     Part::new(PartKind::Matrix, call.text("name").unwrap_or(""), count, cells)
 }

@@ -88,7 +88,7 @@ fn suspicions_tombstones_tallies_and_byzantine_nodes_are_seen() {
     let has =
         |name, is_it: &dyn Fn(&Figure) -> bool| assert!(shipped(name).iter().any(is_it), "{name}");
     has("slow-node-objects", &|it| {
-        it.parts[0].cells.iter().any(|cell| cell.text == "suspected" && cell.colour == 2)
+        it.parts[0].cells.iter().any(|cell| cell.text == "suspected" && cell.colour == 1)
     });
     has("typing-together", &|it| {
         let is_tombstone = |cell: &&super::Cell| cell.state == CellState::Gone && cell.text == "b";

@@ -36,13 +36,15 @@ fn described(datum: &Datum) -> Cell {
 
 /// An entry of a field. In a protocol with periods, the number that it begins with is its period.
 fn entry(datum: &Datum, has_periods: bool) -> Cell {
+    // Entries are put into words for many steps back, so only their top is.
     if !datum.is_tuple() {
-        return Cell::new(datum.words(false), 0, CellState::Settled);
+        return Cell::new(datum.words_within(false, 1), 0, CellState::Settled);
     }
     let parts = datum.first(6);
     let period = parts.first().and_then(Datum::number).filter(|_| has_periods);
     let rest = parts.iter().skip(period.is_some().into()).filter(|part| !part.is_client());
-    let words: Vec<String> = rest.map(|it| it.words(false)).filter(|it| !it.is_empty()).collect();
+    let words: Vec<String> =
+        rest.map(|it| it.words_within(false, 1)).filter(|it| !it.is_empty()).collect();
     Cell::new(words.join(" · "), period.unwrap_or(0).min(u32::MAX.into()), CellState::Settled)
 }
 
@@ -115,7 +117,7 @@ fn row(name: &str, datum: &Datum, is_nodes: bool) -> Cell {
     Cell::new(text, 0, CellState::Settled)
 }
 
-/// The fields that a table shows unasked: the badges, or else those that nothing else shows, plain ones first.
+/// The fields that a table shows unasked: the badges, or else those not shown otherwise, plain ones first.
 fn usual_fields<'a>(sources: &Sources<'a>) -> Vec<&'a str> {
     let program = sources.program;
     let badges = program.shown.iter().filter(|(word, _)| **word == *"badge");

@@ -44,4 +44,4 @@ show(table = "things")
 def things():
     gone = [(thing, "removed", "gone") for thing in sorted(my.removed - my.cart)]
     kept = [(thing, "in cart", "bad" if thing in my.taken else "") for thing in sorted(my.cart)]
-    return [("n%d #%d" % (node + 1, count), note, state, node + 1) for (node, count), note, state in gone + kept]
+    return [("n%d #%d" % (it[0] + 1, it[1]), note, state, it[0] + 1) for it, note, state in gone + kept]

@@ -96,6 +96,6 @@ def versions(nodes):
     logs = [a.log for a in nodes[1:] if a.id not in nodes[0].removed]
     rows = []
     for entry in my.log + [entry for log in logs[:1] for entry in log if entry not in my.log]:
-        state = ("clean", "") if entry in logs[-1] else ("dirty", "open")
+        state = ("clean", "", 3) if entry in logs[-1] else ("dirty", "open", 1)
         rows.append(("%s = %s" % entry[:2],) + (state if entry in my.log else ("not here", "missing")))
     return rows if me != 0 else None

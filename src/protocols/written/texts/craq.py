@@ -61,6 +61,6 @@ def position():
     return "tail" if me == last_node() else "head" if me == 0 else "middle"
 
 def versions(nodes):
-    states = [("clean", "")] * my.committed + [("dirty", "open")] * (len(my.log) - my.committed)
+    states = [("clean", "", 3)] * my.committed + [("dirty", "open", 1)] * (len(my.log) - my.committed)
     states += [("not here", "missing")] * len(nodes[0].log)
     return [("%s = %s" % entry[1:3],) + states[entry[0] - 1] for entry in nodes[0].log]

@@ -53,4 +53,5 @@ def always_one_plan(nodes):
 show(arrange = "tiers", apart = 0, log = "reports")
 
 def reports():
-    return [("n%d: %s" % (node + 1, plan), "", "", 1 + (plan == "attack")) for node, plan in enumerate(my.heard) if plan]
+    known = [(node, plan) for node, plan in enumerate(my.heard) if plan != None]
+    return [("n%d: %s" % (node + 1, plan), "", "", 1 + (plan == "attack")) for node, plan in known]

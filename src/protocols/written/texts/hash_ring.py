@@ -82,7 +82,7 @@ def always_no_key_lost(nodes):
 # The figure. Nothing from here on changes a run.
 
 show(arrange = "ring", apart = 0, order = "members", ticks = "letters", place = "place", keys = "all_keys")
-show(role = "duty", table = "held")
+show(role = "duty", table = "held", rows = 3)
 
 def all_keys(nodes):
     return sorted({entry[0] for a in nodes for entry in a.log})

@@ -87,7 +87,7 @@ def eventually_all_or_none(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(table = ["ready", "taken"])
+show(table = "taken")
 show(tally = "echoers", need = "enough", name = "echoes")
 show(tally = "ready_nodes", need = "enough", name = "readies")
 
