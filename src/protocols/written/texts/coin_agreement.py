@@ -55,3 +55,7 @@ def always_one_decision(nodes):
 def eventually_all_decide(nodes):
     """Every node decides."""
     return all(a.decided != None for a in nodes)
+
+# The figure. Nothing from here on changes a run.
+
+show(table = "decided")

@@ -99,4 +99,5 @@ def eventually_all_alive(nodes):
 
 # The figure. Nothing from here on changes a run.
 
+show(table = "suspected")
 show(matrix = "known", name = "incarnation")
