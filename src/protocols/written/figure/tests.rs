@@ -1,3 +1,5 @@
+//! The figures of shipped and of odd protocols, at chosen steps.
+
 use crate::model::figure::{Arrangement, CellState, Figure, Part, PartKind};
 use crate::page::session::Session;
 use crate::scenario::presets;
