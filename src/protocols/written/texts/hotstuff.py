@@ -109,8 +109,8 @@ def always_one_decision(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(table = "progress", rows = 1)
+show(table = "progress", rows = 2)
 show(tally = "voters", need = "quorum", name = "votes")
 
 def progress():
-    return {"locked": my.locked[-1:]} if my.decided == None else {"decided": my.decided}
+    return {"locked": my.locked[-1:], "decided": my.decided}

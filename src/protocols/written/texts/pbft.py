@@ -134,12 +134,12 @@ def always_one_decision(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(table = "progress", rows = 1)
+show(table = "progress", rows = 2)
 show(tally = "preparers", need = "quorum", name = "prepares")
 show(tally = "committers", need = "quorum", name = "commits")
 
 def progress():
-    return {"prepared": my.prepared[1:]} if my.decided == None else {"decided": my.decided}
+    return {"prepared": my.prepared[1:], "decided": my.decided}
 
 def senders(votes):
     return [vote[2] for vote in votes if vote[:2] == (my.view, my.accepted.get(my.view))]
