@@ -89,7 +89,7 @@ export type After = {
 /**
  * The placement of a figure's tiles.
  */
-export type Arrangement = "circle" | "rows" | "tiers";
+export type Arrangement = "circle" | "rows" | "tiers" | "line" | "panel";
 
 /**
  * A task, with the teacher's solution or a student's answer in its gaps.
@@ -1323,7 +1323,7 @@ export type Part = {
 /**
  * The kinds of part.
  */
-export type PartKind = "log" | "table" | "tally" | "track" | "group" | "mark" | "race";
+export type PartKind = "log" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
 
 /**
  * A sentence or word, or something that is written the same in every language.

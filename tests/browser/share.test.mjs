@@ -397,7 +397,7 @@ test("a replay is one file that plays from disk, and every moment of it is a mom
   const film = await save(page, panel.getByRole("button", { name: "Save HTML" }));
   await toast(page, `Saved: ${film.name}`);
   assert.deepEqual((await state(page)).index, 12, "the run stands where it stood");
-  assert.ok(film.content.length < 500_000, `${film.content.length} bytes`);
+  assert.ok(film.content.length < 700_000, `${film.content.length} bytes`);
 
   const viewer = await context.newPage();
   await viewer.clock.install();

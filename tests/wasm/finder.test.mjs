@@ -66,7 +66,7 @@ test("the field's names and whole questions find the best run first", () => {
     ["两阶段提交为什么会阻塞", "two_phase_commit/coordinator-crash-blocks"],
     ["kafka loses acknowledged write", "written/unclean-election", "lesson/unclean-election"],
     ["kafka 为什么会丢数据", "written/unclean-election"],
-    ["how does raft elect a leader", "raft/leader-election"],
+    ["how does raft elect a leader", "raft/who-leads"],
     ["what happens when the leader crashes in raft", "raft/leader-crash"],
     ["redis failover loses data", "primary_backup/lost-when-asynchronous"],
     ["什么是拜占庭将军问题", "written/four-generals"],

@@ -1,7 +1,6 @@
 // Draws a node's card: its outline, its head with name, period, status and timer, and its parts.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { drawingCode } from "./drawing-code.js";
 import { HEIGHTS, partOfKind, partsWithin } from "./figure.js";
 import { circle, drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
 
@@ -27,8 +26,9 @@ const DIAL_POINTS = 12,
  * @param {Tile} tile
  * @param {import("./layout.js").Place} place
  * @param {Scene} scene
+ * @param {() => typeof import("./parts.js").default | null | undefined} partsCode asked for only if the card needs it
  */
-export function drawCard(pen, tile, { x, y, w, h }, scene) {
+export function drawCard(pen, tile, { x, y, w, h }, scene, partsCode) {
   const { em, lines } = scene.layout;
   const box = { x: x - w / 2, y: y - h / 2, w, h };
   const shown = partsWithin(tile, lines);
@@ -43,8 +43,8 @@ export function drawCard(pen, tile, { x, y, w, h }, scene) {
     top += count * HEIGHTS.line * em;
     if (part.kind === "tally") drawTally(pen, part, room, scene);
     else if (part.cells.length === 0) continue;
-    else if (part.kind === "table") drawingCode("parts")?.drawTable(pen, part, room, scene, count);
-    else drawingCode("parts")?.[part.kind === "log" ? "drawLog" : "drawTrack"](pen, part, room, scene);
+    else if (part.kind === "table") partsCode()?.drawTable(pen, part, room, scene, count);
+    else partsCode()?.[part.kind === "log" ? "drawLog" : "drawTrack"](pen, part, room, scene);
   }
 }
 

@@ -32,20 +32,22 @@ import { textWidth } from "./pen.js";
  * @property {import("../core/quorums.js").QuorumSets | null} quorums
  */
 
+const partsCode = () => drawingCode("parts");
+
 /** @type {import("./layout.js").Draw} */
 export function drawScene(pen, scene) {
   const { figure, layout, colours, cuts, placed, focus, ghosts, quorums, moving = layout.nodes } = scene;
   const track = partOfKind(figure, "track");
   layout.drawBehind?.(pen, scene);
   drawRace(pen, scene);
-  if (track && layout.banner) drawingCode("parts")?.drawTrack(pen, track, layout.banner, scene);
-  if (!layout.drawNodes && partOfKind(figure, "group")) drawingCode("parts")?.drawGroups(pen, scene);
+  if (track && layout.banner) partsCode()?.drawTrack(pen, track, layout.banner, scene);
+  if (!layout.drawNodes && partOfKind(figure, "group")) partsCode()?.drawGroups(pen, scene);
   drawWays(pen, placed, layout, colours, focus);
   if (layout.drawNodes) layout.drawNodes(pen, scene);
-  else moving.forEach((place, tile) => drawCard(pen, figure.tiles[tile], place, scene));
-  if (cuts.length > 0) drawingCode("parts")?.drawCuts(pen, scene);
+  else moving.forEach((place, tile) => drawCard(pen, figure.tiles[tile], place, scene, partsCode));
+  if (cuts.length > 0) partsCode()?.drawCuts(pen, scene);
   drawClients(pen, scene);
-  if (quorums) drawingCode("parts")?.drawQuorums(pen, quorums, layout, colours);
+  if (quorums) partsCode()?.drawQuorums(pen, quorums, layout, colours);
   drawAnnotations(pen, scene);
   drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
   drawMessages(pen, placed, layout, colours, focus);
