@@ -23,14 +23,13 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let sources = &Sources::new(seen, &code.program);
     let (call, word) = sources.calls("arrange").next().unwrap_or((Call::default(), "circle"));
     let apart = seen.ids().find(|id| call.number("apart") == Some(id.0.into()));
-    let mut figure = Figure::default();
-    figure.arrangement = match word {
+    let arrangement = match word {
         "rows" => Arrangement::Rows,
         "tiers" => Arrangement::Tiers,
         "line" => Arrangement::Line,
         _ => Arrangement::Circle,
     };
-    figure.tiers = vec![String::new(); 2];
+    let mut figure = Figure { arrangement, tiers: vec![String::new(); 2], ..Figure::default() };
     for id in seen.ids() {
         figure.tiles.push(tile(sources, id, word, apart == Some(id)));
     }
