@@ -6,6 +6,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { frameOf } from "../../www/core/frame.js";
 import { fileURLToPath } from "node:url";
 import { pick, translate } from "../../www/i18n/i18n.js";
 import { sentenceOf } from "../../www/features/share/picture.js";
@@ -143,13 +144,7 @@ test("a film has a step for each moment, in order, and stays within its bounds",
     }
     for (const at of [from, Math.floor((from + to) / 2), to]) {
       playground.seek(0, at);
-      const said = sentenceOf(
-        {
-          frame: { cursor: playground.cursor(), note: playground.note() ?? null, last: playground.last() },
-          about: playground.about(),
-        },
-        words,
-      );
+      const said = sentenceOf({ frame: frameOf(playground), about: playground.about() }, { words, t });
       assert.equal(steps[at - from].words, said, `${id} at ${at}`);
     }
     assert.ok(JSON.stringify({ patterns, parts, keys, steps }).length < 4_000_000, id);
