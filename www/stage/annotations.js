@@ -28,16 +28,16 @@ const GRID = 8;
  * @param {import("./pen.js").Context} pen
  * @param {import("./layout.js").Layout} layout
  * @param {{figure: import("./figure.js").Figure, frame: import("../core/types.js").Frame, callouts: Callout[],
- *   cutWords: string}} what
+ *   cutWords: string, inBoth: string}} what
  */
-export function annotate(pen, layout, { figure, frame, callouts, cutWords }) {
+export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBoth }) {
   const isCut = frame.cuts.some((row) => row.length > 0);
   const code = isCut || partOfKind(figure, "group") ? drawingCode("parts") : null;
   const cuts = code?.cutShapes(frame.cuts, layout, figure) ?? [];
   const line = cuts.find((cut) => cut.kind === "line");
   /** @type {Label[]} */
   const labels = [
-    ...(code?.groupLabels(figure, layout) ?? []),
+    ...(code?.groupLabels(figure, layout, inBoth) ?? []),
     ...callouts.flatMap(({ node, text }) => {
       // The first sentence of several is the title.
       const [, title = "", rest = text] = /^(.+?(?:[.?:] |[。？：]))(.+)$/.exec(text) ?? [];
@@ -100,7 +100,7 @@ function freeSpot({ width, height, box }, { w, h }, near, taken) {
       const gap = Math.hypot(Math.max(0, dx - (w + near.w) / 2), Math.max(0, dy - (h + near.h) / 2));
       // Messages fly through the middle.
       const outside = Math.hypot(x + w / 2 - (box.left + box.right) / 2, y + h / 2 - (box.top + box.bottom) / 2);
-      const cost = gap + 0.4 * dy + 0.05 * dx - 0.12 * outside;
+      const cost = gap + 0.4 * dy + 0.16 * dx - 0.12 * outside;
       if (cost < least && !taken.some((other) => touches({ x, y, w, h }, other, 10)))
         [best, least] = [{ x, y, w, h }, cost];
     }

@@ -28,19 +28,28 @@ function groupsOf({ parts, tiles }, layout) {
 }
 
 /**
- * The groups' names, each beside a member that no other group has.
+ * The groups' names, each beside a member that no other group has; and a mark beside a node that two groups share.
  * @param {Figure} figure
  * @param {Layout} layout
+ * @param {string} inBoth
  * @returns {import("./annotations.js").Label[]}
  */
-export function groupLabels(figure, layout) {
+export function groupLabels(figure, layout, inBoth) {
   const groups = groupsOf(figure, layout);
-  return groups.map(({ group, members, colour }) => {
-    const own = members.find((tile) => groups.every((other) => other.group === group || !other.members.includes(tile)));
+  const [one, other] = groups;
+  const shared = groups.length === 2 ? one.members.filter((tile) => other.members.includes(tile)) : [];
+  /** @type {import("./annotations.js").Label[]} */
+  const overlap =
+    shared.length === 1
+      ? [{ title: inBoth, text: "", near: rectOf(layout, shared[0]), colour: "ink", isCallout: true }]
+      : [];
+  const names = groups.map(({ group, members, colour }) => {
+    const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));
     // Between rows the label stands beside the middle one.
     const tile = layout.route ? members[members.length >> 1] : (own ?? members[0]);
     return { title: group.name, text: group.note, near: rectOf(layout, tile), colour };
   });
+  return [...names, ...overlap];
 }
 
 /** @type {import("./layout.js").Draw} */

@@ -150,7 +150,7 @@ function drawMessage(context, message, layout, colours, selected) {
   }
   context.globalAlpha = 1;
   if (!lost || message.progress < 0.2) return;
-  const [crossX, crossY] = isDot ? [x, y] : [x + w / 2 - 2, y - h / 2 + 2];
+  const [crossX, crossY] = isDot ? [x, y] : [x + w / 2 + 1, y - h / 2 - 1];
   drawLossMark(context, crossX, crossY, colours);
 }
 

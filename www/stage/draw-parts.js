@@ -37,7 +37,9 @@ export function drawCell(pen, { colour, state }, { x, y, w, h }, colours) {
     pen.beginPath();
     pen.moveTo(x + 4, y + h - 4);
     pen.lineTo(x + w - 4, y + 4);
-    paint(pen, null, colours.bad, 1.6);
+    pen.globalAlpha = 0.45;
+    paint(pen, null, colours.bad, 1.4);
+    pen.globalAlpha = 1;
   }
   return state === "now"
     ? colours.bg
@@ -142,12 +144,18 @@ export function drawLog(pen, log, { x, y, w, h }, { layout: { small }, colours }
   const style = font(small);
   const textOf = (/** @type {Cell} */ { text, at, to }) => (to > at ? `${at}–${to}` : text);
   const widthOf = (/** @type {Cell} */ cell) => Math.max(1.6 * small, textWidth(pen, textOf(cell), style) + 10);
-  const leadOf = (/** @type {number} */ first) => (cells[first]?.at > 1 ? `+${cells[first].at - 1} ` : "");
+  const leadOf = (/** @type {number} */ first) => (cells[first]?.at > 1 ? `+${cells[first].at - 1}` : "");
   const needed = (/** @type {number} */ first) =>
-    cells.slice(first).reduce((sum, cell) => sum + widthOf(cell) + GAP, textWidth(pen, leadOf(first), style) - GAP);
+    cells
+      .slice(first)
+      .reduce(
+        (sum, cell) => sum + widthOf(cell) + GAP,
+        textWidth(pen, leadOf(first), style) + (leadOf(first) ? 1 : -GAP),
+      );
   let first = 0;
   while (first < cells.length - 1 && needed(first) > w) first++;
   let left = x + write(pen, leadOf(first), x, y + h / 2, { size: small, colour: colours.soft });
+  if (left > x) left += GAP + 1;
   for (const cell of cells.slice(first)) {
     const box = { x: left, y, w: Math.min(widthOf(cell), x + w - left), h };
     const colour = drawCell(pen, cell, box, colours);

@@ -48,9 +48,9 @@ export function drawScene(pen, scene) {
   if (cuts.length > 0) partsCode()?.drawCuts(pen, scene);
   drawClients(pen, scene);
   if (quorums) partsCode()?.drawQuorums(pen, quorums, layout, colours);
-  drawAnnotations(pen, scene);
   drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
   drawMessages(pen, placed, layout, colours, focus);
+  drawAnnotations(pen, scene);
 }
 
 /**

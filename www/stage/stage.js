@@ -202,7 +202,13 @@ export class Stage {
     this.#arrange();
     if (!this.#isArranged) return;
     const { frame, callouts = [] } = this.source;
-    const what = { figure: this.figure, frame, callouts, cutWords: this.#cutWords };
+    const what = {
+      figure: this.figure,
+      frame,
+      callouts,
+      cutWords: this.#cutWords,
+      inBoth: this.page.t("stage.inBoth"),
+    };
     ({ cuts: this.cuts, ...this.#annotated } = annotate(this.context, this.layout, what));
   }
 

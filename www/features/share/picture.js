@@ -101,7 +101,13 @@ export function drawPicture(pen, moment, style) {
   const title = titleOf(moment, words);
   const beside = title === sheet.title ? 0 : textWidth(pen, sheet.title, FONT.text) + MARGIN;
   const room = width - 2 * MARGIN - beside;
-  write(fitText(pen, title, FONT.name, Math.max(room, width / 2)), MARGIN, HEAD / 2 + 2, FONT.name, colours.ink);
+  write(
+    fitText(pen, title, FONT.name, room >= width / 2 ? room : width - 2 * MARGIN),
+    MARGIN,
+    HEAD / 2 + 2,
+    FONT.name,
+    colours.ink,
+  );
   if (beside > 0 && room >= width / 2)
     write(sheet.title, width - MARGIN, HEAD / 2 + 2, FONT.text, colours.soft, "right");
 
@@ -176,6 +182,7 @@ export function sceneOf(
     frame,
     callouts,
     cutWords: t("timeline.cut"),
+    inBoth: t("stage.inBoth"),
   });
   const chosen = selection?.type === "message" ? selection.id : -1;
   const touched = frame.last.touched ?? -1;
