@@ -41,7 +41,16 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
     ("liar*", &["byzantine", "among liars", "a liar is in both"]),
     ("lying", &["a lying commander", "a lying leader gets", "a lying leader replaces"]),
     // The arrangement of nodes, which is no cycle of dependencies.
-    ("circle*", &["circle of nodes", "figure or circle", "figure 或 circle", "figure, circle"]),
+    (
+        "circle*",
+        &[
+            "circle of nodes",
+            "figure or circle",
+            "figure 或 circle",
+            "figure, circle",
+            "circle, rows",
+        ],
+    ),
     // A field's name, which scenarios spell in `expect n2 ended-by-hand`.
     ("by hand", &["ended by hand"]),
     // The library for parallel searches, and the adjective in its usual meaning.
