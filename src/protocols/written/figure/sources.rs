@@ -14,7 +14,7 @@ pub type Seen<'a> = Observation<'a, Written>;
 
 /// One `show(…)`.
 #[derive(Clone, Copy, Default)]
-pub struct Call<'a>(pub &'a [(Arc<str>, Value)]);
+pub(crate) struct Call<'a>(pub &'a [(Arc<str>, Value)]);
 
 impl<'a> Call<'a> {
     pub fn texts(self, word: &'a str) -> impl Iterator<Item = &'a str> {
