@@ -95,7 +95,7 @@ test("a scenario's page and a lesson's has its title and leads to it; a frame wo
   await page.goto(`${address}l/election/`);
   await page.locator(".lesson").waitFor();
   assert.equal(new URL(page.url()).search, "?lesson=election");
-  assert.equal(await page.evaluate(() => probe.scenarioId), "raft/who-leads");
+  assert.equal(await page.evaluate(() => probe.scenarioId), "raft/leader-election");
   await page.goto(`${address}s/${list[0].id}/`);
   await ready(page);
   assert.equal(await page.evaluate(() => probe.scenarioId), list[0].id);
