@@ -44,9 +44,15 @@ test("from the landing page to a changed rule, its broken promise and a link, an
   const { page, calm } = await open(browser, server.address, "?lang=en", LAPTOP);
   await page.getByRole("button", { name: "New run" }).click();
   const form = page.locator("dialog.new-run[open]");
+  // Start is pressed before the interpreter has come: the run must not keep the five nodes of the former one.
+  let release;
+  const pressed = new Promise((resolve) => (release = resolve));
+  await page.route("**/protocol_written.wasm", (route) => pressed.then(() => route.continue()));
   await form.getByRole("radio", { name: /^A protocol of your own/ }).check();
   await form.getByRole("button", { name: "Start" }).click();
+  release();
   await line(page, "is_free = ").waitFor(PATIENCE);
+  assert.equal(await page.evaluate(() => probe.frame.nodes.length), 3);
 
   await typeBehind(page, "is_free = ", " or True");
   await said(page, "the same things happen");

@@ -45,6 +45,8 @@ export async function openNewRun(app, onError) {
   let ticket = 0;
   /** @type {Subject | null} */
   let chosen = null;
+  /** The last choice, which waits for its protocol's code. @type {Promise<void> | undefined} */
+  let choosing;
 
   /** Changes the draft, and asks the core what it means or why it is invalid. @param {Partial<Draft>} [changes] */
   async function change(changes) {
@@ -66,7 +68,12 @@ export async function openNewRun(app, onError) {
   }
 
   /** @param {Subject | null} subject none for the user's own source: the open run's, if it has one */
-  async function choose(subject) {
+  function choose(subject) {
+    return (choosing = adopt(subject));
+  }
+
+  /** @param {Subject | null} subject */
+  async function adopt(subject) {
     chosen = subject;
     if (subject) await draft.choose(subject.protocol, sourceOf(subject));
     else await draft.choose(own.protocol, draft.present.protocol === own.protocol ? "" : own.subject);
@@ -74,7 +81,9 @@ export async function openNewRun(app, onError) {
   }
 
   async function start() {
-    if (problem) return;
+    // Until then the draft has the former protocol's numbers.
+    await choosing;
+    if (problem || !dialog.open) return;
     const text = draft.text();
     app.playback.pause();
     dialog.close();
