@@ -174,14 +174,23 @@ export function measure(text, font) {
  */
 export async function picture(
   playground,
-  { nowMs = playground.cursor().nowMs, theme = "light", lang = "en", width = 800, height = 450, zoom = 1, told } = {},
+  {
+    nowMs = playground.cursor().nowMs,
+    theme = "light",
+    lang = "en",
+    width = 800,
+    height = 450,
+    zoom = 1,
+    told,
+    view,
+  } = {},
 ) {
   await fetchWords(lang);
   const words = (/** @type {any} */ said) => pick(lang, said);
   const t = (/** @type {string} */ key, /** @type {any} */ values) => translate(lang, key, values);
   const [about, sheet, frame] = [playground.about(), playground.sheet(), frameOf(playground)];
   if (told) [about.title, frame.note] = [told.title, told.say];
-  const moment = momentOf(playground, frame, { about, sheet, nowMs });
+  const moment = momentOf(playground, frame, { about, sheet, nowMs, view });
   const pen = new SvgPen(measure);
   drawPicture(pen, moment, { width, height, colours: coloursOf(theme), t, words, language: lang });
   return writeSvg(pen.drawn, {

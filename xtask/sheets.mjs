@@ -1,4 +1,4 @@
-// Contact sheets of all subjects: `node xtask/sheets.mjs OUT CHROMIUM [SCENARIO[@STEP]…]` writes PNG files into OUT,
+// Contact sheets of all subjects: `node xtask/sheets.mjs OUT CHROMIUM [SCENARIO[@STEP[@VIEW]]…]` writes PNG files into OUT,
 // at the size of a laptop and of a phone. Without scenarios, each subject is shown at the step of its thumbnail.
 
 import { mkdirSync, readFileSync } from "node:fs";
@@ -18,11 +18,15 @@ const [out, executablePath, ...named] = process.argv.slice(2);
 const subjects = JSON.parse(readFileSync(join(root, "words/terms.json"), "utf8")).families.flatMap(
   (family) => family.subjects,
 );
-const asked = named.map((word) => word.split("@")).map(([scenario, at]) => ({ scenario, at: at && Number(at) }));
-const moments = (asked.length > 0 ? asked : subjects.map((subject) => subject.picture)).map(({ scenario, at }) => {
-  const playground = openPlayground(scenario);
-  return { playground, nowMs: goToMoment(playground, at) };
-});
+const asked = named
+  .map((word) => word.split("@"))
+  .map(([scenario, at, view]) => ({ scenario, at: at && Number(at), view }));
+const moments = (asked.length > 0 ? asked : subjects.map((subject) => subject.picture)).map(
+  ({ scenario, at, view }) => {
+    const playground = openPlayground(scenario);
+    return { playground, view, nowMs: goToMoment(playground, at) };
+  },
+);
 
 mkdirSync(out, { recursive: true });
 const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
@@ -31,7 +35,7 @@ for (const { name, width, height, across, down } of SHEETS) {
   for (let first = 0, number = 1; first < moments.length; first += across * down, number++) {
     const some = moments.slice(first, first + across * down);
     const pictures = await Promise.all(
-      some.map(({ playground, nowMs }) => picture(playground, { nowMs, width, height })),
+      some.map(({ playground, view, nowMs }) => picture(playground, { nowMs, view, width, height })),
     );
     const rows = Math.ceil(some.length / across);
     await page.setViewportSize({ width: across * (width + GAP), height: rows * (height + GAP) });

@@ -42,6 +42,8 @@ pub(crate) enum Arrangement {
     Line,
     /// Around a circle, beside a ring or a matrix.
     Panel,
+    /// At the heads of the lanes of a space-time diagram.
+    Lanes,
 }
 
 /// A node in a figure.

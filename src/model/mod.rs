@@ -8,6 +8,7 @@ pub mod figure;
 pub mod history;
 pub mod ids;
 pub mod initial_data;
+pub mod lanes;
 pub mod operation;
 pub mod phrase;
 pub mod request;

@@ -87,7 +87,41 @@ violated: Array<string>,
 /**
  * The placement of a figure's tiles.
  */
-export type Arrangement = "circle" | "rows" | "tiers" | "line" | "panel";
+export type Arrangement = "circle" | "rows" | "tiers" | "line" | "panel" | "lanes";
+
+/**
+ * A message.
+ */
+export type Arrow = {
+/**
+ * Its id.
+ */
+id: number,
+/**
+ * The sender.
+ */
+from: number,
+/**
+ * The receiver.
+ */
+to: number,
+/**
+ * Its label.
+ */
+text: string,
+/**
+ * The period whose colour it has.
+ */
+period: number,
+/**
+ * True if a Byzantine node sent it.
+ */
+isForged: boolean,
+/**
+ * Its phase: a name, a remark, and at `at` the number that sorts the phases.
+ */
+phase: Cell | null,
+};
 
 /**
  * A task, with the teacher's solution or a student's answer in its gaps.
@@ -816,6 +850,105 @@ kind: string,
  * The term, ballot, view or version that it is about; zero where it is about none.
  */
 period: number,
+};
+
+/**
+ * One step.
+ */
+export type LaneEvent = {
+/**
+ * Its time, in milliseconds.
+ */
+ms: number,
+/**
+ * The node or client at which it happens.
+ */
+at: number | null,
+/**
+ * The name of its timer or command.
+ */
+cause: string,
+/**
+ * The message that ends here.
+ */
+taken: number | null,
+/**
+ * True if that message is lost.
+ */
+isLost: boolean,
+/**
+ * The message of which this step makes a copy.
+ */
+copied: number | null,
+/**
+ * True if an invariant became false.
+ */
+isViolation: boolean,
+/**
+ * True if a link is cut afterwards.
+ */
+isCut: boolean,
+/**
+ * The messages that are sent.
+ */
+sent: Array<Arrow>,
+/**
+ * The changes on the lanes.
+ */
+marks: Array<LaneMark>,
+};
+
+/**
+ * A change on one lane.
+ */
+export type LaneMark = {
+/**
+ * How it is drawn.
+ */
+kind: LaneMarkKind,
+/**
+ * The node.
+ */
+node: number,
+/**
+ * Tells the marks of one kind at a node apart: a mark replaces the one before it in its slot.
+ */
+slot: number,
+/**
+ * The name of the slot.
+ */
+name: string,
+/**
+ * Its words. A span that is `Missing` has ended.
+ */
+cell: Cell,
+/**
+ * The numbers that its kind needs.
+ */
+numbers: Array<number>,
+};
+
+/**
+ * The kinds of mark.
+ */
+export type LaneMarkKind = "stamp" | "vector" | "span" | "fault" | "cut" | "quorum" | "heap" | "sum";
+
+/**
+ * The steps of a run that a diagram shows together.
+ */
+export type Lanes = {
+/**
+ * The first of the steps.
+ */
+first: number,
+/**
+ * The number of steps from there on that the caller has already.
+ */
+known: number,
+/**
+ * The steps after those. The first step of all holds the messages in flight and the state at that step.
+ */
+events: Array<LaneEvent>,
 };
 
 /**

@@ -41,6 +41,7 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<super::search::SearchPlan>();
     types.visit::<super::search::KnownCounterexample>();
     types.visit::<crate::model::figure::Figure>();
+    types.visit::<crate::model::lanes::Lanes>();
     types.visit::<crate::model::view::Formula>();
     types.visit::<crate::model::view::Meter>();
     types.visit::<explore::SearchOptions>();

@@ -10,6 +10,7 @@ mod course;
 mod editing;
 mod explorer;
 mod judging;
+mod lanes;
 mod opening;
 mod writing;
 
@@ -88,7 +89,7 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 6] = ["more", "judge", "explore", "course", "qr", "bands"];
+const PARTS: [&str; 7] = ["more", "judge", "explore", "course", "qr", "bands", "lanes"];
 
 /// Tells that the code that judges histories is there from now on.
 #[wasm_bindgen(js_name = judgeLoaded)]

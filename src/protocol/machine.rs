@@ -14,6 +14,7 @@ use crate::model::card::Card;
 use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::cluster::{Cluster, ClusterState};
@@ -134,6 +135,12 @@ pub(crate) trait Machine: Send + Sync {
     fn card(&self, owner: &Owner<'_>, disk: &dyn Any, node: Option<&Opaque>) -> Card;
     /// The protocol's figure.
     fn figure(&self, recent: RecentSteps<'_>) -> Figure;
+    /// What the last of the steps adds to a space-time diagram.
+    fn lane_additions(
+        &self,
+        recent: RecentSteps<'_>,
+        sent: &[(NodeId, &Opaque)],
+    ) -> Option<LaneAdditions>;
     /// The log that scenarios speak of, of a disk and the node that runs from it.
     fn whole_log(&self, disk: &dyn Any, node: Option<&Opaque>) -> Option<WholeLog>;
     /// A field that a view may leave out.
@@ -359,6 +366,15 @@ impl<P: Protocol> Machine for Typed<P> {
 
     fn figure(&self, recent: RecentSteps<'_>) -> Figure {
         Observation::new(recent).map(|seen| P::default().figure(&seen)).unwrap_or_default()
+    }
+
+    fn lane_additions(
+        &self,
+        recent: RecentSteps<'_>,
+        sent: &[(NodeId, &Opaque)],
+    ) -> Option<LaneAdditions> {
+        let mut sent = sent.iter().map(|(from, message)| (*from, seen(&***message)));
+        P::default().lane_additions(&Observation::new(recent)?, &mut sent)
     }
 
     fn whole_log(&self, disk: &dyn Any, node: Option<&Opaque>) -> Option<WholeLog> {

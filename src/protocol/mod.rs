@@ -25,6 +25,7 @@ use crate::model::card::Card;
 use crate::model::figure::Figure;
 use crate::model::ids::{ClientId, NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
 pub use crate::model::request::{Answer, Execution, Reply, Request, SESSION_BEFORE_THE_RUN};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
@@ -255,6 +256,17 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     #[doc(hidden)] // For the built-in protocols alone.
     fn figure(&self, _seen: &Observation<'_, Self>) -> Figure {
         Figure::default()
+    }
+
+    /// What the last of the steps adds to a space-time diagram, given the messages that it sent; `None` for the
+    /// usual marks.
+    #[doc(hidden)] // For the built-in protocols alone.
+    fn lane_additions(
+        &self,
+        _seen: &Observation<'_, Self>,
+        _sent: &mut dyn Iterator<Item = (NodeId, &Self::Message)>,
+    ) -> Option<LaneAdditions> {
+        None
     }
 
     /// The log that a scenario's `log` and `committed` speak of, whole: a view holds the end of a long one.

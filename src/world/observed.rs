@@ -6,6 +6,7 @@ use super::{Payload, World};
 use crate::model::figure::Figure;
 use crate::model::history::History;
 use crate::model::ids::{Endpoint, MessageId, NodeId, RuleSet, TimerId};
+use crate::model::lanes::LaneAdditions;
 use crate::protocol::Opaque;
 use crate::protocol::observation::{Observed, RecentSteps};
 
@@ -13,6 +14,28 @@ impl World {
     /// The protocol's figure of these steps.
     pub(crate) fn figure(&self, recent: RecentSteps<'_>) -> Figure {
         self.machine.figure(recent)
+    }
+
+    /// What the protocol adds to a space-time diagram in the step that led here, with a phase for each of `sent`.
+    pub(crate) fn lane_additions(
+        &self,
+        before: Option<&World>,
+        sent: &[MessageId],
+    ) -> Option<LaneAdditions> {
+        let between_nodes = |id: &MessageId| {
+            let envelope = self.network.get(*id)?;
+            let Payload::Protocol(message) = &envelope.payload else { return None };
+            Some((envelope.from.node()?, message))
+        };
+        let messages: Vec<_> = sent.iter().filter_map(between_nodes).collect();
+        let steps: Vec<&dyn Observed> =
+            before.into_iter().chain([self]).map(|it| it as &dyn Observed).collect();
+        let mut additions =
+            self.machine.lane_additions(RecentSteps { steps: &steps, keys: 0 }, &messages)?;
+        let mut phases = additions.phases.into_iter();
+        additions.phases =
+            sent.iter().map(|id| between_nodes(id).and_then(|_| phases.next()?)).collect();
+        Some(additions)
     }
 }
 

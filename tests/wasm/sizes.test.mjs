@@ -12,6 +12,7 @@ const CEILINGS = {
   "part_bands.wasm": 58,
   "part_course.wasm": 46,
   "part_judge.wasm": 268,
+  "part_lanes.wasm": 8,
   "part_explore.wasm": 117,
   "part_more.wasm": 131,
   "part_qr.wasm": 7,

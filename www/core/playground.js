@@ -128,7 +128,8 @@ export class Playground {
   knownCounterexamples = this.#method("knownCounterexamples");
   after = this.#method("after");
 
-  // In `part_course` and `part_judge`
+  // In `part_lanes`, `part_course` and `part_judge`
+  lanes = this.#method("lanes");
   quiz = this.#method("quiz");
   reached = this.#method("reached");
   history = this.#method("history");

@@ -35,10 +35,7 @@ const BRANCHES_NAMED = 3;
  */
 export function createStrip(host, app, loader) {
   const strip = new Strip(host, app, loader);
-  app.on("change", () => {
-    strip.fill(app.run.view === "lanes");
-    strip.ask();
-  });
+  app.on("change", () => strip.ask());
   app.on("tick", () => strip.follow());
   app.on("open", () => strip.onOpen());
   // A verdict is drawn there: which operations cannot be put in an order.
@@ -120,22 +117,14 @@ class Strip {
   /** Opens the diagram where a panel draws in it, and closes it after that. @param {boolean} isDrawnIn */
   openFor(isDrawnIn) {
     const isWide = matchMedia("(min-width: 861px)").matches;
-    if (isWide && this.app.run.view !== "lanes" && isDrawnIn !== this.#isOpen && (isDrawnIn || this.#isLent)) {
+    if (isWide && isDrawnIn !== this.#isOpen && (isDrawnIn || this.#isLent)) {
       this.toggle();
       this.#isLent = isDrawnIn;
     }
   }
 
-  /** Lets the diagram take the stage's place, too. @param {boolean} isFilling */
-  fill(isFilling) {
-    if (isFilling === this.host.classList.contains("filling")) return;
-    this.host.classList.toggle("filling", isFilling);
-    if (isFilling !== this.#isOpen) this.toggle();
-  }
-
   /** Opens the diagram in the place of the strip, or closes it. */
   toggle() {
-    if (this.#isOpen && this.host.classList.contains("filling")) return this.app.run.setView("figure");
     this.#isLent = false;
     const show = () => {
       this.#isOpen = !this.#isOpen;

@@ -10,7 +10,7 @@
  * @typedef {{name: string, found: string, expected: `embed.expected.${string}`}} Diagnostic `expected` is the key of a sentence
  * @typedef {{source: Source | null, at: Moment, autoplay: boolean, loop: boolean, speed: number,
  *   controls: Controls, theme: "auto"|"light"|"dark", lang: "en"|"zh"|null, language: "en"|"zh", height: number | null,
- *   loading: Loading, poster: string | null, program: boolean, view: "figure"|"circle", diagnostics: Diagnostic[]}} EmbedOptions
+ *   loading: Loading, poster: string | null, program: boolean, view: "figure"|"circle"|"lanes", diagnostics: Diagnostic[]}} EmbedOptions
  */
 
 export const ATTRIBUTES = /** @type {const} */ ([
@@ -90,7 +90,7 @@ export function readAttributes(get, around) {
     autoplay: flag("autoplay"),
     loop: flag("loop"),
     program: flag("program"),
-    view: word("view", /** @type {"figure"|"circle"} */ ("figure"), "circle"),
+    view: word("view", /** @type {"figure"|"circle"|"lanes"} */ ("figure"), "circle", "lanes"),
     speed: value("speed", 1, (found) => {
       const speed = /^\d*\.?\d+$/.test(found) ? Number(found) : NaN;
       return speed >= SPEED.least && speed <= SPEED.most ? speed : null;

@@ -23,6 +23,7 @@ const VIEW = [
   "logs.title",
   "logs.cells.text",
 ];
+const CELL = ["text", "note"];
 const PART = ["name", "note", "cells.text", "cells.note"];
 const within = (/** @type {string} */ name, /** @type {string[]} */ paths) => paths.map((path) => `${name}.${path}`);
 
@@ -52,6 +53,13 @@ export const FOR_PEOPLE = {
   meters: ["name"],
   nodes: ["timers.name", ...within("view", VIEW), "card.activity", "card.cells.text"],
   figure: ["tiers", "summary", "tiles.status", "tiles.chip", ...within("tiles.parts", PART), ...within("parts", PART)],
+  lanes: within("events", [
+    "cause",
+    "sent.text",
+    ...within("sent.phase", CELL),
+    "marks.name",
+    ...within("marks.cell", CELL),
+  ]),
   inspect: [...within("now", VIEW), ...within("before", VIEW)],
   label: ["short", "fields.name", "fields.value"],
   last: ["text"],

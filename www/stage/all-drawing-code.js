@@ -5,6 +5,7 @@ import line from "./line.js";
 import panel from "./panel.js";
 import parts from "./parts.js";
 import rows from "./rows.js";
+import lanes from "./space-time/arrangement.js";
 import tiers from "./tiers.js";
 
-Object.assign(loadedCode, { line, panel, parts, rows, tiers });
+Object.assign(loadedCode, { lanes, line, panel, parts, rows, tiers });

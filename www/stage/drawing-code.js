@@ -6,6 +6,7 @@ const MODULES = {
   tiers: () => import("./tiers.js"),
   line: () => import("./line.js"),
   panel: () => import("./panel.js"),
+  lanes: () => import("./space-time/arrangement.js"),
   inboxes: () => import("./inbox-buttons.js"),
   parts: () => import("./parts.js"),
 };

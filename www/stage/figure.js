@@ -20,8 +20,9 @@ export const CARDS_MAX = 24;
 export function figureOf({ figure, nodes }, view) {
   if (!figure?.tiles.length) {
     const tiles = nodes.length > CARDS_MAX ? [] : nodes.map(tileOf);
-    return { arrangement: "circle", tiers: [], tiles, parts: [], routes: [], byzantine: [], summary: "" };
+    figure = { arrangement: "circle", tiers: [], tiles, parts: [], routes: [], byzantine: [], summary: "" };
   }
+  if (view === "lanes") return { ...figure, arrangement: view, routes: [], parts: [] };
   if (view !== "circle" || figure.arrangement === "circle") return figure;
   const tiles = nodes.map((_, node) => ({
     ...figure.tiles[node],

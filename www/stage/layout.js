@@ -16,6 +16,9 @@ import { partOfKind } from "./figure.js";
  * @typedef {object} Room what an arrangement is given
  * @property {import("./figure.js").Figure} figure
  * @property {number} count the number of nodes
+ * @property {number} clients the number of clients
+ * @property {number} width
+ * @property {number} height
  * @property {Box} box
  * @property {boolean} narrow
  * @property {number[]} ems the font sizes to try, the largest first
@@ -27,6 +30,12 @@ import { partOfKind } from "./figure.js";
  * @property {boolean} [isDots]
  * @property {Rect[]} [reserved] what labels keep out of, beside nodes and clients
  * @property {(layout: Layout, from: number, to: number) => import("./lanes.js").Lane} [route] in place of the usual bows
+ * @property {ClientPlace[]} [clients] in place of the usual ones
+ * @property {Box} [box]
+ * @property {import("./space-time/arrangement.js").Plot} [plot]
+ * @property {(input: Parameters<typeof import("./place.js").placeMessages>[0],
+ *   viewer: import("./space-time/picture.js").Viewer) => ReturnType<typeof import("./place.js").placeMessages>} [place]
+ *   in place of the usual placement of messages; their ways are then drawn by `drawBehind`
  * @property {Draw} [drawBehind]
  * @property {Draw} [drawNodes] in place of cards
  * @typedef {(pen: import("./pen.js").Context, scene: import("./scene.js").Scene) => void} Draw
@@ -70,7 +79,7 @@ export function computeLayout({ figure, count, clients: clientCount, width, heig
   const { clients, box } = (narrow ? clientRows : clientColumn)(clientCount, width, height);
   const race = partOfKind(figure, "race") ? takeRace(box, count, narrow) : null;
   const banner = partOfKind(figure, "track") && box.bottom - box.top > 380 ? takeTop(box, narrow ? 30 : 50) : null;
-  const room = { figure, count, box, narrow, ems };
+  const room = { figure, count, clients: clientCount, width, height, box, narrow, ems };
   const own = figure.arrangement === "circle" ? null : drawingCode(figure.arrangement);
   if (own === undefined) return null;
   // Each stage falls back to the next where it has no room.
@@ -85,7 +94,7 @@ export function computeLayout({ figure, count, clients: clientCount, width, heig
   };
   const small = Math.max(least, Math.round(arranged.em * 0.88));
   const caches = { lanes: new Map(), spots: new Map() };
-  return { ...arranged, ...caches, width, height, count, small, narrow, box, clients, race, banner, ports };
+  return { box, clients, ...arranged, ...caches, width, height, count, small, narrow, race, banner, ports };
 }
 
 /** Takes a strip off the top of a box. @param {Box} box @param {number} h @returns {Rect} */

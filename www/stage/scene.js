@@ -42,13 +42,13 @@ export function drawScene(pen, scene) {
   drawRace(pen, scene);
   if (track && layout.banner) partsCode()?.drawTrack(pen, track, layout.banner, scene);
   if (!layout.drawNodes && partOfKind(figure, "group")) partsCode()?.drawGroups(pen, scene);
-  drawWays(pen, placed, layout, colours, focus);
+  if (!layout.place) drawWays(pen, placed, layout, colours, focus);
   if (layout.drawNodes) layout.drawNodes(pen, scene);
   else moving.forEach((place, tile) => drawCard(pen, figure.tiles[tile], place, scene, partsCode));
   if (cuts.length > 0) partsCode()?.drawCuts(pen, scene);
   drawClients(pen, scene);
   if (quorums) partsCode()?.drawQuorums(pen, quorums, layout, colours);
-  drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
+  if (!layout.place) drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
   drawMessages(pen, placed, layout, colours, focus);
   drawAnnotations(pen, scene);
 }

@@ -86,13 +86,8 @@ export class Stage {
     host.append(this.area);
     this.context = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d"));
     this.#watchSize();
-    const onCode = (/** @type {unknown} */ error) => {
-      if (error) page.reportNotFetched(error);
-      this.#layoutKey = "";
-      page.changed();
-    };
-    codeListeners.add(onCode);
-    this.#closing.signal.addEventListener("abort", () => codeListeners.delete(onCode));
+    codeListeners.add(this.#onCode);
+    this.#closing.signal.addEventListener("abort", () => codeListeners.delete(this.#onCode));
     page.on("refresh", ({ source: changed, kind, former }) => {
       if (changed !== source) return;
       if (kind === "jump") this.#labels.clear();
@@ -109,6 +104,12 @@ export class Stage {
       page.invalidate();
     });
   }
+
+  #onCode = (/** @type {unknown} */ error) => {
+    if (error) this.page.reportNotFetched(error);
+    this.#layoutKey = "";
+    this.page.changed();
+  };
 
   /** Lets it be touched, or only looked at. @param {boolean} watched */
   watch(watched) {
@@ -242,18 +243,27 @@ export class Stage {
     const resting = source.byHand
       ? this.#motion.restingProgress(frame.messages, page.playback.beat, prefersReducedMotion(), wallMs)
       : null;
-    const { placed, moved } = placeMessages({
+    const look = this.#look();
+    const input = {
       messages: frame.messages,
       layout,
       nowMs: page.playback.viewMs,
       progress: resting?.progress ?? null,
-      labelOf: (id) => this.labelOf(id),
+      labelOf: (/** @type {number} */ id) => this.labelOf(id),
       measure: labelWidth(context, layout),
       before: this.#moved,
       wanted: new Set([selectedMessage, this.hoveredMessage, page.playback.beat?.message ?? -1]),
       next: this.source.next?.message ?? -1,
       cuts: this.cuts,
       obstacles: this.#annotated.obstacles,
+    };
+    const { placed, moved } = (layout.place ?? placeMessages)(input, {
+      source: /** @type {any} */ (source),
+      pen: context,
+      t: (key, values) => page.t(key, values),
+      language: page.language,
+      onCode: this.#onCode,
+      node: look.hoveredNode < 0 ? look.selectedNode : look.hoveredNode,
     });
     this.placed = placed;
     this.#moved = moved;
@@ -276,7 +286,7 @@ export class Stage {
       placed,
       focus: { hovered: this.hoveredMessage, selected: selectedMessage, node: this.hoveredNode },
       ghosts,
-      look: this.#look(),
+      look,
       quorums: this.#quorums,
     });
     return ghosts.length > 0 || moving !== undefined || (resting?.moving ?? false);

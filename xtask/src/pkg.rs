@@ -140,6 +140,7 @@ const PARTS: &[Part] = &[
     },
     Part { id: "qr", exports: &["playground_qrModules"] },
     Part { id: "bands", exports: &["bandsOf"] },
+    Part { id: "lanes", exports: &["playground_lanes"] },
 ];
 
 /// File names, with `/` after a folder, and their bytes.

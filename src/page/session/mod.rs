@@ -14,6 +14,8 @@ mod figure;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod json;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod lanes;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod leaders;
 mod opening;
 mod prevention;

@@ -4,6 +4,7 @@ use super::rules::{self, Quorum};
 use super::{Abd, Phase};
 use crate::model::figure::{Cell, CellState, Figure, Part};
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind};
 use crate::model::operation::Text;
 use crate::protocol::observation::Observation;
 use crate::protocols::copies::{self, Round};
@@ -24,6 +25,38 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     figure.parts.push(steps(seen, rounds.first()));
     copies::add_quorums(&mut figure, &rounds, seen.node_count().into());
     figure
+}
+
+/// On a node's lane: the round that it coordinates, and each value that it stores.
+pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
+    let round = |seen: &Seen<'_>, id| match open(seen, id).first() {
+        None => Cell::new(String::new(), 0, CellState::Missing),
+        Some(round) => {
+            let stores = if round.operation.is_read() { "write back" } else { "store" };
+            let (name, colour) = if round.reads { ("query", 4) } else { (stores, 3) };
+            Cell {
+                at: round.number.into(),
+                ..Cell::new(name.to_owned(), colour, CellState::Settled)
+            }
+        }
+    };
+    let (before, mut marks) = (seen.before(), Vec::new());
+    for id in seen.ids() {
+        let now = round(seen, id);
+        if before.as_ref().map_or(now.state != CellState::Missing, |it| round(it, id) != now) {
+            marks.push(LaneMark::new(LaneMarkKind::Span, id.0, 0, now));
+        }
+        let held = |key: &Text| Some(before.as_ref()?.disk(id).registers.get(key)?.tag);
+        if let Some((key, own)) =
+            seen.disk(id).registers.iter().find(|(key, own)| held(key) != Some(own.tag))
+        {
+            let cell =
+                Cell::new(format!("{key} = {}", own.value), own.tag.counter, CellState::Settled);
+            let note = worded!("tag {0}", own.tag);
+            marks.push(LaneMark::new(LaneMarkKind::Stamp, id.0, 0, Cell { note, ..cell }));
+        }
+    }
+    LaneAdditions { marks, phases: Vec::new() }
 }
 
 fn copy(seen: &Seen<'_>, id: NodeId, key: &Text) -> Cell {

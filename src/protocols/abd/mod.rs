@@ -62,6 +62,7 @@ use crate::model::card::Card;
 use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{self, GET, PUT, Text};
 use crate::model::view::{Formula, MessageLabel, NodeView};
 use crate::protocol::observation::Observation;
@@ -234,6 +235,14 @@ impl Protocol for Abd {
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
         figure::figure(seen)
+    }
+
+    fn lane_additions(
+        &self,
+        seen: &Observation<'_, Self>,
+        _: &mut dyn Iterator<Item = (NodeId, &Message)>,
+    ) -> Option<LaneAdditions> {
+        Some(figure::lane_additions(seen))
     }
 
     fn period_of(&self, message: &Message) -> u64 {

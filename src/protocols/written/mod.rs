@@ -23,6 +23,7 @@ use crate::model::card::Card;
 use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{OPERATION_KINDS, Outcome, Text};
 use crate::model::view::{MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
@@ -332,6 +333,14 @@ impl Protocol for Written {
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
         figure::figure(seen)
+    }
+
+    fn lane_additions(
+        &self,
+        seen: &Observation<'_, Self>,
+        sent: &mut dyn Iterator<Item = (NodeId, &Message)>,
+    ) -> Option<LaneAdditions> {
+        figure::lanes::additions(seen, &sent.collect::<Vec<_>>())
     }
 
     fn disk_view(&self, disk: &Disk) -> NodeView {

@@ -48,7 +48,7 @@ export function markdownPicture(title, file, url) {
  * @param {Source} source
  */
 export function elementMarkup({ scenario, at, view }) {
-  const moment = (at === null ? "" : ` at="${at}"`) + (view === "circle" ? ' view="circle"' : "");
+  const moment = (at === null ? "" : ` at="${at}"`) + (isChosen(view) ? ` view="${view}"` : "");
   return (
     `<script type="module" src="${escapeText(site())}pkg/embed/auto.js"></script>\n` +
     `<div><consensus-playground scenario="${escapeText(scenario)}"${moment} height="${HEIGHT}"></consensus-playground></div>`
@@ -64,7 +64,7 @@ export function frameMarkup({ scenario, at, view }, title) {
   const query = [
     !isLink && `scenario=${scenario}`,
     !isLink && at !== null && `at=${at}`,
-    view === "circle" && "view=circle",
+    isChosen(view) && `view=${view}`,
   ]
     .filter(Boolean)
     .join("&");
@@ -73,4 +73,9 @@ export function frameMarkup({ scenario, at, view }, title) {
     `<iframe src="${escapeText(`${site()}embed/${place}`)}" title="${escapeText(title)}" width="100%" height="${HEIGHT}"` +
     ' loading="lazy" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>'
   );
+}
+
+/** True for a picture other than the protocol's figure. @param {string | undefined} view */
+function isChosen(view) {
+  return view === "circle" || view === "lanes";
 }

@@ -18,6 +18,7 @@ import { drawScene, labelWidth, stageWords } from "../../stage/scene.js";
  * @typedef {import("../../stage/layout.js").Layout} Layout
  * @typedef {object} Moment what is to be seen
  * @property {Frame} frame
+ * @property {import("../../core/types.js").Playground} playground at that frame
  * @property {import("../../core/types.js").Sheet} sheet
  * @property {import("../../core/types.js").About} about
  * @property {(id: number) => import("../../stage/place.js").Label} labelOf the words on a message
@@ -53,6 +54,7 @@ export function momentOf(playground, frame, known) {
   const byHand = known.about.pace !== "by-time";
   return {
     frame,
+    playground,
     labelOf: (id) => playground.label(id) ?? NO_LABEL,
     nowMs: frame.cursor.nowMs,
     // Messages rest on their lanes while no time passes.
@@ -170,7 +172,7 @@ function layoutFor(input) {
  */
 export function sceneOf(
   pen,
-  { frame, sheet, labelOf, nowMs, progress, before = new Map(), selection = null, view },
+  { frame, playground, sheet, labelOf, nowMs, progress, before = new Map(), selection = null, view },
   { width, height, colours, t, language },
 ) {
   const words = stageWords(t, sheet);
@@ -186,7 +188,7 @@ export function sceneOf(
   });
   const chosen = selection?.type === "message" ? selection.id : -1;
   const touched = frame.last.touched ?? -1;
-  const { placed, moved } = placeMessages({
+  const input = {
     messages: frame.messages,
     layout,
     nowMs,
@@ -198,7 +200,10 @@ export function sceneOf(
     next: frame.next?.message ?? -1,
     cuts,
     obstacles,
-  });
+  };
+  const node = selection?.type === "node" ? selection.node : -1;
+  const viewer = { source: { playground, frame, view }, pen, t, language, node };
+  const { placed, moved } = (layout.place ?? placeMessages)(input, viewer);
   const scene = {
     frame,
     nowMs,
@@ -213,7 +218,7 @@ export function sceneOf(
     ghosts: [],
     quorums: null,
     look: {
-      selectedNode: selection?.type === "node" ? selection.node : -1,
+      selectedNode: node,
       selectedClient: selection?.type === "client" ? selection.client : -1,
       hoveredNode: -1,
       touchedNode: touched,

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{NODE, Program};
-use crate::event::{Node, Surroundings};
+use crate::event::{Message, Node, Surroundings};
 use crate::problem::{Checked, Spot, perhaps, problem};
 use crate::run::Run;
 use crate::tree::{Expression, Name};
@@ -17,17 +17,20 @@ const DRAWN: [&str; 14] = [
     "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need",
     "group", "mark", "matrix", "name",
 ];
-const ARRANGEMENTS: [&str; 5] = ["circle", "rows", "tiers", "line", "ring"];
+/// The words that put something on the lanes of a space-time diagram.
+const ON_LANES: [&str; 7] = ["stamp", "vector", "span", "during", "phase", "quorums", "coins"];
+const ARRANGEMENTS: [&str; 6] = ["circle", "rows", "tiers", "line", "ring", "lanes"];
 /// A word, and those of which the same call must have one.
-const COMPANIONS: [(&str, &[&str]); 8] = [
+const COMPANIONS: [(&str, &[&str]); 9] = [
     ("apart", &["arrange"]),
     ("order", &["arrange"]),
     ("ticks", &["arrange"]),
     ("place", &["arrange"]),
     ("keys", &["arrange"]),
     ("rows", &["table"]),
-    ("need", &["tally"]),
-    ("name", &["log", "tally", "group", "mark", "matrix"]),
+    ("during", &["span"]),
+    ("need", &["tally", "quorums", "coins"]),
+    ("name", &["log", "tally", "group", "mark", "matrix", "stamp", "span", "coins"]),
 ];
 
 /// The words of one `show(…)`, each with a text or a number. A list is its word several times.
@@ -68,7 +71,7 @@ impl Program {
 
     fn checked_word(&mut self, name: &Name, value: &Expression) -> Checked<Value> {
         let (word, spot) = (&*name.text, name.spot);
-        let words = || SHOWN.into_iter().chain(DRAWN);
+        let words = || SHOWN.into_iter().chain(DRAWN).chain(ON_LANES);
         if !words().any(|known| known == word) {
             return unknown(word, &words().collect::<Vec<_>>(), spot);
         }
@@ -96,6 +99,11 @@ impl Program {
                 return unknown(text, &ARRANGEMENTS, spot);
             }
             "arrange" | "name" => {}
+            "during" if self.timers.iter().any(|timer| timer.name == *text) => {}
+            "during" => {
+                let near = perhaps(text, self.timers.iter().map(|timer| &*timer.name));
+                return problem(spot, near.after(worded!("there is no timer “{0}”", text)));
+            }
             _ => self.check_source(name, text)?,
         }
         Ok(Value::Text(Arc::clone(text)))
@@ -121,6 +129,8 @@ impl Program {
             let text = match (word, &function.inputs[..]) {
                 ("place", [_]) => return Ok(()),
                 ("place", _) => worded!("expected “def {0}({1}):”", source, "node"),
+                ("stamp" | "span" | "phase", [input]) if *input.text == *"message" => return Ok(()),
+                ("phase", _) => worded!("expected “def {0}({1}):”", source, "message"),
                 (_, []) => return Ok(()),
                 (_, [input]) if *input.text == *"nodes" => return Ok(()),
                 _ => worded!("expected “def {0}():” or “def {0}(nodes):”", source),
@@ -142,7 +152,7 @@ impl Program {
     /// True if `show(…)` takes a value from this name.
     pub(super) fn is_shown(&self, name: &str) -> bool {
         self.show_calls.iter().flatten().any(|(word, value)| {
-            !["arrange", "name"].contains(&&**word)
+            !["arrange", "name", "during"].contains(&&**word)
                 && matches!(value, Value::Text(text) if **text == *name)
         })
     }
@@ -164,7 +174,7 @@ impl Program {
             return Some(Graph { roots: vec![value], objects: Vec::new() });
         };
         let mut run = Run::new(self, surroundings);
-        run.may_act = false;
+        (run.may_act, run.is_drawing) = (false, true);
         run.my = run.heap.load(node);
         let input = match self.functions[number].inputs.first() {
             Some(input) if *input.text == *"nodes" => {
@@ -179,6 +189,42 @@ impl Program {
             None => None,
         };
         let value = run.call(number as u16, input.into_iter().collect()).ok()?;
+        Some(run.heap.graph(&[value]))
+    }
+
+    /// True for a function whose one input is called `message`.
+    pub fn takes_message(&self, name: &str) -> bool {
+        self.functions.iter().any(|function| {
+            *function.name == *name
+                && matches!(&function.inputs[..], [input] if *input.text == *"message")
+        })
+    }
+
+    /// The value of such a function at a node. The message is a dictionary of its kind, its sender and its fields.
+    pub fn evaluate_for<'a>(
+        &'a self,
+        name: &str,
+        node: &Node,
+        sender: u16,
+        message: &Message,
+        surroundings: Surroundings<'a>,
+    ) -> Option<Graph> {
+        let number = self.functions.iter().position(|function| *function.name == *name)?;
+        let kind = self.messages.get(usize::from(message.kind))?;
+        let mut run = Run::new(self, surroundings);
+        (run.may_act, run.is_drawing) = (false, true);
+        run.my = run.heap.load(node);
+        let names = kind.fields.iter().map(|field| Value::Text(Arc::clone(field)));
+        let mut pairs: Vec<_> = names.zip(run.heap.load(&message.fields)).collect();
+        for (key, value) in
+            [("kind", Value::Text(Arc::clone(&kind.name))), ("sender", Value::Int(sender.into()))]
+        {
+            if !kind.fields.iter().any(|field| **field == *key) {
+                pairs.push((Value::text(key), value));
+            }
+        }
+        let input = run.heap.make(Object::Dict(pairs));
+        let value = run.call(number as u16, vec![input]).ok()?;
         Some(run.heap.graph(&[value]))
     }
 }

@@ -2,6 +2,7 @@
 //! A value of the wrong type, or a function that fails, shows less and does no harm.
 
 mod datum;
+pub(super) mod lanes;
 mod panel;
 mod sources;
 #[cfg(test)]
@@ -27,6 +28,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         "rows" => Arrangement::Rows,
         "tiers" => Arrangement::Tiers,
         "line" => Arrangement::Line,
+        "lanes" => Arrangement::Lanes,
         _ => Arrangement::Circle,
     };
     let mut figure = Figure { arrangement, tiers: vec![String::new(); 2], ..Figure::default() };
@@ -44,6 +46,12 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     match word {
         "line" => figure.parts.push(Part::new(PartKind::Order, "", 0, order)),
         "ring" => panel.extend(panel::ring(sources, call, authority, &order).into_iter().flatten()),
+        "lanes" => {
+            for tile in &mut figure.tiles {
+                let place = order.iter().position(|it| it.at == u64::from(tile.node));
+                tile.tier = place.map_or(0, |place| place as u16 + 1);
+            }
+        }
         "circle" => {
             let matrix = sources.calls("matrix").next();
             panel.extend(matrix.map(|(call, source)| panel::matrix(sources, call, source)));

@@ -68,6 +68,16 @@ impl<'a> Sources<'a> {
 
     /// A field, a function's result or a constant at a node; `None` if the function fails.
     pub fn value(&self, name: &str, id: NodeId) -> Option<Datum> {
+        self.value_for(name, id, None)
+    }
+
+    /// The same of a function that may ask for a message, which comes with its sender.
+    pub fn value_for(
+        &self,
+        name: &str,
+        id: NodeId,
+        message: Option<(NodeId, &language::Message)>,
+    ) -> Option<Datum> {
         let state = self.states.get(usize::from(id.0))?;
         if let Some(place) = self.field(name) {
             return Datum::root(Arc::clone(state), place + 1);
@@ -76,7 +86,13 @@ impl<'a> Sources<'a> {
         let rules = self.seen.rules(id).0;
         let surroundings = Surroundings { rules, ..self.setup.surroundings(&mut random) };
         let nodes: Vec<&Graph> = self.states.iter().map(|state| &**state).collect();
-        Datum::root(Arc::new(self.program.evaluate_shown(name, state, &nodes, surroundings)?), 0)
+        let graph = match message.filter(|_| self.program.takes_message(name)) {
+            Some((from, message)) => {
+                self.program.evaluate_for(name, state, from.0, message, surroundings)
+            }
+            None => self.program.evaluate_shown(name, state, &nodes, surroundings),
+        };
+        Datum::root(Arc::new(graph?), 0)
     }
 
     /// The node that leads in the latest period.

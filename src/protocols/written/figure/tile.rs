@@ -26,7 +26,7 @@ const STATES: [(&str, CellState); 5] = [
 ];
 
 /// What a function returns for a cell: a value, or `(text, note, state, colour)` or a beginning of that.
-fn described(datum: &Datum) -> Cell {
+pub fn described(datum: &Datum) -> Cell {
     let parts = if datum.is_tuple() { datum.first(4) } else { vec![datum.clone()] };
     let words = |place: usize| parts.get(place).map(|part| part.words(false)).unwrap_or_default();
     let state = STATES.iter().find(|(word, _)| *word == words(2)).map(|(_, state)| *state);

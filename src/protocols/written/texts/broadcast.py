@@ -39,7 +39,12 @@ def always_in_order(nodes):
 
 # The figure. Nothing from here on changes a run.
 
+show(arrange = "lanes", stamp = "newest")
+show(span = "early", name = "held back")
 show(table = ["said"], log = "delivered")
+
+def newest():
+    return delivered()[-1] if my.log else None
 
 def delivered():
     return [("n%d #%d" % (node + 1, number), "", "", node + 1) for node, number in my.log]

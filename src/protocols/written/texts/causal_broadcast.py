@@ -43,7 +43,12 @@ def is_below(chat, place):
 
 # The figure. Nothing from here on changes a run.
 
+show(arrange = "lanes", vector = "clock", role = "vector")
+show(span = "early", name = "held back")
 show(table = "progress", log = "lines", rows = 2)
+
+def vector():
+    return str(my.clock)
 
 def progress():
     return {"clock": " ".join([str(count) for count in my.clock]), "held back": len(my.early)}

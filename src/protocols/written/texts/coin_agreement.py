@@ -58,4 +58,21 @@ def eventually_all_decide(nodes):
 
 # The figure. Nothing from here on changes a run.
 
+show(arrange = "lanes", phase = "phase_of", stamp = "latest")
 show(table = "decided")
+
+def phase_of(message):
+    step = len(message["said"]) - 1
+    if message["decided"] != None:
+        return (1000000, "decided")
+    return (step, "round %d" % (step // 2 + 1), "propose" if step % 2 == 1 else "report")
+
+def latest(nodes):
+    step = len(my.said) - 1
+    value = my.said[step]
+    if my.decided != None:
+        return (my.decided, "decided", "", my.decided + 1)
+    if value == None:
+        return ("?", "no majority", "open")
+    is_tossed = step > 0 and rule("toss-a-coin") and all(a.said[step - 1:step] in [[], [None]] for a in nodes)
+    return (value, "proposal" if step % 2 == 1 else "coin" if is_tossed else "estimate", "", value + 1)

@@ -35,3 +35,34 @@ def on_Done(sender, time, before):
 def always_later_is_greater(nodes):
     """A write that begins when another is done has a greater time."""
     return all(before < time for a in nodes for (time, writer, before) in a.log)
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "lanes", stamp = "true_time", role = "part")
+show(stamp = "interval")
+show(span = "wait")
+
+def part():
+    return "true time" if me == 0 else "clock ahead" if me % 2 == 1 else "clock behind"
+
+def true_time():
+    return my.clock if me == 0 else None
+
+def reading(message):
+    return message["now"] + (error if me % 2 == 1 else -error) + my.defect
+
+def timestamp(message):
+    return reading(message) + error if message["time"] == None else message["time"]
+
+def is_waiting(message):
+    return reading(message) - error <= timestamp(message) and rule("wait-out-the-error")
+
+def interval(message):
+    if message["kind"] != "Now":
+        return None
+    bounds = "[%d, %d]" % (reading(message) - error, reading(message) + error)
+    return bounds if is_waiting(message) else (bounds, "commits at %d" % timestamp(message), "", me)
+
+def wait(message):
+    if message["kind"] == "Now" and is_waiting(message):
+        return ("commit wait", "until %d is past" % timestamp(message), "open", me)

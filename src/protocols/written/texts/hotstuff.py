@@ -109,8 +109,28 @@ def always_one_decision(nodes):
 
 # The figure. Nothing from here on changes a run.
 
+show(arrange = "lanes", phase = "phase_of", quorums = "quorums", need = "quorum")
+show(stamp = "standing", name = "state")
 show(table = "progress", rows = 2)
 show(tally = "voters", need = "quorum", name = "votes")
 
 def progress():
     return {"locked": my.locked[-1:], "decided": my.decided}
+
+def phase_of(message):
+    """Each phase has two halves: the leader's message, and the votes."""
+    kind, view = message["kind"], message["view"]
+    if kind == "NewView":
+        return (8 * view, "new view", "view %d" % view)
+    place = 1 if kind == "Propose" else 2 * message["phase"] + (kind == "Quorum")
+    name = ["prepare", "pre-commit", "commit", "decide"][(place - 1) // 2]
+    return (8 * view + place, name, "proposal" if place == 1 else "votes" if kind == "Vote" else "certificate")
+
+def quorums():
+    done = [(8 * my.view + 2 * phase, [], "quorum") for phase in range(1, my.phase)]
+    return done + [(8 * my.view + 2 * my.phase, my.voters, "")]
+
+def standing():
+    if my.decided != None:
+        return (my.decided, "decided", "", 3)
+    return (my.locked[1], "locked", "open") if my.locked else None

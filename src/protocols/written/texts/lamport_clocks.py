@@ -27,3 +27,11 @@ def on_Write(sender, time, key, value, read):
 def always_later_is_greater(nodes):
     """Whoever had read something writes with a greater time."""
     return all(read < time for a in nodes for (time, writer, key, value, read) in a.log)
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "lanes", stamp = "reading")
+
+def reading():
+    written = [entry for entry in my.log if entry[:2] == (my.clock, me)]
+    return (my.clock, "%s = %s" % written[0][2:4], "", me + 1) if written else my.clock

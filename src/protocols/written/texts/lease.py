@@ -49,3 +49,33 @@ def free():
 def always_in_turn(nodes):
     """Nobody writes after a later holder."""
     return all(a.file == sorted(a.file) for a in nodes)
+
+# The figure. Nothing from here on changes a run.
+
+show(arrange = "lanes", order = "lanes", span = "grant", role = "part")
+show(span = "belief", during = "work")
+show(stamp = "outcome")
+
+def lanes():
+    return [1, 0] + list(range(2, node_count()))
+
+def part():
+    return "lock and file" if me == 0 else "client"
+
+def grant():
+    return None if my.holder == None else ("lease %d" % my.number, "n%d" % (my.holder + 1), "", my.number)
+
+def belief(nodes):
+    if nodes[0].holder == me and nodes[0].number == my.lock:
+        return ("token %d" % my.lock, "", "", my.lock)
+    return ("expired", "still believes that it holds the lock", "bad")
+
+def outcome(message):
+    if message["kind"] != "Write":
+        return None
+    token = message["number"]
+    if my.file == [] or token > my.file[-1]:
+        return ("written", "", "", token)
+    if rule("newest-number"):
+        return ("refused", "token %d, seen %d" % (token, my.file[-1]), "locked")
+    return ("overwritten", "token %d, seen %d" % (token, my.file[-1]), "bad")

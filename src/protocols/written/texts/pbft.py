@@ -134,6 +134,8 @@ def always_one_decision(nodes):
 
 # The figure. Nothing from here on changes a run.
 
+show(arrange = "lanes", phase = "phase_of", quorums = "quorums", need = "quorum")
+show(stamp = "decided", name = "decided")
 show(table = "progress", rows = 2)
 show(tally = "preparers", need = "quorum", name = "prepares")
 show(tally = "committers", need = "quorum", name = "commits")
@@ -150,3 +152,14 @@ def preparers():
 
 def committers():
     return senders(my.commits) if my.decided == None else []
+
+def phase_of(message):
+    view = message.get("view", 0)
+    place = ["ViewChange", "NewView", "PrePrepare", "Prepare", "Commit"].index(message["kind"])
+    name = ["view change", "new view", "pre-prepare", "prepare", "commit"][place]
+    return (5 * view + place, name, "needs %d of %d" % (quorum(), node_count()) if place > 2 else "view %d" % view)
+
+def quorums():
+    is_prepared = my.prepared[:1] == (my.view,)
+    found = [(5 * my.view + 3, [leader(my.view)], "prepared") if is_prepared else (5 * my.view + 3, preparers(), "")]
+    return found + [(5 * my.view + 4, committers(), "decided" if is_prepared and my.decided != None else "")]

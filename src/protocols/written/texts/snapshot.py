@@ -58,4 +58,21 @@ def always_no_coin_lost_or_doubled(nodes):
 
 # The figure. Nothing from here on changes a run.
 
+show(arrange = "lanes", stamp = "in_channel", role = "purse")
+show(span = "early", name = "held back")
+show(coins = "heaps", need = "at_start", name = "snapshot")
 show(table = ["money", "saved", "way"])
+
+def purse():
+    return "%d coins" % my.money
+
+def in_channel():
+    return ("in channel: %d" % my.way, "", "", 1) if my.way > 0 else None
+
+def heaps(nodes):
+    is_open = any(a.saved == None or a.awaited != [] for a in nodes)
+    recorded = [("n%d" % (node + 1), a.saved) for node, a in enumerate(nodes)]
+    return recorded + [("in channels", sum(a.way for a in nodes), "open" if is_open else "", 1)]
+
+def at_start():
+    return 10 * node_count()

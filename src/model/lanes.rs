@@ -1,0 +1,125 @@
+//! The content of a space-time diagram: the events of a run, and what they leave on the nodes' lanes. It is
+//! data without pixels.
+
+use serde::Serialize;
+
+use crate::model::figure::Cell;
+
+/// The steps of a run that a diagram shows together.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Lanes {
+    /// The first of the steps.
+    pub first: u64,
+    /// The number of steps from there on that the caller has already.
+    pub known: u64,
+    /// The steps after those. The first step of all holds the messages in flight and the state at that step.
+    pub events: Vec<LaneEvent>,
+}
+
+/// One step.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct LaneEvent {
+    /// Its time, in milliseconds.
+    pub ms: u64,
+    /// The node or client at which it happens.
+    pub at: Option<u16>,
+    /// The name of its timer or command.
+    pub cause: String,
+    /// The message that ends here.
+    pub taken: Option<u32>,
+    /// True if that message is lost.
+    pub is_lost: bool,
+    /// The message of which this step makes a copy.
+    pub copied: Option<u32>,
+    /// True if an invariant became false.
+    pub is_violation: bool,
+    /// True if a link is cut afterwards.
+    pub is_cut: bool,
+    /// The messages that are sent.
+    pub sent: Vec<Arrow>,
+    /// The changes on the lanes.
+    pub marks: Vec<LaneMark>,
+}
+
+/// A message.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Arrow {
+    /// Its id.
+    pub id: u32,
+    /// The sender.
+    pub from: u16,
+    /// The receiver.
+    pub to: u16,
+    /// Its label.
+    pub text: String,
+    /// The period whose colour it has.
+    pub period: u64,
+    /// True if a Byzantine node sent it.
+    pub is_forged: bool,
+    /// Its phase: a name, a remark, and at `at` the number that sorts the phases.
+    pub phase: Option<Cell>,
+}
+
+/// A change on one lane.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct LaneMark {
+    /// How it is drawn.
+    pub kind: LaneMarkKind,
+    /// The node.
+    pub node: u16,
+    /// Tells the marks of one kind at a node apart: a mark replaces the one before it in its slot.
+    pub slot: u64,
+    /// The name of the slot.
+    pub name: String,
+    /// Its words. A span that is `Missing` has ended.
+    pub cell: Cell,
+    /// The numbers that its kind needs.
+    pub numbers: Vec<u64>,
+}
+
+/// The kinds of mark.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum LaneMarkKind {
+    /// A value at an event.
+    Stamp,
+    /// A vector clock, in `numbers`.
+    Vector,
+    /// A state that lasts.
+    Span,
+    /// The span of a node that is crashed, paused or Byzantine.
+    Fault,
+    /// The point at which a node recorded its state.
+    Cut,
+    /// The nodes, in `numbers`, that have answered in the phase `slot`, of `cell.to` that are needed. With a
+    /// text, the phase is over.
+    Quorum,
+    /// Row `slot` of a sum beside the lanes, with its amount in `numbers` once that is known.
+    Heap,
+    /// That sum.
+    Sum,
+}
+
+/// What a protocol adds to one step.
+#[derive(Clone, Debug, Default)]
+pub struct LaneAdditions {
+    /// The changes on the lanes.
+    pub(crate) marks: Vec<LaneMark>,
+    /// The phase of each message that was sent.
+    pub(crate) phases: Vec<Option<Cell>>,
+}
+
+impl LaneMark {
+    /// A mark without a name or numbers.
+    pub fn new(kind: LaneMarkKind, node: u16, slot: u64, cell: Cell) -> Self {
+        LaneMark { kind, node, slot, name: String::new(), cell, numbers: Vec::new() }
+    }
+}

@@ -1,0 +1,199 @@
+//! The events of the present branch around the present step, for a space-time diagram.
+
+use super::Session;
+use crate::model::action::ActionKind;
+use crate::model::figure::{Cell, CellState};
+use crate::model::ids::{Endpoint, MessageId, NodeId};
+use crate::model::lanes::{Arrow, LaneEvent, LaneMark, LaneMarkKind, Lanes};
+use crate::model::view::NodeView;
+use crate::world::bounds::ACTION_WORK_MAX;
+use crate::world::{Status, World};
+use stdx::meter::Meter;
+use stdx::worded;
+
+/// The work of replaying the steps that are shown together. They are read once, not in every frame.
+const PAGE_WORK: u64 = ACTION_WORK_MAX;
+/// The fewest and the most steps that are shown together.
+const STEPS_MIN: u64 = 8;
+const STEPS_MAX: u64 = 512;
+/// The periods during which a node has a role. Others, such as versions, belong to data.
+const TENURES: [&str; 4] = ["term", "ballot", "view", "epoch"];
+/// The most messages of one step that get an arrow.
+const ARROWS_MAX: usize = 200;
+
+impl Session {
+    /// At most `most` steps, of which the present one is one: all of a run that is short enough. Longer runs are
+    /// shown in pages that overlap by half. The caller has `known` steps from `known_first` on already.
+    pub(crate) fn lanes(&self, most: u64, known_first: u64, known: u64) -> Lanes {
+        let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
+        let length = timeline.length(cursor.branch);
+        // Replaying costly actions would hold up the page.
+        let affordable = PAGE_WORK * (cursor.index + 1) / timeline.world().work().max(1);
+        let span = most.min(1 << affordable.max(1).ilog2()).clamp(STEPS_MIN, STEPS_MAX);
+        let half = span / 2;
+        let behind = if length > span { cursor.index.saturating_sub(half + 1) } else { 0 };
+        let first = behind / half * half;
+        let last = length.min(first + span);
+        let known = if known_first == first && known <= last - first + 1 { known } else { 0 };
+        let mut lanes = Lanes { first, known, events: Vec::new() };
+        if first + known > last {
+            return lanes;
+        }
+        let mut before = timeline.world_at(cursor.branch, first + known.saturating_sub(1));
+        if known == 0 {
+            lanes.events.push(event(None, &before));
+        }
+        while let Some(action) = timeline.action(cursor.branch, before.step())
+            && before.step() < last
+        {
+            let after = timeline.world_from(&before, cursor.branch, before.step() + 1);
+            lanes.events.push(event(Some((&before, &action.kind)), &after));
+            before = after;
+        }
+        lanes
+    }
+}
+
+/// The step that led to a world; without the one before, all that the world holds.
+fn event(step: Option<(&World, &ActionKind)>, world: &World) -> LaneEvent {
+    let _meter = Meter::start(ACTION_WORK_MAX);
+    let before = step.map(|(before, _)| before);
+    let mut event = LaneEvent {
+        ms: world.now_ms(),
+        is_cut: world.cuts().iter().any(|set| !set.is_empty()),
+        is_violation: before.is_some_and(|it| it.violations().len() < world.violations().len()),
+        ..LaneEvent::default()
+    };
+    if let Some((before, action)) = step {
+        describe(&mut event, before, action, world);
+    }
+    let mut sent = Vec::new();
+    world.for_each_message(&mut |info| {
+        if sent.len() < ARROWS_MAX && before.is_none_or(|before| before.message(info.id).is_none())
+        {
+            sent.push(info.id);
+        }
+    });
+    event.sent = sent.iter().filter_map(|id| arrow(world, *id)).collect();
+    let additions = world.lane_additions(before, &sent);
+    for id in (0..world.config().nodes).map(NodeId) {
+        let fault = fault(world, id);
+        if before.map_or("", |before| self::fault(before, id)) != fault {
+            event.marks.push(span(LaneMarkKind::Fault, id, fault.to_owned(), 0));
+        }
+        let has_acted = before.is_none() || event.at == Some(id.0);
+        if additions.is_none() && has_acted {
+            usual_marks(before, world, id, &mut event.marks);
+        }
+    }
+    if let Some(additions) = additions {
+        event.marks.extend(additions.marks);
+        for (arrow, phase) in event.sent.iter_mut().zip(additions.phases) {
+            arrow.phase = phase;
+        }
+    }
+    event
+}
+
+/// Where an action happens, and why.
+fn describe(event: &mut LaneEvent, before: &World, action: &ActionKind, world: &World) {
+    let sheet = world.sheet();
+    event.at = world.last().touched.map(|id| id.0);
+    match action {
+        ActionKind::Deliver(id) | ActionKind::Drop(id) => {
+            event.taken = Some(id.0);
+            event.is_lost = matches!(action, ActionKind::Drop(_));
+            event.at = before.message(*id).filter(|_| !event.is_lost).map(|info| info.to.code());
+        }
+        ActionKind::Duplicate(id) => event.copied = Some(id.0),
+        ActionKind::Fire { timer, .. } => {
+            event.cause = sheet.timers[usize::from(timer.0)].name.to_owned();
+        }
+        ActionKind::Command { command, .. } => {
+            event.cause = sheet.commands[usize::from(*command)].name.to_owned();
+        }
+        ActionKind::Invoke { client, .. } | ActionKind::Retry(client) => {
+            event.at = Some(Endpoint::Client(*client).code());
+        }
+        ActionKind::Crash(id)
+        | ActionKind::Restart(id)
+        | ActionKind::Pause(id)
+        | ActionKind::Resume(id)
+        | ActionKind::Corrupt(id)
+        | ActionKind::Lie { node: id, .. } => event.at = Some(id.0),
+        _ => {}
+    }
+}
+
+fn arrow(world: &World, id: MessageId) -> Option<Arrow> {
+    let info = world.message(id)?;
+    Some(Arrow {
+        id: id.0,
+        from: info.from.code(),
+        to: info.to.code(),
+        text: world.message_label(id)?.short,
+        period: world.message_period(id),
+        is_forged: info.from.node().is_some_and(|node| world.is_liar(node)),
+        phase: None,
+    })
+}
+
+/// What is wrong with a node, in a word.
+fn fault(world: &World, id: NodeId) -> &'static str {
+    match world.status(id) {
+        Status::Down => "crashed",
+        Status::Paused => "paused",
+        Status::Up if world.is_liar(id) => "Byzantine",
+        Status::Up => "",
+    }
+}
+
+/// The beginning of a span; without words, the end of one.
+fn span(kind: LaneMarkKind, id: NodeId, text: String, colour: u64) -> LaneMark {
+    let state = if text.is_empty() { CellState::Missing } else { CellState::Settled };
+    LaneMark::new(kind, id.0, 0, Cell::new(text, colour, state))
+}
+
+/// The marks of a protocol that has none of its own: a node's role in its period, and what it has newly stored.
+fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Vec<LaneMark>) {
+    let seen = |world: &World| (fault(world, id).is_empty(), world.node_view(id));
+    let ((is_sound, now), earlier) = (seen(world), before.map(seen));
+    let stamp = |text, colour| {
+        LaneMark::new(LaneMarkKind::Stamp, id.0, 0, Cell::new(text, colour, CellState::Settled))
+    };
+    let period = world.sheet().period;
+    let tenure = |is_sound, view: &NodeView| {
+        (is_sound && view.period > 0 && TENURES.contains(&period))
+            .then_some((view.role, view.period))
+    };
+    let present = tenure(is_sound, &now);
+    if present != earlier.as_ref().and_then(|(was_sound, view)| tenure(*was_sound, view)) {
+        let mut mark = span(LaneMarkKind::Span, id, String::new(), 0);
+        if let Some((role, number)) = present {
+            mark = span(LaneMarkKind::Span, id, role.to_owned(), number);
+            mark.cell.note = worded!("{0} {1}", period, number);
+        }
+        marks.push(mark);
+    }
+    let Some((true, earlier)) = earlier.filter(|_| is_sound) else { return };
+    let newest = |view: &NodeView| {
+        let cell = view.logs.first()?.cells.last()?;
+        Some((cell.index, cell.text.clone(), cell.period))
+    };
+    if let Some(field) = now.data.iter().find(|field| !earlier.data.contains(field)) {
+        marks.push(stamp(format!("{} = {}", field.name, field.value), 0));
+    } else if let Some((_, text, colour)) =
+        newest(&now).filter(|it| Some(it) != newest(&earlier).as_ref())
+    {
+        marks.push(stamp(text, colour));
+    } else if present.is_none() && now.role != earlier.role {
+        marks.push(stamp(now.role.to_owned(), 0));
+    } else if let Some(badge) =
+        now.badges.iter().find(|it| present.is_none() && !earlier.badges.contains(it))
+    {
+        marks.push(stamp(badge.clone(), 0));
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,123 @@
+use super::*;
+use crate::timeline::BranchId;
+use LaneMarkKind as Kind;
+
+fn session(id: &str) -> Session {
+    let path = format!("{}/scenarios/{id}.txt", env!("CARGO_MANIFEST_DIR"));
+    Session::from_text(&std::fs::read_to_string(path).unwrap()).unwrap()
+}
+
+fn events(id: &str) -> Vec<LaneEvent> {
+    session(id).lanes(512, 0, 0).events
+}
+
+/// The marks of a kind at a node, in their order.
+fn marks(events: &[LaneEvent], kind: Kind, node: u16) -> Vec<&LaneMark> {
+    let all = events.iter().flat_map(|event| &event.marks);
+    all.filter(|mark| mark.kind == kind && mark.node == node).collect()
+}
+
+fn texts(events: &[LaneEvent], kind: Kind, node: u16) -> Vec<&str> {
+    marks(events, kind, node).iter().map(|mark| &*mark.cell.text).collect()
+}
+
+#[test]
+fn a_line_that_comes_early_is_held_back_and_moves_no_clock() {
+    let events = events("written/question-and-answer");
+    let clocks: Vec<_> =
+        marks(&events, Kind::Vector, 2).iter().map(|it| it.numbers.clone()).collect();
+    assert_eq!(clocks, [[0, 0, 0], [1, 1, 0]]);
+    assert_eq!(texts(&events, Kind::Span, 2), ["held back", ""]);
+    assert!(marks(&events, Kind::Span, 0).is_empty());
+}
+
+#[test]
+fn a_snapshot_is_compared_with_the_expected_sum_only_when_it_is_complete() {
+    let events = events("written/money-counted");
+    let cut: Vec<_> = (0..3).flat_map(|node| texts(&events, Kind::Cut, node)).collect();
+    assert_eq!(cut, ["9", "10", "10"]);
+    let sums = marks(&events, Kind::Sum, 0);
+    let (last, earlier) = sums.split_last().unwrap();
+    assert_eq!((last.numbers[0], last.cell.state), (30, CellState::Settled));
+    assert!(earlier.iter().all(|sum| sum.cell.state == CellState::Open));
+}
+
+#[test]
+fn a_snapshot_that_misses_a_coin_is_marked() {
+    let text = "protocol written snapshot\npace by-hand\nwithout count-the-way\ncommand n1 pay n2\ncommand n2 count n2\nsettle";
+    let events = Session::from_text(text).unwrap().lanes(64, 0, 0).events;
+    let sum = marks(&events, Kind::Sum, 0).pop().unwrap();
+    assert_eq!(
+        (sum.numbers[0], sum.cell.state, &*sum.cell.text),
+        (29, CellState::Bad, "expected 30")
+    );
+}
+
+#[test]
+fn a_quorum_keeps_the_voters_that_its_node_forgets_and_never_counts_a_lie() {
+    let events = events("written/pbft-three-phases");
+    for node in 0..3 {
+        for (phase, outcome) in [(3, "prepared"), (4, "decided")] {
+            let last =
+                *marks(&events, Kind::Quorum, node).iter().rfind(|it| it.slot == phase).unwrap();
+            let mut voters = last.numbers.clone();
+            voters.sort_unstable();
+            assert_eq!((&*last.cell.text, voters, last.cell.to), (outcome, vec![0, 1, 2], 3));
+        }
+    }
+    assert!(marks(&events, Kind::Quorum, 3).is_empty());
+    let forged: Vec<_> = events.iter().flat_map(|it| &it.sent).filter(|it| it.is_forged).collect();
+    assert_eq!(forged.len(), 1);
+    assert_eq!(forged[0].phase.as_ref().unwrap().text, "prepare");
+}
+
+#[test]
+fn a_paused_holder_believes_in_its_lease_after_it_has_expired() {
+    let events = events("written/late-holder");
+    assert_eq!(texts(&events, Kind::Span, 1), ["token 1", "expired", ""]);
+    assert_eq!(texts(&events, Kind::Fault, 1), ["paused", ""]);
+    assert_eq!(texts(&events, Kind::Span, 0), ["lease 1", "lease 2", ""]);
+    assert_eq!(texts(&events, Kind::Stamp, 0), ["written", "refused"]);
+}
+
+#[test]
+fn a_protocol_without_marks_of_its_own_shows_roles_and_entries() {
+    let events = events("raft/log-replication");
+    let all = |kind| (0..5).flat_map(|node| texts(&events, kind, node)).collect::<Vec<_>>();
+    assert!(all(Kind::Span).contains(&"leader") && all(Kind::Span).contains(&"follower"));
+    assert!(all(Kind::Stamp).iter().any(|text| text.contains('=')), "{:?}", all(Kind::Stamp));
+}
+
+#[test]
+fn every_page_holds_the_present_step_and_the_sending_of_every_message_that_ends_in_it() {
+    let mut session = session("raft/figure-8");
+    for index in 0..=session.cursor().length {
+        session.timeline_mut().seek(BranchId(0), index);
+        let Lanes { first, events, .. } = session.lanes(16, 0, 0);
+        assert!((first..first + events.len() as u64).contains(&index), "step {index}");
+        for (place, event) in events.iter().enumerate() {
+            let mut sent = events[..place].iter().flat_map(|it| &it.sent);
+            assert!(event.taken.is_none_or(|id| sent.any(|it| it.id == id)), "step {index}");
+        }
+        let half = events.len() / 2 + 1;
+        let rest = session.lanes(16, first, half as u64);
+        assert_eq!((rest.known, &rest.events[..]), (half as u64, &events[half..]));
+    }
+}
+
+#[test]
+fn a_run_that_fits_is_shown_whole_at_its_last_step_too() {
+    let mut session = session("written/broadcast");
+    let length = session.cursor().length;
+    session.timeline_mut().seek(BranchId(0), length);
+    let lanes = session.lanes(64, 0, 0);
+    assert_eq!((lanes.first, lanes.events.len() as u64), (0, length + 1));
+}
+
+#[test]
+fn a_read_of_abd_queries_and_then_writes_back() {
+    let events = events("abd/write-then-read");
+    assert_eq!(texts(&events, Kind::Span, 0), ["query", "store", ""]);
+    assert_eq!(texts(&events, Kind::Span, 2), ["query", "write back", ""]);
+    assert_eq!(texts(&events, Kind::Stamp, 1), ["x = 5"]);
+}

@@ -1,0 +1,234 @@
+//! What `show(…)` puts on the lanes of a space-time diagram in one step.
+
+use language::Value;
+
+use super::super::Message;
+use super::datum::Datum;
+use super::sources::{Call, Seen, Sources};
+use super::tile::described;
+use crate::model::figure::{Cell, CellState};
+use crate::model::ids::{NodeId, TimerId};
+use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind as Kind};
+use stdx::meter::Meter;
+use stdx::worded;
+
+/// The words of which a text must have one to draw its own lanes.
+const WORDS: [&str; 6] = ["stamp", "vector", "span", "phase", "quorums", "coins"];
+/// The most rows of a sum, and the most phases of which a node tells at once.
+const ROWS_MAX: usize = 18;
+
+/// `None` if the text says nothing of lanes.
+pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdditions> {
+    let code = super::super::code_of(seen.disk(NodeId(0)))?;
+    let _meter = Meter::start(super::WORK_MAX);
+    let now = &Sources::new(seen, &code.program);
+    WORDS.iter().find(|word| now.calls(word).next().is_some())?;
+    let seen_before = seen.before();
+    let before = seen_before.as_ref().map(|seen| Sources::new(seen, &code.program));
+    let mut phases: Vec<_> =
+        sent.iter().map(|(from, message)| phase(now, *from, message)).collect();
+    let (present, former) = (state(now), before.as_ref().map(state).unwrap_or_default());
+    let in_slot = |mark: &LaneMark| {
+        former.iter().find(|it| (it.kind, it.node, it.slot) == (mark.kind, mark.node, mark.slot))
+    };
+    let mut marks = Vec::new();
+    for mark in &present {
+        let former = in_slot(mark);
+        let is_new = match (mark.kind, former) {
+            // A node forgets its votes once it has enough; the diagram keeps them.
+            (Kind::Quorum, Some(former)) if !mark.cell.text.is_empty() => {
+                former.cell.text.is_empty()
+            }
+            (Kind::Quorum, _) if mark.numbers.is_empty() && mark.cell.text.is_empty() => false,
+            (Kind::Stamp | Kind::Span | Kind::Cut, None) => mark.cell.state != CellState::Missing,
+            (Kind::Stamp, _) if mark.cell.state == CellState::Missing => false,
+            _ => former != Some(mark),
+        };
+        if !is_new {
+            continue;
+        }
+        let mut mark = mark.clone();
+        if mark.kind == Kind::Quorum && !mark.cell.text.is_empty() {
+            let (id, is_of_phase) = (NodeId(mark.node), |it: &Cell| it.at == mark.slot);
+            let last = seen.received(id).filter(|(from, message)| {
+                phase(now, *from, message).as_ref().is_some_and(is_of_phase)
+            });
+            let own = phases.iter().flatten().any(is_of_phase).then_some(id);
+            let late = last.map(|(from, _)| from).into_iter().chain(own).map(|id| id.0.into());
+            let mut voters = former.map(|it| it.numbers.clone()).unwrap_or_default();
+            for voter in late.chain(mark.numbers.iter().copied()) {
+                if !voters.contains(&voter) {
+                    voters.push(voter);
+                }
+            }
+            mark.numbers = voters;
+        }
+        marks.push(mark);
+    }
+    if let Some(before) = &before {
+        seen.ids().for_each(|id| receipt(before, seen, id, &mut marks));
+    }
+    for cell in marks.iter_mut().map(|mark| &mut mark.cell).chain(phases.iter_mut().flatten()) {
+        (cell.text, cell.note) = (templated(&cell.text), templated(&cell.note));
+    }
+    Some(LaneAdditions { marks, phases })
+}
+
+/// The same text, known to translators by a template in which its numbers are holes.
+fn templated(text: &str) -> String {
+    let (mut template, mut values) = (String::new(), Vec::<String>::new());
+    for piece in text.as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit()) {
+        let piece = String::from_utf8_lossy(piece).into_owned();
+        if piece.starts_with(|it: char| it.is_ascii_digit()) {
+            template += &format!("{{{}}}", values.len());
+            values.push(piece);
+        } else {
+            template += &piece;
+        }
+    }
+    if !(1..=9).contains(&values.len()) || text.contains('{') {
+        return text.to_owned();
+    }
+    stdx::wording::filled(&template, values)
+}
+
+/// A message's phase, from `(number, name, remark)`.
+fn phase(sources: &Sources<'_>, sender: NodeId, message: &Message) -> Option<Cell> {
+    let (_, source) = sources.calls("phase").next()?;
+    let parts = sources.value_for(source, sender, Some((sender, &message.held)))?.first(3);
+    let words = |place: usize| parts.get(place).map(|part| part.words(false)).unwrap_or_default();
+    Some(Cell { at: parts.first()?.number()?, text: words(1), note: words(2), ..Cell::default() })
+}
+
+/// The stamps and spans that are asked for, each with its slot.
+fn slots<'a>(sources: &Sources<'a>) -> impl Iterator<Item = (Kind, u64, Call<'a>, &'a str)> {
+    [(Kind::Stamp, "stamp"), (Kind::Span, "span")].into_iter().flat_map(move |(kind, word)| {
+        (0..).zip(sources.calls(word)).map(move |(slot, (call, source))| (kind, slot, call, source))
+    })
+}
+
+/// A stamp or a span. A value that is empty or false is `Missing`; a span of a field has its call's name.
+fn mark_of(kind: Kind, id: NodeId, slot: u64, call: Call<'_>, datum: Option<Datum>) -> LaneMark {
+    let name = call.text("name").unwrap_or_default().to_owned();
+    let mut cell = datum
+        .filter(|it| it.value != Value::Bool(false))
+        .map(|it| described(&it))
+        .unwrap_or_default();
+    if cell.text.is_empty() {
+        cell = Cell::new(String::new(), 0, CellState::Missing);
+    } else if kind == Kind::Span && !name.is_empty() {
+        (cell.text, cell.note) = (name.clone(), String::new());
+    }
+    LaneMark { name, ..LaneMark::new(kind, id.0, slot, cell) }
+}
+
+/// The marks of the functions that are given the message which a node is about to handle.
+fn receipt(before: &Sources<'_>, seen: &Seen<'_>, id: NodeId, marks: &mut Vec<LaneMark>) {
+    let Some((from, message)) = seen.received(id).filter(|_| !seen.disk(id).is_liar) else {
+        return;
+    };
+    for (kind, slot, call, source) in slots(before) {
+        if before.program.takes_message(source) {
+            let mark = mark_of(
+                kind,
+                id,
+                slot,
+                call,
+                before.value_for(source, id, Some((from, &message.held))),
+            );
+            marks.extend(
+                Some(mark).filter(|it| kind == Kind::Span || it.cell.state != CellState::Missing),
+            );
+        }
+    }
+}
+
+/// All that the nodes' fields put on the lanes at one step.
+fn state(sources: &Sources<'_>) -> Vec<LaneMark> {
+    let (seen, mut marks) = (sources.seen, Vec::new());
+    for id in seen.ids() {
+        // The fields of a Byzantine node mean nothing.
+        let value = |source| sources.value(source, id).filter(|_| !seen.disk(id).is_liar);
+        for (kind, slot, call, source) in slots(sources) {
+            if sources.program.takes_message(source) {
+                continue;
+            }
+            let runs = |name: &str| {
+                let timer = sources.program.timers.iter().position(|it| *it.name == *name)?;
+                seen.timer(id, TimerId(timer as u8))
+            };
+            let lasts =
+                seen.node(id).is_some() && call.text("during").is_none_or(|it| runs(it).is_some());
+            marks.push(mark_of(
+                kind,
+                id,
+                slot,
+                call,
+                value(source).filter(|_| kind == Kind::Stamp || lasts),
+            ));
+        }
+        if let Some(vector) = sources.calls("vector").next().and_then(|(_, source)| value(source)) {
+            let numbers: Vec<u64> =
+                vector.first(sources.count() + 1).iter().map_while(Datum::number).collect();
+            if numbers.len() == sources.count() {
+                marks.push(LaneMark {
+                    numbers,
+                    ..LaneMark::new(Kind::Vector, id.0, 0, Cell::default())
+                });
+            }
+        }
+        if let Some((_, source)) = sources.calls("cut").next() {
+            marks.push(mark_of(Kind::Cut, id, 0, Call::default(), value(source)));
+        }
+        if let Some((call, source)) = sources.calls("quorums").next() {
+            let rows = value(source).map(|rows| rows.first(ROWS_MAX)).unwrap_or_default();
+            let need = needed(sources, call, id).unwrap_or(sources.count() as u64 / 2 + 1);
+            marks.extend(rows.iter().filter_map(|row| quorum(sources, id, row, need)));
+        }
+    }
+    sum(sources, &mut marks);
+    marks
+}
+
+fn needed(sources: &Sources<'_>, call: Call<'_>, id: NodeId) -> Option<u64> {
+    call.number("need").or_else(|| sources.value(call.text("need")?, id)?.number())
+}
+
+/// From `(phase, nodes, outcome)`.
+fn quorum(sources: &Sources<'_>, id: NodeId, row: &Datum, need: u64) -> Option<LaneMark> {
+    let parts = row.first(3);
+    let text = parts.get(2).map(|outcome| outcome.words(false)).unwrap_or_default();
+    let cell = Cell { to: need.min(sources.count() as u64), text, ..Cell::default() };
+    let numbers = parts.get(1)?.nodes(sources.count()).iter().map(|id| id.0.into()).collect();
+    Some(LaneMark { numbers, ..LaneMark::new(Kind::Quorum, id.0, parts.first()?.number()?, cell) })
+}
+
+/// The heaps, each from `(name, amount, state, colour)`, and their sum. That is compared with the expected one
+/// when every amount is known and none is open.
+fn sum(sources: &Sources<'_>, marks: &mut Vec<LaneMark>) {
+    let Some((call, source)) = sources.calls("coins").next() else { return };
+    let rows =
+        sources.value(source, NodeId(0)).map(|rows| rows.first(ROWS_MAX)).unwrap_or_default();
+    let (mut total, mut is_complete) = (0_u64, !rows.is_empty());
+    for (slot, row) in (0..).zip(&rows) {
+        let (cell, amount) = (described(row), row.pair(1).and_then(|(_, amount)| amount.number()));
+        total = total.saturating_add(amount.unwrap_or(0).min(u32::MAX.into()));
+        is_complete &= amount.is_some() && cell.state != CellState::Open;
+        let numbers = amount.map(|it| it.min(u32::MAX.into())).into_iter().collect();
+        marks.push(LaneMark {
+            numbers,
+            ..LaneMark::new(Kind::Heap, 0, slot, Cell { note: String::new(), ..cell })
+        });
+    }
+    let cell = match needed(sources, call, NodeId(0)) {
+        _ if !is_complete => Cell::new("so far".to_owned(), 0, CellState::Open),
+        Some(expected) if expected != total => {
+            Cell::new(worded!("expected {0}", expected), 0, CellState::Bad)
+        }
+        Some(_) => Cell::new("as expected".to_owned(), 0, CellState::Settled),
+        None => Cell::new("in all".to_owned(), 0, CellState::Open),
+    };
+    let name = call.text("name").unwrap_or(source).to_owned();
+    let cell = Cell { to: rows.len() as u64, ..cell };
+    marks.push(LaneMark { name, numbers: vec![total], ..LaneMark::new(Kind::Sum, 0, 0, cell) });
+}

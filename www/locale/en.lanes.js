@@ -1,0 +1,16 @@
+// The words of the space-time figure, in English.
+
+export default {
+  "lanes.past": "causal past",
+  "lanes.concurrent": "concurrent",
+  "lanes.future": "causal future",
+  "lanes.before": "before the cut",
+  "lanes.after": "after the cut",
+  "lanes.crossing": "crosses the cut",
+  "lanes.orphan": "received before the cut, sent after it",
+  "lanes.records": "records",
+  "lanes.partition": "partition",
+  "lanes.violation": "violation",
+  "lanes.count": "{count} of {of}",
+  "lanes.ms": "{ms} ms",
+};

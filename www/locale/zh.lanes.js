@@ -1,0 +1,17 @@
+// The words of the space-time figure, in Chinese.
+
+/** @type {import("./keys.js").Chinese<typeof import("./en.lanes.js").default>} */
+export default {
+  "lanes.past": "因果过去",
+  "lanes.concurrent": "并发",
+  "lanes.future": "因果未来",
+  "lanes.before": "割集之前",
+  "lanes.after": "割集之后",
+  "lanes.crossing": "跨过割集",
+  "lanes.orphan": "在割集之前收到，之后才发出",
+  "lanes.records": "记录",
+  "lanes.partition": "分区",
+  "lanes.violation": "违反",
+  "lanes.count": "{count}/{of}",
+  "lanes.ms": "{ms} 毫秒",
+};

@@ -1,0 +1,68 @@
+// The arrangement in lanes: a space-time diagram with each node and client at the head of its lane. On a phone the
+// lanes run downwards.
+
+import { addWords } from "../../i18n/i18n.js";
+import words from "../../locale/en.lanes.js";
+import { cardHeight } from "../figure.js";
+import { drawSpaceTime } from "./draw.js";
+import { placeFlights } from "./flights.js";
+
+addWords(words, () => import("../../locale/zh.lanes.js"));
+
+/**
+ * @typedef {object} Plot the lanes on the stage. `u` runs along them, and `v` across
+ * @property {boolean} isDown true if they run downwards
+ * @property {number} start the `u` at which they leave their heads
+ * @property {number} end
+ * @property {number} least the least `v` of the figure
+ * @property {number} most
+ * @property {number} apart the distance between the lanes of two nodes
+ * @property {number[]} nodes the `v` of each lane
+ * @property {number[]} clients
+ */
+
+/** The room of a client's lane, in parts of a node's. */
+const CLIENT_SHARE = 0.62;
+/** In em: the room for titles above the lanes and for times below them, and the widths of a head. */
+const [TITLES, TIMES, HEAD] = [3.3, 1.2, { wide: 9.2, slim: 6.6, phone: 7.5, least: 2.4 }];
+const EDGE = 8;
+
+/**
+ * @param {import("../layout.js").Room} room
+ * @returns {import("../layout.js").Arranged | null}
+ */
+function arrange({ figure, count, clients: clientCount, width, height, narrow, ems }) {
+  const shares = count + CLIENT_SHARE * clientCount;
+  const order = [...figure.tiles.slice(0, count).keys()].sort((a, b) => figure.tiles[a].tier - figure.tiles[b].tier);
+  for (const lines of [0, -1]) {
+    for (const em of ems) {
+      const [least, most] = narrow ? [2, width - 2] : [4, height - 4];
+      const [from, to] = narrow ? [least, most] : [least + (height < 400 ? 2.2 : TITLES) * em, most - TIMES * em];
+      const apart = (to - from) / shares;
+      const h = cardHeight(null, { em, lines });
+      const w = Math.round(narrow ? Math.min(HEAD.phone * em, apart - 5) : (width < 900 ? HEAD.slim : HEAD.wide) * em);
+      const fits = narrow ? w >= (lines < 0 ? HEAD.least : HEAD.slim - 0.8) * em : apart >= h + 6;
+      if (!fits || (clientCount > 0 && CLIENT_SHARE * apart < 22) || figure.tiles.length < count) continue;
+      // Clients stand first, as in the papers.
+      const clientsAt = Array.from({ length: clientCount }, (_, place) => from + (place + 0.5) * CLIENT_SHARE * apart);
+      const first = from + clientCount * CLIENT_SHARE * apart;
+      const nodesAt = order.map((_, node) => Math.round(first + (order.indexOf(node) + 0.5) * apart));
+      const middle = EDGE + (narrow ? h : w) / 2;
+      const nodes = nodesAt.map((v) => (narrow ? { x: v, y: middle, w, h } : { x: middle, y: v, w, h }));
+      const r = Math.min(15, (CLIENT_SHARE * apart) / 2 - 1);
+      const clients = clientsAt.map((v) => {
+        const [x, y] = narrow ? [v, middle] : [EDGE + r, v];
+        return { x, y, r, left: x - r, top: y - r, w: narrow ? 2 * r : w, h: 2 * r };
+      });
+      const [start, end] = [2 * middle - EDGE, (narrow ? height : width) - EDGE];
+      /** @type {Plot} */
+      const plot = { isDown: narrow, start, end, least, most, apart, nodes: nodesAt, clients: clientsAt };
+      const box = { left: EDGE, right: width - EDGE, top: narrow ? EDGE : from, bottom: narrow ? end : to };
+      const reserved = narrow ? [] : [{ x: start, y: 0, w: end - start, h: from }];
+      return { nodes, clients, box, em, lines, plot, reserved, place: placeFlights, drawBehind: drawSpaceTime };
+    }
+  }
+  return null;
+}
+
+export default { arrange };

@@ -1,0 +1,157 @@
+// The board on which a space-time figure is composed: its coordinates, the room that words have taken, and the shapes
+// in their layers. Words are placed only where they are free, so none is ever written over another.
+
+import { CLIENT_BASE } from "../../core/types.js";
+import { font, textWidth } from "../pen.js";
+import { rectOf, touches } from "../place.js";
+
+/**
+ * @typedef {import("../place.js").Rect} Rect
+ * @typedef {{x: number, y: number}} Point
+ * @typedef {keyof import("../pen.js").Colours | number} Ink a colour by its name, or that of a period
+ * @typedef {object} Outline a line or an area
+ * @property {Point[]} points
+ * @property {Ink} [fill]
+ * @property {Ink} [stroke]
+ * @property {number} [width]
+ * @property {number[]} [dash]
+ * @property {number} [alpha]
+ * @property {boolean} [hasTip]
+ * @typedef {{text: string, x: number, y: number, size: number, weight?: number, colour: Ink,
+ *   align?: CanvasTextAlign}} Text
+ * @typedef {object} Box a rounded box, with words or an icon
+ * @property {Rect} rect
+ * @property {number} [radius]
+ * @property {Ink} [fill]
+ * @property {Ink} [stroke]
+ * @property {number} [width]
+ * @property {number[]} [dash]
+ * @property {number} [alpha]
+ * @property {Text[]} [texts]
+ * @property {string} [icon] in the colour of the stroke
+ * @property {boolean} [yields] true if the label of a message in flight may take its place
+ * @typedef {Outline | Box} Shape
+ */
+
+export class Board {
+  /** From the bottom up. @type {Record<"ground" | "lines" | "bars" | "boxes", Shape[]>} */
+  layers = { ground: [], lines: [], bars: [], boxes: [] };
+  /** What the labels of messages in flight keep out of. @type {Rect[]} */
+  firm = [];
+  /** @type {Rect[]} */
+  #yielding = [];
+  #pen;
+
+  /**
+   * @param {import("../pen.js").Context} pen which measures texts
+   * @param {import("../layout.js").Layout} layout
+   * @param {import("../../locale/keys.js").Translate} t
+   * @param {Rect[]} obstacles
+   */
+  constructor(pen, layout, t, obstacles) {
+    this.#pen = pen;
+    this.layout = layout;
+    this.t = t;
+    this.plot = { .../** @type {import("./arrangement.js").Plot} */ (layout.plot) };
+    this.em = layout.em;
+    this.small = layout.small;
+    const ends = [...layout.nodes.keys(), ...layout.clients.map((_, client) => CLIENT_BASE + client)];
+    this.firm.push(
+      ...ends.map((end) => rectOf(layout, end)),
+      ...obstacles.filter((it) => !layout.reserved?.includes(it)),
+    );
+  }
+
+  /** The `v` of a node's or a client's lane. @param {number} endpoint */
+  lane = (endpoint) =>
+    endpoint >= CLIENT_BASE ? this.plot.clients[endpoint - CLIENT_BASE] : this.plot.nodes[endpoint];
+
+  /** @param {number} u @param {number} v @returns {Point} */
+  point = (u, v) => (this.plot.isDown ? { x: v, y: u } : { x: u, y: v });
+
+  /** The area between two places along the lanes and two across. @param {number[]} us @param {number[]} vs @returns {Rect} */
+  area([u, toU], [v, toV]) {
+    const [{ x, y }, { x: w, y: h }] = [this.point(u, v), this.point(toU - u, toV - v)];
+    return { x, y, w, h };
+  }
+
+  /** A size's extent along the lanes. @param {{w: number, h: number}} size */
+  along = ({ w, h }) => (this.plot.isDown ? h : w);
+
+  /** @param {{w: number, h: number}} size */
+  across = ({ w, h }) => (this.plot.isDown ? w : h);
+
+  /** @param {string} text @param {number} [weight] @param {number} [size] */
+  width = (text, weight = 400, size = this.small) => textWidth(this.#pen, text, font(size, weight));
+
+  /** @param {Rect} rect */
+  isFree(rect) {
+    const { x, y, w, h } = rect;
+    const isTaken = (/** @type {Rect} */ other) => touches(rect, other, 2);
+    const isInside = x >= 1 && y >= 1 && x + w <= this.layout.width - 1 && y + h <= this.layout.height - 1;
+    return isInside && !this.firm.some(isTaken) && !this.#yielding.some(isTaken);
+  }
+
+  /**
+   * Takes the room around the first of some points at which it is free.
+   * @param {{w: number, h: number}} size
+   * @param {Point[]} points
+   * @param {boolean} [yields]
+   * @returns {Rect | undefined}
+   */
+  take({ w, h }, points, yields = false) {
+    const rect = points.map(({ x, y }) => ({ x: x - w / 2, y: y - h / 2, w, h })).find((it) => this.isFree(it));
+    if (rect) (yields ? this.#yielding : this.firm).push(rect);
+    return rect;
+  }
+
+  /**
+   * Writes a line around the first of some points at which it is free.
+   * @param {string} text
+   * @param {Point[]} points
+   * @param {Partial<Text> & Pick<Box, "fill" | "stroke" | "yields">} style with a stroke, it stands in a pill
+   */
+  say(text, points, { colour = "ink", weight = 400, size = this.small, fill, stroke, yields } = {}) {
+    const [pad, high] = stroke ? [size, 1.55] : [fill ? 6 : 0, 1.2];
+    const rect = text
+      ? this.take({ w: this.width(text, weight, size) + pad, h: high * size }, points, yields)
+      : undefined;
+    if (!rect) return undefined;
+    const texts = [{ text, ...middleOf(rect), size, weight, colour }];
+    this.layers.boxes.push({ rect, radius: stroke ? size : 3, fill, stroke, width: 1, texts, yields });
+    return rect;
+  }
+
+  /** Keeps the words that come later off an area. @param {Rect} rect */
+  cover(rect) {
+    this.#yielding.push(rect);
+  }
+
+  /** A dot. @param {Point} at @param {number} r @param {Omit<Box, "rect">} style */
+  dot({ x, y }, r, style) {
+    this.layers.bars.push({ rect: { x: x - r, y: y - r, w: 2 * r, h: 2 * r }, radius: r, ...style });
+  }
+
+  /**
+   * Points beside a lane, for words of a width: above and below it, or on a phone right and left of it.
+   * @param {number} u
+   * @param {number} v
+   * @param {number} away from the lane to the words' edge
+   * @param {{w: number, h: number}} size
+   * @param {number} [side] the sign of the side that is tried first
+   */
+  beside(u, v, away, size, side = this.plot.isDown ? 1 : -1) {
+    const by = side * (away + this.across(size) / 2 + 3);
+    const shifts = [0, 0.45 * this.along(size), -0.45 * this.along(size)];
+    return shifts.flatMap((shift) => [by, -by].map((to) => this.point(u + shift, v + to)));
+  }
+
+  /** The size of a line of words. @param {string} text @param {number} [weight] */
+  sizeOf = (text, weight = 400) => ({ w: this.width(text, weight), h: 1.2 * this.small });
+}
+
+/** @param {Rect} rect @returns {Point} */
+export const middleOf = ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h / 2 });
+
+/** @param {Point} a @param {Point} b @param {number} part @returns {Point} */
+export const between = (a, b, part) => ({ x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part });

@@ -1,0 +1,74 @@
+// The messages in flight in a space-time figure: each stands on its own arrow, with a label where there is room.
+
+import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
+import { pillHeight, pillOf, pillWidth, touches } from "../place.js";
+import { LOST_REACH, pointOn } from "./arrows.js";
+import { compose } from "./picture.js";
+
+/** A message stays clear of the lanes at its ends. */
+const CLEAR = 0.14;
+/** The distances of a label from its message that are tried, in parts of the way. */
+const OFFSETS = [0, 0.08, -0.08, 0.16, -0.16, 0.26, -0.26, 0.38, -0.38];
+const LABELS_MAX = 40;
+
+/** @type {NonNullable<import("../layout.js").Arranged["place"]>} */
+export function placeFlights({ messages, layout, nowMs, progress, measure, wanted, next, cuts, obstacles }, viewer) {
+  const { board, ways, cutFrom } = compose(layout, viewer, obstacles);
+  // A partition parts the lanes only from the step at which it began.
+  const [along, since] = [layout.narrow ? "y" : "x", Math.min(cutFrom, board.plot.end - 6 * layout.em)];
+  for (const cut of cuts)
+    if (cut.kind === "line")
+      cut.points = cut.points.map((point) => ({
+        ...point,
+        [along]: Math.max(since, layout.narrow ? point.y : point.x),
+      }));
+  const byId = new Map(ways.map((way) => [way.arrow.id, way]));
+  const flights = [];
+  for (let at = 0, row = 0; at < messages.length; at += MESSAGE_STRIDE, row++) {
+    const [id, sentMs, lost] = [
+      messages[at + MESSAGE.id],
+      messages[at + MESSAGE.sentMs],
+      messages[at + MESSAGE.lost] !== 0,
+    ];
+    const done = progress ? progress[row] : (nowMs - sentMs) / Math.max(1, messages[at + MESSAGE.dueMs] - sentMs);
+    const way = byId.get(id);
+    if (!way) continue;
+    const part = Math.min(lost ? LOST_REACH : 1, CLEAR + (1 - 2 * CLEAR) * Math.max(0, Math.min(1, done)));
+    const { from, to, period } = way.arrow;
+    const [kind, dead] = [messages[at + MESSAGE.kind], messages[at + MESSAGE.dead] !== 0];
+    const look = { text: "", count: 1, w: 0, h: pillHeight(layout), alpha: 1, isNext: id === next };
+    const message = {
+      id,
+      from,
+      to,
+      kind,
+      period,
+      part,
+      progress: part,
+      lost,
+      dead,
+      ...look,
+      ...pointOn(way, part),
+    };
+    flights.push({ way, message, isWanted: id === next || wanted.has(id) || way.arrow.isForged });
+  }
+  /** @type {import("../place.js").Rect[]} */
+  const taken = [...board.firm];
+  const labelled = flights.filter(
+    ({ way, isWanted }) => isWanted || (!way.isNamed && !way.isStub && flights.length <= LABELS_MAX),
+  );
+  for (const { way, message } of labelled.sort((a, b) => Number(b.isWanted) - Number(a.isWanted))) {
+    const w = pillWidth(measure(way.arrow.text), layout);
+    const tries = OFFSETS.map((offset) => message.part + offset).filter((part) => part > 0.1 && part < 0.9);
+    for (const part of tries) {
+      const spot = { ...pointOn(way, part), w, h: message.h };
+      const rect = pillOf(spot);
+      const isInside = rect.x > 1 && rect.y > 1 && rect.x + w < layout.width - 1 && rect.y + rect.h < layout.height - 1;
+      if (!isInside || taken.some((other) => touches(rect, other, 3))) continue;
+      Object.assign(message, spot, { part, text: way.arrow.text });
+      taken.push(rect);
+      break;
+    }
+  }
+  return { placed: flights.map(({ message }) => message), moved: new Map() };
+}

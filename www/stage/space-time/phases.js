@@ -1,0 +1,221 @@
+// The figure along phases, as the papers on Byzantine agreement draw it: every message crosses the column of its
+// phase, whenever it was sent, and a node's quorum stands at the column's end.
+
+import { addArrows, toEdge } from "./arrows.js";
+import { middleOf } from "./board.js";
+import { standing } from "./record.js";
+import { boxSize, stamp } from "./stamps.js";
+
+/**
+ * @typedef {import("./board.js").Board} Board
+ * @typedef {import("./record.js").Record} Record
+ * @typedef {import("./record.js").Mark} Mark
+ * @typedef {{phase: import("../figure.js").Cell, from: number, to: number, tally: number, colour: import("./board.js").Ink}} Column
+ *   `tally` is the room at its end for quorums
+ */
+
+const COLOURS = /** @type {const} */ (["control", "vote", "append", "client"]);
+/** The least length of a column's arrows in em, across the screen and down a phone. */
+const LEAST = { across: 3, down: 2 };
+
+/**
+ * The columns; null if a message has no phase, or there are too many.
+ * @param {Board} board
+ * @param {Record} record
+ * @param {number} end
+ */
+function columnsOf(board, { arrows, marks }, end) {
+  const { plot, em, small } = board;
+  /** @type {Map<number, import("../figure.js").Cell>} */
+  const phases = new Map();
+  for (const { phase } of arrows.values()) {
+    if (!phase) return null;
+    phases.set(phase.at, phase);
+  }
+  if (phases.size === 0) return null;
+  const sorted = [...phases.values()].sort((a, b) => a.at - b.at);
+  const names = [...new Set(sorted.map(({ text }) => text))];
+  const lead = Math.max(0, ...marks.filter(isAtEvent).map((mark) => board.along(boxSize(board, mark))));
+  const start = plot.start + 0.4 * em;
+  const title = plot.isDown ? 1.5 * small : 0;
+  for (const isNamed of [true, false]) {
+    const tallies = sorted.map(({ at }) => {
+      const needs = marks.filter(({ kind, slot }) => kind === "quorum" && slot === at).map(({ cell }) => cell.to);
+      if (needs.length === 0) return 0;
+      return plot.isDown ? 2 * small : isNamed ? Math.max(...needs) * chipSize(board) + em : 3.2 * small;
+    });
+    const spare = end - start - sumOf(tallies);
+    // A long name widens its column, unless a neighbour shares it.
+    const wider = sorted.map(({ text }, place) => {
+      const isShared = plot.isDown || [-1, 1].some((by) => sorted[place + by]?.text === text);
+      return isShared ? 0 : Math.max(0, board.width(text, 700) + 1.2 * em - tallies[place] - spare / sorted.length);
+    });
+    const each = Math.min(22 * em, (spare - sumOf(wider)) / sorted.length);
+    if (each - lead - title < (plot.isDown ? LEAST.down : LEAST.across) * em) continue;
+    let from = start;
+    /** @type {Column[]} */
+    const columns = sorted.map((phase, place) => {
+      const colour = COLOURS[names.indexOf(phase.text) % COLOURS.length];
+      return { phase, from, to: (from += each + tallies[place] + wider[place]), tally: tallies[place], colour };
+    });
+    return { columns, lead, title };
+  }
+  return null;
+}
+
+/** @param {number[]} numbers */
+const sumOf = (numbers) => numbers.reduce((sum, one) => sum + one, 0);
+
+/** A stamp with a name stands in a last column; the others stand where they happen. @param {Mark} mark */
+const isAtEvent = ({ kind, name }) => kind === "stamp" && name === "";
+
+/** @param {Board} board */
+const chipSize = (board) => Math.max(1.75 * board.small, board.width("n9", 700) + 6);
+
+/**
+ * A band with its title. Neighbours of one name share it.
+ * @param {Board} board
+ * @param {Pick<Column, "from" | "to" | "colour">} band
+ * @param {string} title
+ */
+function addBand(board, { from, to, colour }, title) {
+  const { plot, small } = board;
+  board.layers.ground.push({
+    rect: board.area([from + 1, to - 1], [plot.least, plot.most]),
+    fill: colour,
+    alpha: 0.09,
+  });
+  const half = board.width(title, 700) / 2 + 6;
+  const strip = plot.isDown
+    ? { x: plot.least, y: from + 1, w: 2 * half, h: 1.4 * small }
+    : { x: from + 1, y: plot.least, w: to - from - 2, h: 1.7 * small };
+  board.layers.bars.push({ rect: strip, fill: colour });
+  if (2 * half <= strip.w + 8) board.say(title, [middleOf(strip)], { colour: "bg", weight: 700 });
+}
+
+/**
+ * Who has answered a node, and an empty place for each answer that it still needs.
+ * @param {Board} board
+ * @param {Mark} mark
+ * @param {Column} column
+ * @param {string[]} names of the nodes
+ */
+function addQuorum(board, { node, cell, numbers }, { to, tally, colour }, names) {
+  const { small, plot } = board;
+  const [isDone, chip] = [cell.text !== "", chipSize(board)];
+  const places = isDone ? numbers.length : Math.max(cell.to, numbers.length);
+  const at = board.point(to - tally / 2 - 2, board.lane(node));
+  const count = board.t("lanes.count", { count: numbers.length, of: cell.to });
+  const size = { w: places * chip + 6, h: chip + 4 };
+  const fits =
+    places > 0 && size.w < (plot.isDown ? plot.apart - 6 : tally) && (plot.isDown || size.h < plot.apart - 4);
+  const rect = fits ? board.take(size, [at]) : undefined;
+  if (!rect) {
+    const short = isDone ? "✓" : `${numbers.length}/${cell.to}`;
+    board.say(short, [at], {
+      fill: isDone ? colour : "panel",
+      stroke: colour,
+      colour: isDone ? "bg" : "ink",
+      weight: 700,
+    });
+    return;
+  }
+  board.layers.boxes.push({
+    rect,
+    radius: chip,
+    fill: "panel",
+    stroke: isDone ? colour : "line",
+    width: isDone ? 2.2 : 1.2,
+  });
+  for (let place = 0; place < places; place++) {
+    const one = { x: rect.x + 4 + place * chip, y: rect.y + 3, w: chip - 2, h: chip - 2 };
+    /** @type {import("./board.js").Text[]} */
+    const texts = [{ text: names[numbers[place]], ...middleOf(one), size: small, weight: 700, colour: "bg" }];
+    const look =
+      place < numbers.length ? { fill: colour, texts } : { stroke: /** @type {const} */ ("soft"), dash: [2, 3] };
+    board.layers.boxes.push({ rect: one, radius: chip, ...look });
+  }
+  if (plot.isDown) return;
+  const below = { x: at.x, y: rect.y + rect.h + 0.6 * small + 3 };
+  const style = isDone ? { colour, weight: 700 } : { colour: /** @type {const} */ ("soft") };
+  board.say(isDone ? `✓ ${cell.text}` : count, [below, { ...below, x: below.x - small }], style);
+}
+
+/**
+ * @param {Board} board
+ * @param {Record} record
+ * @param {number} now
+ * @param {import("../../core/types.js").Frame} frame
+ * @returns {import("./picture.js").Composed | null} null if the run cannot be drawn by phases
+ */
+export function alongPhases(board, record, now, frame) {
+  const { plot, em, small } = board;
+  const outcomes = record.marks.filter(({ kind, name }) => kind === "stamp" && name !== "");
+  const widths = outcomes.flatMap((mark) => [
+    boxSize(board, mark).w,
+    board.width(mark.name, 700),
+    board.width(mark.cell.note, 600),
+  ]);
+  const last = outcomes.length === 0 ? 0 : plot.isDown ? 3.6 * small : Math.min(9 * em, Math.max(...widths) + 1.4 * em);
+  const found = columnsOf(board, record, plot.end - last);
+  if (!found) return null;
+  const { columns, lead, title } = found;
+  const columnOf = (/** @type {number | undefined} */ at) => columns.find(({ phase }) => phase.at === at);
+  columns.forEach((column, place) => {
+    const { text, note } = column.phase;
+    if (columns[place - 1]?.phase.text !== text) {
+      const next = columns.findIndex((other, later) => later > place && other.phase.text !== text);
+      addBand(board, { ...column, to: columns[(next < 0 ? columns.length : next) - 1].to }, text);
+    }
+    const below = { x: (column.from + column.to) / 2, y: plot.least + 2.5 * small };
+    const right = { x: plot.most - board.width(note) / 2 - 4, y: column.from + 0.8 * small };
+    if (plot.isDown || board.width(note) < column.to - column.from)
+      board.say(note, [plot.isDown ? right : below], { colour: column.colour });
+  });
+  const end = columns[columns.length - 1].to;
+  if (last > 0) addBand(board, { from: end, to: end + last, colour: "ok" }, outcomes[0].name);
+
+  const names = frame.nodes.map(({ name }) => name);
+  for (const mark of standing(record, "quorum", now)) {
+    const column = columnOf(mark.slot);
+    if (column?.tally) addQuorum(board, mark, column, names);
+  }
+  const startOf = (/** @type {Column} */ { from }) => from + title + Math.max(0.5 * em, lead / 2 + 3);
+  /** The latest stamp of each node in each column. @type {Map<string, {mark: Mark, u: number}>} */
+  const stamps = new Map();
+  for (const mark of record.marks.filter(({ kind, step }) => kind === "stamp" && step <= now)) {
+    const column = mark.step === 0 ? columns[0] : columnOf(record.events[mark.step].sent[0]?.phase?.at);
+    const u = isAtEvent(mark) ? column && startOf(column) : end + (last + title) / 2;
+    if (u && !frame.figure?.byzantine.includes(mark.node)) stamps.set(`${u} ${mark.node}`, { mark, u });
+  }
+  const boxes = new Map([...stamps].map(([key, { mark, u }]) => [key, stamp(board, mark, u)]));
+
+  for (const node of frame.figure?.byzantine ?? []) {
+    const [v, half] = [board.lane(node), Math.min(0.9 * em, plot.apart / 3)];
+    board.layers.ground.push({
+      rect: board.area([plot.start, end + last], [v - half, v + half]),
+      fill: "bad",
+      alpha: 0.16,
+    });
+  }
+  const ways = [...record.arrows.values()]
+    .filter(({ sent }) => sent <= now)
+    .map((arrow) => {
+      const column = /** @type {Column} */ (columnOf(arrow.phase?.at));
+      const from = board.point(startOf(column), board.lane(arrow.from));
+      const to = board.point(column.to - column.tally - 0.2 * em, board.lane(arrow.to));
+      const box = boxes.get(`${startOf(column)} ${arrow.from}`);
+      if (!box) board.dot(from, 4, { fill: arrow.isForged ? "bad" : column.colour });
+      const isFaint = frame.figure?.byzantine.includes(arrow.to);
+      return {
+        arrow,
+        from: toEdge(to, from, box),
+        to: toEdge(from, to, undefined),
+        colour: column.colour,
+        isNamed: true,
+        isFaint,
+      };
+    });
+  addArrows(board, ways, now);
+  return { ways, reached: end + last, cutFrom: plot.start };
+}

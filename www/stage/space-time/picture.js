@@ -1,0 +1,60 @@
+// The space-time figure of one step, composed once: only the messages in flight move between two steps.
+
+import { Board } from "./board.js";
+import { alongPhases } from "./phases.js";
+import { recordOf } from "./record.js";
+import { alongSteps } from "./steps.js";
+import { addSum } from "./sum.js";
+
+/**
+ * @typedef {object} Composed
+ * @property {import("./arrows.js").Way[]} ways of all messages that have been sent
+ * @property {number} reached how far along the lanes the run has come
+ * @property {number} cutFrom where the present partition began
+ * @typedef {Composed & {board: Board}} Picture
+ *
+ * @typedef {object} Viewer what a space-time figure needs beside the messages
+ * @property {import("./record.js").RunSource} source
+ * @property {import("../pen.js").Context} pen
+ * @property {import("../../locale/keys.js").Translate} t
+ * @property {string} language
+ * @property {number} node the one that is pointed at or selected, or -1
+ * @property {(error?: unknown) => void} [onCode] called when code that was missing has come, or with the reason why not
+ */
+
+/** The last picture of each layout. @type {WeakMap<object, {from: unknown[], picture: Picture}>} */
+const pictures = new WeakMap();
+
+/**
+ * @param {import("../layout.js").Layout} layout
+ * @param {Viewer} viewer
+ * @param {import("../place.js").Rect[]} obstacles
+ * @returns {Picture}
+ */
+export function compose(layout, viewer, obstacles) {
+  const { source, pen, t, node } = viewer;
+  const record = recordOf(viewer);
+  const now = Math.min(source.frame.cursor.index - record.first, record.events.length - 1);
+  const from = [record, now, node, t("lanes.past"), JSON.stringify(obstacles)];
+  const last = pictures.get(layout);
+  if (last?.from.every((value, place) => value === from[place])) return last.picture;
+  const board = new Board(pen, layout, t, obstacles);
+  addSum(board, record, now);
+  const composed = alongPhases(board, record, now, source.frame) ?? alongSteps(board, record, now, node);
+  const { start, end, nodes, clients } = board.plot;
+  for (const v of [...nodes, ...clients]) {
+    const line = (/** @type {number[]} */ ...us) => us.map((u) => board.point(u, v));
+    board.layers.ground.push({ points: line(start, end), stroke: "soft", width: 1, dash: [2, 5] });
+    board.layers.ground.push({
+      points: line(start, composed.reached),
+      stroke: "soft",
+      width: nodes.includes(v) ? 2 : 1,
+    });
+  }
+  const picture = { ...composed, board };
+  pictures.set(layout, { from, picture });
+  return picture;
+}
+
+/** The picture that was composed last for a layout. @param {import("../layout.js").Layout} layout */
+export const pictureOf = (layout) => pictures.get(layout)?.picture;

@@ -1,0 +1,112 @@
+// The record of a run as the core gives it, step by step, and its messages and marks followed from beginning to end.
+
+import { fetchPart } from "../../core/engine.js";
+import { fetchWords } from "../../i18n/i18n.js";
+
+/**
+ * @typedef {import("../../../src/page/types.js").LaneEvent} LaneEvent
+ * @typedef {import("../../../src/page/types.js").LaneMark} LaneMark
+ * @typedef {import("../../../src/page/types.js").Arrow & {sent: number, ended: number, isLost: boolean}} Arrow
+ *   `sent` and `ended` are places among the events
+ * @typedef {LaneMark & {step: number, until: number}} Mark `until` is the place of the next mark in its slot
+ * @typedef {{first: number, events: LaneEvent[], arrows: Map<number, Arrow>, marks: Mark[]}} Record
+ *
+ * @typedef {object} RunSource
+ * @property {import("../../core/types.js").Playground} playground
+ * @property {import("../../core/types.js").Frame} frame
+ * @property {import("../figure.js").View} [view]
+ */
+
+/** The most steps that are shown together: in a protocol's own figure, in one with phases, and when asked for. */
+const STEPS = { figure: 64, phases: 256, lanes: 512 };
+
+/** @type {Record} */
+const EMPTY = { first: 0, events: [], arrows: new Map(), marks: [] };
+/** @type {WeakMap<object, {key: string, moment: string, hasPhases: boolean, record: Record}>} */
+const kept = new WeakMap();
+/** Those who wait for the core's code. @type {Set<unknown>} */
+const waiting = new Set();
+/** After a failure, so long until the next attempt. */
+const RETRY_MS = 5000;
+
+/**
+ * The steps around the present one; none while the core's code for them is on its way.
+ * @param {import("./picture.js").Viewer} viewer
+ * @returns {Record}
+ */
+export function recordOf(viewer) {
+  const { source, language } = viewer;
+  const { playground, frame, view } = source;
+  const { branch, index, length } = frame.cursor;
+  const former = kept.get(playground);
+  const most = view === "lanes" ? STEPS.lanes : former?.hasPhases ? STEPS.phases : STEPS.figure;
+  const [key, moment] = [`${branch} ${most} ${language} ${Boolean(playground.translator)}`, `${index} ${length}`];
+  if (former?.key === key && former.moment === moment) return former.record;
+  const old = former?.key === key ? former.record : EMPTY;
+  let lanes;
+  try {
+    lanes = playground.lanes(most, old.first, old.events.length);
+  } catch (error) {
+    if (/** @type {{kind?: string}} */ (error)?.kind !== "part") throw error;
+    fetchCode(viewer);
+    return EMPTY;
+  }
+  const isSame = lanes.known > 0 && lanes.events.length === 0;
+  const record = isSame ? old : followed(lanes.first, [...old.events.slice(0, lanes.known), ...lanes.events]);
+  const hasPhases = former?.hasPhases || [...record.arrows.values()].some(({ phase }) => phase);
+  kept.set(playground, { key, moment, hasPhases, record });
+  return hasPhases && most === STEPS.figure ? recordOf(viewer) : record;
+}
+
+/** @param {import("./picture.js").Viewer} viewer */
+function fetchCode({ language, onCode }) {
+  if (waiting.has(onCode)) return;
+  waiting.add(onCode);
+  Promise.all([fetchPart("lanes"), fetchWords(/** @type {"en"} */ (language)).catch(() => {})])
+    .then(
+      () => void waiting.delete(onCode),
+      (error) => {
+        setTimeout(() => waiting.delete(onCode), RETRY_MS);
+        return error;
+      },
+    )
+    .then(onCode);
+}
+
+/**
+ * @param {number} first
+ * @param {LaneEvent[]} events
+ * @returns {Record}
+ */
+function followed(first, events) {
+  /** @type {Record} */
+  const record = { first, events, arrows: new Map(), marks: [] };
+  /** @type {Map<string, Mark>} */
+  const slots = new Map();
+  events.forEach(({ sent, taken, isLost, copied, marks }, step) => {
+    const [ending, original] = [record.arrows.get(taken ?? -1), record.arrows.get(copied ?? -1)];
+    if (ending) Object.assign(ending, { ended: step, isLost });
+    for (const arrow of sent)
+      record.arrows.set(arrow.id, { ...arrow, sent: original?.sent ?? step, ended: Infinity, isLost: false });
+    for (const given of marks) {
+      const [mark, slot] = [{ ...given, step, until: Infinity }, `${given.kind} ${given.node} ${given.slot}`];
+      const former = slots.get(slot);
+      const goesOn = mark.kind === "span" && JSON.stringify(former?.cell) === JSON.stringify(mark.cell);
+      if (goesOn) continue;
+      if (former) former.until = step;
+      slots.set(slot, mark);
+      const isEnd = mark.cell.state === "missing" && mark.kind !== "heap";
+      // A vector gets a box where its node counts an event of its own.
+      const isOwn = mark.kind === "vector" && mark.numbers[mark.node] > (former?.numbers[mark.node] ?? Infinity);
+      if (!isEnd) record.marks.push(Object.assign(mark, isOwn ? { name: OWN_EVENT } : {}));
+    }
+  });
+  return record;
+}
+
+/** The name of a vector in which a node's own count has grown. */
+export const OWN_EVENT = "own";
+
+/** The marks of a kind that stand at a step. @param {Record} record @param {Mark["kind"]} kind @param {number} now */
+export const standing = ({ marks }, kind, now) =>
+  marks.filter((mark) => mark.kind === kind && mark.step <= now && now < mark.until);

@@ -1,0 +1,143 @@
+// The regions of a space-time figure: the causal past and future of a vector, and the two sides of a snapshot's cut.
+
+import { OWN_EVENT } from "./record.js";
+
+/**
+ * @typedef {import("./board.js").Board} Board
+ * @typedef {import("./record.js").Mark} Mark
+ */
+
+/**
+ * The vector that all others are compared with: the latest of the node in focus, else that of the step's message,
+ * else the latest of all.
+ * @param {import("./record.js").Record} record
+ * @param {number} now
+ * @param {number} focus
+ */
+export function chosenVector({ marks, events, arrows }, now, focus) {
+  const own = marks.filter(({ kind, name, step }) => kind === "vector" && name === OWN_EVENT && step <= now);
+  const sent = arrows.get(events[now]?.taken ?? -1)?.sent;
+  const isNow = (/** @type {Mark} */ { step }) => step === now;
+  return (
+    own.findLast(({ node }) => node === focus) ?? own.find(isNow) ?? own.find(({ step }) => step === sent) ?? own.at(-1)
+  );
+}
+
+/**
+ * The line through one place on each node's lane, from one edge of the figure to the other.
+ * @param {Board} board
+ * @param {number[]} us
+ * @param {number} [flat] the part of the distance between lanes over which it stays straight
+ */
+function boundary(board, us, flat = 0) {
+  const { nodes, least, most, apart } = board.plot;
+  const lanes = nodes.map((v, node) => [us[node], v]).sort((a, b) => a[1] - b[1]);
+  const inner = lanes.flatMap(([u, v]) => [v - flat * apart, v + flat * apart].map((at) => board.point(u, at)));
+  return [board.point(lanes[0][0], least), ...inner, board.point(lanes[lanes.length - 1][0], most)];
+}
+
+/**
+ * Writes a region's name at the first lane along which it is wide enough.
+ * @param {Board} board
+ * @param {string} text
+ * @param {number[]} from the region's beginning on each lane
+ * @param {number[]} to
+ */
+function name(board, text, from, to) {
+  const { nodes, least, most, isDown, apart } = board.plot;
+  const size = board.sizeOf(text, 700);
+  const [first, last] = [Math.min, Math.max].map((pick) => nodes.indexOf(pick(...nodes)));
+  const edge = board.across(size) / 2 + (isDown ? 2 : 8);
+  const inner = nodes.flatMap((v, node) => (isDown ? [0] : [-0.3, 0.3]).map((part) => [node, v + part * apart]));
+  const places = [[first, least + edge], [last, most - edge], ...inner].filter(
+    ([node]) => to[node] - from[node] > board.along(size) + 8,
+  );
+  const points = [0.5, 0.15, 0.85].flatMap((part) =>
+    places.map(([node, v]) => {
+      const spare = to[node] - from[node] - board.along(size) - 8;
+      return board.point((from[node] + to[node]) / 2 + (part - 0.5) * spare, v);
+    }),
+  );
+  board.say(text, points, { weight: 700, fill: isDown ? "bg" : undefined });
+}
+
+/**
+ * An event is in the causal past of the chosen one if the chosen vector counts it, and in its future if its own
+ * vector counts the chosen one.
+ * @param {Board} board
+ * @param {Mark[]} marks
+ * @param {Mark} chosen
+ * @param {number[]} us
+ * @param {number} horizon
+ */
+export function addCone(board, marks, chosen, us, horizon) {
+  const { nodes, start } = board.plot;
+  const vectors = marks.filter(({ kind }) => kind === "vector");
+  const margin = (/** @type {number} */ step, /** @type {1 | -1} */ side) =>
+    side * Math.min(3 * board.em, Math.abs((us[step + side] ?? us[step] + 6 * board.em) - us[step]) / 2);
+  const pastUntil = nodes.map((_, node) => {
+    const counted = vectors.findLast(
+      (it) => it.node === node && it.name === OWN_EVENT && it.numbers[node] <= chosen.numbers[node],
+    );
+    return !counted ? start : us[counted.step] + (counted === chosen ? 0 : margin(counted.step, 1));
+  });
+  const futureFrom = nodes.map((_, node) => {
+    const heard = vectors.find((it) => it.node === node && it.numbers[chosen.node] >= chosen.numbers[chosen.node]);
+    return !heard ? horizon : us[heard.step] + (heard === chosen ? 0 : margin(heard.step, -1));
+  });
+  const edges = [nodes.map(() => start), pastUntil, futureFrom, nodes.map(() => horizon)];
+  /** @type {const} */ ([
+    ["t2", "lanes.past"],
+    ["t1", "lanes.concurrent"],
+    ["t3", "lanes.future"],
+  ]).forEach(([fill, key], place) => {
+    const points = [...boundary(board, edges[place], 0.12), ...boundary(board, edges[place + 1], 0.12).reverse()];
+    board.layers.ground.push({ points, fill, alpha: 0.45 });
+    name(board, board.t(key), edges[place], edges[place + 1]);
+  });
+}
+
+/** The step at which a node recorded its state. @param {Mark[]} marks @param {number} node */
+const cutOf = (marks, node) => marks.find((mark) => mark.kind === "cut" && mark.node === node)?.step;
+
+/**
+ * 1 for a message that was sent before its sender recorded and arrived after its receiver did; -1 for the reverse,
+ * which makes a cut inconsistent; else 0.
+ * @param {Mark[]} marks
+ * @param {import("./record.js").Arrow} arrow
+ */
+export function sideOfCut(marks, { from, to, sent, ended, isLost }) {
+  const [here, there] = [cutOf(marks, from), cutOf(marks, to)];
+  if (isLost || here === undefined || there === undefined) return 0;
+  return sent < here && ended > there ? 1 : sent > here && ended < there ? -1 : 0;
+}
+
+/**
+ * The cut, between the lanes of nodes that have recorded. A node that has not is wholly before it so far.
+ * @param {Board} board
+ * @param {Mark[]} marks
+ * @param {number[]} us
+ * @param {number} horizon
+ */
+export function addCut(board, marks, us, horizon) {
+  const { nodes, start } = board.plot;
+  const steps = nodes.map((_, node) => cutOf(marks, node));
+  if (steps.every((step) => step === undefined)) return;
+  const cut = steps.map((step) => (step === undefined ? horizon : us[step]));
+  const [line, first] = [boundary(board, cut), nodes.map(() => start)];
+  board.layers.ground.push({ points: [...boundary(board, first), ...[...line].reverse()], fill: "t2", alpha: 0.45 });
+  const isComplete = !steps.includes(undefined);
+  board.layers.ground.push({
+    points: line,
+    stroke: "vote",
+    width: isComplete ? 4 : 1.5,
+    dash: isComplete ? [] : [5, 5],
+  });
+  name(board, board.t("lanes.before"), first, cut);
+  name(
+    board,
+    board.t("lanes.after"),
+    cut,
+    nodes.map(() => horizon),
+  );
+}
