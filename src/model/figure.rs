@@ -50,7 +50,7 @@ pub(crate) enum Arrangement {
 pub(crate) struct Tile {
     /// The node.
     pub node: u16,
-    /// Its tier.
+    /// Its tier. Between rows, 1 marks a hub: a node that talks to all others, as a leader does.
     pub tier: u16,
     /// The words below its name; `None` for the activity on the node's card.
     pub status: Option<String>,
@@ -87,8 +87,10 @@ pub(crate) struct Part {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum PartKind {
-    /// Entries by index, from `at` to `to`.
+    /// Entries by index, from `at` to `to`, which are counted from 1. Their headings are lower by `size`.
     Log,
+    /// Arrows in the log of the node `size`, each from the index `at` to the index `to`.
+    Arcs,
     /// One row for each cell; `size` rows are reserved.
     Table,
     /// The nodes that have answered, of `size` that are needed.
@@ -103,7 +105,7 @@ pub(crate) enum PartKind {
     Race,
     /// The nodes of a line in their order, or those of a ring, each at the tick `to`.
     Order,
-    /// The ticks of a ring.
+    /// The ticks of a ring. A second one has the ticks that have changed their owner, in the former's colour.
     Ring,
     /// The keys on a ring, each just before the tick `at`.
     Keys,

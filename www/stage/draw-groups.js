@@ -45,9 +45,8 @@ export function groupLabels(figure, layout, inBoth) {
       : [];
   const names = groups.map(({ group, members, colour }) => {
     const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));
-    // Between rows the label stands beside the middle one.
-    const tile = layout.route ? members[members.length >> 1] : (own ?? members[0]);
-    return { title: group.name, text: group.note, near: rectOf(layout, tile), colour };
+    const near = layout.bracketOf?.(members) ?? rectOf(layout, own ?? members[0]);
+    return { title: group.name, text: group.note, near, colour };
   });
   return [...names, ...overlap];
 }

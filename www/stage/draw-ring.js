@@ -1,9 +1,11 @@
-// Draws a hash ring: its ticks in the colours of their owners, the nodes on it, and the keys inside.
+// Draws a hash ring: its ticks in the colours of their owners, the nodes on it, and the keys inside. A dashed
+// line in the former owner's colour runs along the ticks that have moved.
 
 import { colourOfPeriod } from "../lib/theme.js";
 import { drawCell } from "./draw-parts.js";
+import { drawTip } from "./draw-row-parts.js";
 import { partOfKind } from "./figure.js";
-import { circle, font, paint, textWidth, write } from "./pen.js";
+import { circle, font, paint, textWidth, wrap, write } from "./pen.js";
 import { touches } from "./place.js";
 
 /** The straight pieces of a tick's arc. */
@@ -14,27 +16,42 @@ const PIECES = 4;
  * @param {import("./place.js").Rect} box
  * @param {import("./scene.js").Scene} scene
  */
-export function drawRing(pen, box, { frame, figure, layout: { small }, colours }) {
+export function drawRing(pen, box, { frame, figure, layout: { small, em }, colours }) {
   const cellsOf = (/** @type {import("./figure.js").Part["kind"]} */ kind) => partOfKind(figure, kind)?.cells ?? [];
   const [ticks, members] = [cellsOf("ring"), cellsOf("order")];
   const [band, knob] = [0.85 * small, 1.2 * small];
-  const radius = Math.min(box.w, box.h) / 2 - knob - 1;
+  const radius = Math.min(box.w, box.h) / 2 - band - 10;
   /** @returns {[number, number]} */
   const point = (/** @type {number} */ tick, /** @type {number} */ r) => {
     const angle = (2 * Math.PI * tick) / ticks.length;
     return [box.x + box.w / 2 + r * Math.sin(angle), box.y + box.h / 2 - r * Math.cos(angle)];
   };
   const style = { size: small, colour: colours.ink, align: /** @type {const} */ ("center") };
+  const along = (/** @type {number} */ from, /** @type {number} */ to, /** @type {number} */ r) => {
+    const pieces = Math.max(1, Math.ceil((to - from) * PIECES));
+    return Array.from({ length: pieces + 1 }, (_, piece) => point(from + ((to - from) * piece) / pieces, r));
+  };
+  const trace = (/** @type {[number, number][]} */ corners) => {
+    pen.beginPath();
+    corners.forEach((corner, place) => (place === 0 ? pen.moveTo(...corner) : pen.lineTo(...corner)));
+  };
+  circle(pen, ...point(0, 0), radius);
+  pen.globalAlpha = 0.88;
+  paint(pen, colours.bg);
+  pen.globalAlpha = 1;
+  const moved = figure.parts.filter(({ kind }) => kind === "ring")[1]?.cells ?? [];
+  for (const { at, colour } of moved) {
+    trace([
+      ...along(at - 0.9, at - 0.1, radius + band + 10),
+      ...along(at - 0.9, at - 0.1, radius + band + 3).reverse(),
+    ]);
+    pen.closePath();
+    paint(pen, colourOfPeriod(colours, colour), colours.soft, 1);
+  }
   // Neighbours of one colour are one arc, which has no seams.
   for (let first = 0, last = 0; first < ticks.length; first = ++last) {
     while (ticks[last + 1]?.colour === ticks[first].colour) last++;
-    const along = Array.from({ length: (last - first + 1) * PIECES + 1 }, (_, piece) => first - 1 + piece / PIECES);
-    const outline = [
-      ...along.map((at) => point(at, radius + band)),
-      ...along.reverse().map((at) => point(at, radius - band)),
-    ];
-    pen.beginPath();
-    outline.forEach((corner, place) => (place === 0 ? pen.moveTo(...corner) : pen.lineTo(...corner)));
+    trace([...along(first - 1, last, radius + band), ...along(first - 1, last, radius - band).reverse()]);
     pen.closePath();
     paint(pen, colourOfPeriod(colours, ticks[first].colour));
   }
@@ -47,13 +64,27 @@ export function drawRing(pen, box, { frame, figure, layout: { small }, colours }
   const taken = [];
   for (const key of cellsOf("keys")) {
     const dot = point(key.at - 0.5, radius - band);
+    // An arrow leads on to the key's owner.
+    const ahead = Math.min(...members.map(({ to }) => (to - key.at + ticks.length) % ticks.length));
+    const [inner, tip] = [radius - knob - 9, key.at + ahead - 0.05];
+    if (members.length > 0) {
+      const isMoved = moved.some(({ at }) => at === key.at);
+      trace(along(key.at - 0.5, tip - 0.1, inner));
+      paint(pen, null, isMoved ? colours.ink : colours.soft, isMoved ? 2.4 : 1.2);
+      drawTip(
+        pen,
+        ...point(tip, inner),
+        (2 * Math.PI * (tip - 0.1)) / ticks.length,
+        isMoved ? colours.ink : colours.soft,
+      );
+    }
     const [w, h] = [textWidth(pen, key.text, font(small, 700)) + 12, 1.6 * small];
     // A label moves towards the middle until it is clear of the ring and of the other labels.
     for (let r = radius - band; r > 0; r -= 4) {
       const [x, y] = point(key.at - 0.5, r);
       const label = { x: x - w / 2, y: y - h / 2, w, h };
       const reach = Math.hypot(Math.abs(x - box.x - box.w / 2) + w / 2, Math.abs(y - box.y - box.h / 2) + h / 2);
-      if (reach > radius - knob - 4 || taken.some((other) => touches(label, other, 2))) continue;
+      if (reach > inner - 7 || taken.some((other) => touches(label, other, 2))) continue;
       taken.push({ ...label, key });
       pen.beginPath();
       pen.moveTo(...dot);
@@ -63,6 +94,22 @@ export function drawRing(pen, box, { frame, figure, layout: { small }, colours }
     }
     circle(pen, ...dot, 3.5);
     paint(pen, colours.ink);
+  }
+  const { name = "", note = "" } = partOfKind(figure, "keys") ?? {};
+  const large = radius > 9 * em ? 1.8 * em : 1.2 * em;
+  // The words in the middle give way to the keys: first the note, then the count.
+  for (const lines of [wrap(pen, note, font(small), Math.max(9 * small, radius * 0.85), 9), []]) {
+    const widths = [textWidth(pen, name, font(large, 700)), ...lines.map((line) => textWidth(pen, line, font(small)))];
+    const [w, above] = [Math.max(...widths), name ? 1.3 * large : 0];
+    const h = above + lines.length * 1.3 * small;
+    const [x, y] = point(0, 0);
+    const rect = { x: x - w / 2, y: y - h / 2, w, h };
+    if (Math.hypot(w, h) / 2 > radius - knob - 12 || taken.some((other) => touches(rect, other, 2))) continue;
+    write(pen, name, x, rect.y + above / 2, { ...style, size: large, weight: 700 });
+    lines.forEach((line, at) =>
+      write(pen, line, x, rect.y + above + (at + 0.5) * 1.3 * small, { ...style, colour: colours.soft }),
+    );
+    break;
   }
   for (const label of taken) {
     const colour = drawCell(pen, label.key, label, colours);

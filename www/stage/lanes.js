@@ -7,7 +7,9 @@ import { CLIENT_BASE } from "../core/types.js";
  * A quadratic curve, and the part of it that lies outside both ends' outlines.
  * @typedef {{ax: number, ay: number, qx: number, qy: number, bx: number, by: number,
  *   start: number, end: number, length: number, spans: Map<number, {start: number, end: number} | null>,
- *   ends?: Outline[]}} Lane `ends` stand for the outlines, where those are not the ends' own
+ *   ends?: Outline[], way?: Way}} Lane `ends` stand for the outlines, where those are not the ends' own
+ * @typedef {{at: (part: number) => {x: number, y: number}, trace: (pen: CanvasRenderingContext2D, from: number, to: number) => void,
+ *   span: (w: number, h: number) => {start: number, end: number} | null}} Way another shape in place of the curve
  * @typedef {{x: number, y: number, halfW: number, halfH: number}} Outline
  */
 
@@ -226,6 +228,7 @@ function leaves(lane, box, marginX, marginY, inside, outside) {
  * @param {number} t
  */
 export function pointAt(lane, t) {
+  if (lane.way) return lane.way.at(t);
   const u = 1 - t;
   return {
     x: u * u * lane.ax + 2 * u * t * lane.qx + t * t * lane.bx,
@@ -247,7 +250,7 @@ export const partOf = (lane, progress) => lane.start + (lane.end - lane.start) *
  * @param {number} h
  */
 export function spanFor(lane, w, h) {
-  const known = lane.spans.get(w);
+  const known = lane.way ? lane.way.span(w, h) : lane.spans.get(w);
   if (known !== undefined) return known;
   const [a, b] = lane.ends ?? [];
   const [marginX, marginY] = [w / 2 + AIR, h / 2 + AIR];
@@ -270,6 +273,7 @@ export function spanFor(lane, w, h) {
  * @param {number} [to]
  */
 export function traceLane(context, lane, from = 0, to = 1) {
+  if (lane.way) return lane.way.trace(context, from, to);
   const { ax, ay, qx, qy, bx, by } = lane;
   const [start, end] = [pointAt(lane, from), pointAt(lane, to)];
   const [none, once, both] = [(1 - from) * (1 - to), from + to - 2 * from * to, from * to];

@@ -26,7 +26,10 @@ import { partOfKind } from "./figure.js";
  * @property {number} lines the lines of parts that a card has room for
  * @property {boolean} [isDots]
  * @property {Rect[]} [reserved] what labels keep out of, beside nodes and clients
- * @property {(layout: Layout, from: number, to: number) => import("./lanes.js").Lane} [route] in place of the usual bows
+ * @property {(layout: Layout, from: number, to: number) => import("./lanes.js").Lane | undefined} [route] in place of
+ *   the usual bows
+ * @property {(members: number[]) => Rect} [bracketOf] where the name of a group belongs, if not beside a member
+ * @property {Box} [cutBox] where a partition's lines run: straight across, with their caption on the right
  * @property {Draw} [drawBehind]
  * @property {Draw} [drawNodes] in place of cards
  * @typedef {(pen: import("./pen.js").Context, scene: import("./scene.js").Scene) => void} Draw

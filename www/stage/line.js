@@ -2,11 +2,15 @@
 // the line runs downwards.
 
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
-import { paint } from "./pen.js";
+import { bowed, endpointBox } from "./lanes.js";
+import { font, paint, textWidth, write } from "./pen.js";
+import { laneAlong } from "./ways.js";
 
 /** The widths of a card, and the least room between two cards along the line and across it; in em. */
 const WIDTH = { most: 16, least: 11.5 };
 const BETWEEN = { along: 4, down: 2.4, across: 4 };
+/** The height of the words below the ends, in em. */
+const ENDS = 3.4;
 
 /**
  * @param {import("./layout.js").Room} room
@@ -16,7 +20,9 @@ function arrange({ figure, box, narrow, ems }) {
   const { tiles } = figure;
   const chain = tiles.filter(({ tier }) => tier > 0);
   const apart = tiles.find(({ tier }) => tier === 0);
-  const [wide, high] = [box.right - box.left, box.bottom - box.top];
+  const [wide, whole] = [box.right - box.left, box.bottom - box.top];
+  const below = narrow || whole < 340 ? 0 : ENDS * ems[0];
+  const high = whole - below;
   for (let lines = linesWanted(tiles); lines >= 0 && chain.length > 0; lines--) {
     for (const em of ems) {
       const h = cardHeight(null, { em, lines });
@@ -28,17 +34,64 @@ function arrange({ figure, box, narrow, ems }) {
       const across = !apart ? 0 : narrow ? wide - w : Math.min(high - h - 2 * em, h + 11 * em);
       if (chain.length > 1 && step < size + between) continue;
       if (h > high || w > wide || (apart && across < (narrow ? w + 6 : h + BETWEEN.across * em))) continue;
-      const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
+      const [x, y] = [(box.left + box.right) / 2, box.top + high / 2];
       const nodes = tiles.map((tile) => {
         const along = tile === apart ? 0 : (chain.indexOf(tile) - (chain.length - 1) / 2) * step;
         const aside = ((tile === apart ? -1 : 1) * across) / 2;
         const [dx, dy] = narrow ? [aside, along] : [along, aside];
         return { x: Math.round(x + dx), y: Math.round(y + dy), w, h: cardHeight(tile, { em, lines }) };
       });
-      return { nodes, em, lines, drawBehind: drawArrows };
+      const places = chain.map(({ node }) => nodes[node]);
+      // Any node may become an end.
+      const reserved = below ? places.map((at) => ({ x: at.x - w / 2, y: at.y + h / 2, w, h: below })) : [];
+      /** @type {import("./layout.js").Draw} */
+      const drawBehind = (pen, scene) => {
+        drawArrows(pen, scene);
+        if (below) drawEnds(pen, scene, places[0].y + h / 2);
+      };
+      return { nodes, em, lines, reserved, route: routeAlong(places), drawBehind };
     }
   }
   return null;
+}
+
+/**
+ * A message to the next node travels on the arrow; one to the node before passes beside it.
+ * @param {import("./layout.js").Place[]} places of the line, in order
+ * @returns {NonNullable<import("./layout.js").Arranged["route"]>}
+ */
+const routeAlong = (places) => (layout, from, to) => {
+  const [a, b] = [layout.nodes[from], layout.nodes[to]];
+  const steps = places.includes(a) && places.includes(b) ? places.indexOf(b) - places.indexOf(a) : 0;
+  if (steps === 0 || (layout.narrow && Math.abs(steps) > 1)) return undefined;
+  if (Math.abs(steps) > 1) {
+    // Over the nodes in between, if the node apart is not there.
+    const [one, other] = [from, to].map(
+      (end) => /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, end)),
+    );
+    const rise = Math.min(a.y - layout.em, one.halfH + (steps > 0 ? 5 : 2.6) * layout.em);
+    const hasRoom = places.length === layout.nodes.length && rise > one.halfH + 2 * layout.em;
+    return hasRoom ? { ...bowed(one, other, 0), qy: a.y - 2 * rise } : undefined;
+  }
+  const aside = steps > 0 ? 0 : (layout.narrow ? 4.2 : -2.3) * layout.em;
+  const end = (/** @type {typeof a} */ { x, y, w, h }, /** @type {number} */ side) =>
+    layout.narrow ? { x: x + aside, y: y + (side * h) / 2 } : { x: x + (side * w) / 2, y: y + aside };
+  return laneAlong([end(a, steps), end(b, -steps)], 0);
+};
+
+/**
+ * The words of the first and the last node, below them.
+ * @param {import("./pen.js").Context} pen
+ * @param {import("./scene.js").Scene} scene
+ * @param {number} top
+ */
+function drawEnds(pen, { figure, layout: { nodes, em, small }, colours }, top) {
+  for (const { at, text, note } of partOfKind(figure, "order")?.cells ?? []) {
+    const { x, w } = nodes[at];
+    const style = { colour: colours.append, room: w, align: /** @type {const} */ ("center") };
+    write(pen, text, x, top + 1.3 * em, { ...style, size: 1.3 * em, weight: 700 });
+    if (textWidth(pen, note, font(small)) <= w) write(pen, note, x, top + 2.7 * em, { ...style, size: small });
+  }
 }
 
 /** An arrow from each node to its successor. It passes behind nodes that have left. @type {import("./layout.js").Draw} */
@@ -62,7 +115,7 @@ function drawArrows(pen, { figure, layout: { nodes, narrow, em }, colours }) {
       else pen.lineTo(x, y);
     });
     pen.closePath();
-    pen.globalAlpha = 0.4;
+    pen.globalAlpha = 0.6;
     paint(pen, colours.append);
     pen.globalAlpha = 1;
   });

@@ -1,9 +1,12 @@
-// The arrangement with a panel: the nodes on their circle, and a ring or a matrix beside them, on a phone above them.
+// The arrangement with a panel. A ring stands in the middle, with the nodes at its sides. A matrix, and a ring that has
+// no room for that, stands beside the nodes' circle, and on a phone above it.
 
 import { circleLayout } from "./circle.js";
+import { drawCard } from "./draw-card.js";
 import { drawMatrix } from "./draw-matrix.js";
 import { drawRing } from "./draw-ring.js";
-import { partOfKind } from "./figure.js";
+import { drawingCode } from "./drawing-code.js";
+import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 
 /** The least sizes, in px: of a ring, and of a matrix's column and row. */
 const LEAST = { ring: 220, column: 58, row: 24 };
@@ -16,14 +19,64 @@ function arrange(room) {
   const { figure, count, box, narrow } = room;
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
   const isRing = Boolean(partOfKind(figure, "ring"));
+  const centred = isRing && !narrow ? aroundRing(room) : null;
+  if (centred) return centred;
   const w = narrow ? wide : Math.min(wide * 0.44, isRing ? high : 130 * (count + 1));
-  const h = narrow ? (isRing ? 240 : 34 * (count + 2)) : isRing ? w : Math.min(high, 84 * (count + 1));
+  const h = narrow
+    ? isRing
+      ? Math.max(240, Math.min(wide, high - 290))
+      : 34 * (count + 2)
+    : isRing
+      ? w
+      : Math.min(high, 84 * (count + 1));
   if (isRing ? Math.min(w, h) < LEAST.ring : w < LEAST.column * (count + 1) || h < LEAST.row * (count + 2)) return null;
   const panel = { x: box.right - w, y: narrow ? box.top : box.top + (high - h) / 2, w, h };
   const rest = narrow ? { ...box, top: box.top + h + 10 } : { ...box, right: panel.x - 24 };
   const arranged = circleLayout({ ...room, box: rest });
   const draw = isRing ? drawRing : drawMatrix;
   return arranged && { ...arranged, reserved: [panel], drawBehind: (pen, scene) => draw(pen, panel, scene) };
+}
+
+/**
+ * Two columns of cards, with room for labels between them and the ring.
+ * @param {import("./layout.js").Room} room
+ * @returns {import("./layout.js").Arranged | null}
+ */
+function aroundRing({ figure, count, box, ems }) {
+  const [wide, high] = [box.right - box.left, box.bottom - box.top];
+  const tiles = figure.tiles.slice(0, count);
+  // The node apart is next to the clients. The others follow it, and those of one column are mostly neighbours.
+  const order = [...tiles].sort((a, b) => a.tier - b.tier);
+  const sides = [order.slice(0, Math.floor(count / 2)), order.slice(Math.floor(count / 2))];
+  for (let lines = linesWanted(tiles); lines >= 0; lines--) {
+    for (const em of ems) {
+      const w = Math.round(11.5 * em);
+      const heightOf = (/** @type {import("./figure.js").Tile} */ tile) => cardHeight(tile, { em, lines });
+      const size = Math.min(high, wide - 2 * w - 13 * em);
+      const gaps = sides.map(
+        (side) => (high - side.reduce((sum, tile) => sum + heightOf(tile), 0)) / Math.max(1, side.length - 1),
+      );
+      if (size < Math.max(LEAST.ring, 0.8 * high) || Math.min(...gaps) < (lines > 0 ? 3.2 : 1) * em) continue;
+      const nodes = tiles.map((tile) => {
+        const column = Number(sides[1].includes(tile));
+        const [side, gap] = [sides[column], Math.min(gaps[column], 9 * em)];
+        const tall = (/** @type {typeof side} */ some) => some.reduce((sum, one) => sum + heightOf(one) + gap, 0);
+        const top = box.top + (high - tall(side) + gap) / 2 + tall(side.slice(0, side.indexOf(tile)));
+        const h = heightOf(tile);
+        return { x: column ? box.right - w / 2 : box.left + w / 2, y: Math.round(top + h / 2), w, h };
+      });
+      const panel = { x: box.left + (wide - size) / 2, y: box.top + (high - size) / 2, w: size, h: size };
+      /** Messages pass behind the ring. @type {import("./layout.js").Draw} */
+      const drawNodes = (pen, scene) => {
+        drawRing(pen, panel, scene);
+        nodes.forEach((place, node) =>
+          drawCard(pen, scene.figure.tiles[node], place, scene, () => drawingCode("parts")),
+        );
+      };
+      return { nodes, em, lines, reserved: [panel], drawNodes };
+    }
+  }
+  return null;
 }
 
 export default { arrange };

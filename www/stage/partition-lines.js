@@ -13,13 +13,13 @@ const known = new WeakMap();
 /**
  * @param {number[]} sides of each tile
  * @param {import("./layout.js").Layout} layout
- * @returns {Point[][]} each from its left end
+ * @returns {Point[][]} each from the end that has the caption
  */
 export function partitionLines(sides, layout) {
   const key = sides.join();
   const last = known.get(layout);
   if (last?.key === key) return last.lines;
-  const { left, right, top, bottom } = layout.box;
+  const { left, right, top, bottom } = layout.cutBox ?? layout.box;
   const [across, down] = [Math.ceil((right - left) / STEP) + 1, Math.ceil((bottom - top) / STEP) + 1];
   const pointOf = (/** @type {number} */ corner) => ({
     x: left + ((corner % across) * (right - left)) / (across - 1),
@@ -34,7 +34,7 @@ export function partitionLines(sides, layout) {
       const [dx, dy] = [Math.abs(point.x - x) - w / 2, Math.abs(point.y - y) - h / 2];
       const away = dx > 0 && dy > 0 ? Math.sqrt(dx * dx + dy * dy) : Math.max(dx, dy);
       // Between rows a line is straight.
-      least[sides[tile]] = Math.min(least[sides[tile]], layout.route ? dy : away);
+      least[sides[tile]] = Math.min(least[sides[tile]], layout.cutBox ? dy : away);
     });
     return least;
   });
@@ -74,7 +74,7 @@ export function partitionLines(sides, layout) {
       if (here) line.push(here.point);
       name = here?.next.find((other) => crossings.has(other));
     }
-    if (line.length > 1) lines.push(line[0].x <= line[line.length - 1].x ? line : line.reverse());
+    if (line.length > 1) lines.push(line[0].x <= line[line.length - 1].x === !layout.cutBox ? line : line.reverse());
   }
   known.set(layout, { key, lines });
   return lines;

@@ -1,27 +1,24 @@
 // The arrangement in rows: one for each node, with the logs aligned by index, as in the figures of the Raft paper.
-// Messages go round the left ends of the rows.
+// Messages go round the left ends of the rows. A node without a log stands apart, above their ways.
 
 import { CLIENT_BASE } from "../core/types.js";
-import { drawHead, drawOutline } from "./draw-card.js";
-import { drawCell } from "./draw-parts.js";
-import { partOfKind } from "./figure.js";
-import { bowed, endpointBox } from "./lanes.js";
-import { logColumns } from "./log-columns.js";
-import { font, paint, roundRect, textWidth, write } from "./pen.js";
-import { rectOf } from "./place.js";
+import { drawBands, drawRows } from "./draw-rows.js";
+import { cardHeight, linesWanted, partOfKind } from "./figure.js";
+import { endpointBox } from "./lanes.js";
+import { laneAlong } from "./ways.js";
 
 /**
- * @typedef {import("./pen.js").Context} Context
- * @typedef {import("./place.js").Rect} Rect
- * @typedef {import("./figure.js").Cell} Cell
- * @typedef {import("./scene.js").Scene} Scene
- * @typedef {import("./log-columns.js").Column} Column
+ * @typedef {import("./layout.js").Place} Place
+ * @typedef {NonNullable<import("./layout.js").Arranged["route"]>} Route
+ * @typedef {import("./place.js").Rect & {head: number, gap: number, apart: number}} Rows the rows without the headings
+ *   above them, the width of a row's head, the room between two rows, and the node that has none or -1
  */
 
-/** Heights of a row, in em. */
-const HIGH = { least: 1.9, most: 5.4 };
-const GAP = 7;
-const INSET = 5;
+/** Heights in em: of a row, of one with arcs, and of the marks and headings above the rows. */
+const HIGH = { least: 1.9, good: 3.5, most: 5.4, arcs: 9.5, headings: 3.3 };
+const GAP = { least: 7, most: 20 };
+/** On the right: for the names of groups and for callouts, and for a group's bracket alone. */
+const MARGIN = { words: 236, bracket: 18 };
 
 /**
  * @param {import("./layout.js").Room} room
@@ -29,161 +26,126 @@ const INSET = 5;
  */
 function arrange({ figure, count, box, narrow, ems }) {
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
-  // The margin on the right, or else below, is for the names of groups and for callouts.
-  const margin = wide >= 1000 ? 190 : 0;
-  const roomFor = (/** @type {number} */ em) => high - 3.3 * em - (margin || high < 400 ? 0 : 50);
-  const em = ems.find((one) => roomFor(one) / count - GAP >= 3.5 * one) ?? Math.min(...ems);
-  const apart = Math.min(HIGH.most * em + GAP, (roomFor(em) + GAP) / count);
-  if (apart - GAP < HIGH.least * em) return null;
-  const gutter = narrow ? 84 : Math.max(120, Math.min(230, wide * 0.2));
-  const [left, right] = [box.left + gutter, box.right - margin];
-  const top = box.top + 3.3 * em + (roomFor(em) + GAP - apart * count) / 2;
-  const h = Math.round(apart - GAP);
-  const nodes = Array.from({ length: count }, (_, node) => ({
-    x: (left + right) / 2,
-    y: Math.round(top + node * apart + h / 2),
-    w: right - left,
-    h,
-  }));
-  const all = { x: left, y: top - 3.3 * em, w: right - left, h: count * apart - GAP + 3.3 * em };
-  const wall = { x: all.x + all.w / 2, y: all.y + all.h / 2, halfW: all.w / 2, halfH: all.h / 2 };
-  const head = narrow ? (h >= 4.6 * em ? 6.6 : 7.4) * em : (wide < 800 ? 9 : 11) * em;
-  // A node without a log stands apart: it is a head alone.
-  for (const tile of figure.tiles.slice(0, count))
-    if (!partOfKind(tile, "log")) Object.assign(nodes[tile.node], { x: left + head / 2, w: head });
+  const tiles = figure.tiles.slice(0, count);
+  const apart = count > 1 ? tiles.find((tile) => !partOfKind(tile, "log")) : undefined;
+  const listed = tiles.filter((tile) => tile !== apart);
+  const hasResults = listed.some((tile) => partOfKind(tile, "table"));
+  // Two replicas face each other, and their messages go straight across.
+  const isFacing = hasResults && count === 2 && !apart && box.left < 40;
+  const margin = wide >= 1000 && !hasResults ? MARGIN.words : 0;
+  const below = margin || hasResults || high < 400 ? 0 : 50;
+  const gutter = isFacing ? 0 : narrow ? 92 : Math.max(130, Math.min(260, wide * 0.23));
+  const isNamed = listed.some((tile) => partOfKind(tile, "log")?.name);
 
-  /** @type {NonNullable<import("./layout.js").Arranged["route"]>} */
-  const route = (layout, from, to) => {
-    const [a, b] = [from, to].map((end, place) => {
-      const client = end >= CLIENT_BASE ? endpointBox(layout, end) : null;
-      // What leaves a row and what arrives are kept apart.
-      return { box: client ?? wall, x: client?.x ?? left, y: client?.y ?? nodes[end].y + (place ? -0.16 : 0.16) * h };
-    });
-    const lane = { ...bowed({ ...wall, ...a }, { ...wall, ...b }, 10), ends: [a.box, b.box] };
-    if (from >= CLIENT_BASE || to >= CLIENT_BASE) return narrow ? { ...lane, qx: -50, qy: Math.max(a.y, b.y) } : lane;
-    const reach = Math.abs(from - to) / Math.max(1, count - 1);
-    const depth = narrow ? 46 + 8 * reach : gutter * (0.4 + 0.38 * reach + (from < to ? 0.08 : 0));
-    return { ...lane, qx: left - 2 * depth, qy: (a.y + b.y) / 2 };
+  const sized = (/** @type {number} */ em, /** @type {number} */ lines) => {
+    const card = apart ? cardHeight(apart, { em, lines }) + 14 : 0;
+    const headings = isNamed || !hasResults ? HIGH.headings * em : 0;
+    const above = narrow ? card + headings : Math.max(card, headings);
+    return { em, lines, card, headings, above, each: (high - above - below - 4 + GAP.least) / listed.length };
   };
-  return { nodes, em, lines: 0, reserved: [all], route, drawNodes: (pen, scene) => drawRows(pen, scene, head, all) };
-}
+  const wanted = apart ? linesWanted([apart]) : 0;
+  const sizes = [...new Set([wanted, 0])].flatMap((lines) => ems.map((em) => sized(em, lines)));
+  const { em, lines, card, headings, above, each } =
+    sizes.find((one) => one.each - GAP.least >= HIGH.good * one.em) ?? sized(Math.min(...ems), apart ? -1 : 0);
+  const most = (partOfKind(figure, "arcs") ? HIGH.arcs : isFacing ? 7 : HIGH.most) * em;
+  const spare = each - HIGH.good * em;
+  const gap = isFacing ? Math.min(8 * em, high * 0.27) : Math.max(GAP.least, Math.min(GAP.most, spare * 0.4));
+  const h = Math.floor(Math.min(most, (each * listed.length - GAP.least - gap * (listed.length - 1)) / listed.length));
+  if (h < HIGH.least * em) return null;
 
-/**
- * @param {Context} pen
- * @param {Scene} scene
- * @param {number} head the width of a row's head
- * @param {Rect} all the rows with the lines above them
- */
-function drawRows(pen, scene, head, all) {
-  const { figure, layout, colours } = scene;
-  const { small, em } = layout;
-  const tiles = figure.tiles.slice(0, layout.count);
-  const logs = tiles.map((tile) => partOfKind(tile, "log")?.cells ?? []);
-  const marks = figure.parts.filter(({ kind }) => kind === "mark");
-  const last = Math.max(0, ...logs.flat().map(({ to }) => to));
-  const digits = textWidth(pen, String(last), font(small));
-  const columns = logColumns(
-    logs,
-    marks.map(({ size }) => size),
-    {
-      x: all.x + head + INSET,
-      w: all.w - head - 2 * INSET,
-      least: layout.narrow ? Math.max(1.35 * small, digits + 2) : Math.max(2.1 * small, digits + 10),
-      folded: Math.max(3.6 * small, 2 * digits + small + 6),
-      most: 12 * em,
-    },
+  const [left, right] = [box.left + gutter, box.right - margin];
+  const tall = listed.length * (h + gap) - gap;
+  const top = box.top + above + (high - above - below - 4 - tall) / 2;
+  const cardW = Math.min(narrow ? wide : gutter - 12, 14 * em);
+  const nodes = tiles.map((tile) =>
+    tile === apart
+      ? { x: box.left + cardW / 2, y: top - above + (card - 14) / 2, w: cardW, h: card - 14 }
+      : { x: (left + right) / 2, y: Math.round(top + listed.indexOf(tile) * (h + gap) + h / 2), w: right - left, h },
   );
-  tiles.forEach((tile, node) => {
-    const box = rectOf(layout, node);
-    drawOutline(pen, tile, box, scene);
-    drawHead(pen, tile, { ...box, w: head }, scene, layout.narrow ? undefined : partOfKind(tile, "tally"));
-    const inset = box.h > 3 * em ? INSET + 1 : 3;
-    for (const column of columns) {
-      const side = column.w < 2.5 * small ? 1 : 3;
-      const room = { x: column.x + side, y: box.y + inset, w: column.w - 2 * side, h: box.h - 2 * inset };
-      drawColumn(pen, logs[node], column, room, scene);
-    }
-  });
-
-  const word = partOfKind(tiles[tiles.length - 1], "log")?.name ?? "";
-  const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
-  const hasWords = columns.every(({ at, to, w }) => at === to && wide(`${word} ${to}`) + 8 <= w);
-  const [y, style] = [all.y + 2.5 * em, { size: small, colour: colours.soft }];
-  if (!hasWords) write(pen, word, all.x + head - 4, y, { ...style, align: "right" });
-  for (const { at, to, x, w } of columns) {
-    const text = hasWords ? `${word} ${to}` : at === to ? String(to) : `${at}–${to}`;
-    write(pen, text, x + w / 2, y, { ...style, align: "center", room: w - 2 });
-  }
-
-  for (const { cells, size } of figure.parts.filter(({ kind }) => kind === "group")) {
-    const column = columns.find(({ at, to }) => at <= size && size <= to);
-    const members = cells.map(({ at }) => at);
-    // Neighbours share an outline.
-    for (const first of members.filter((node) => !members.includes(node - 1))) {
-      let end = first;
-      while (members.includes(end + 1)) end++;
-      const [top, bottom] = [rectOf(layout, first), rectOf(layout, end)];
-      const { x, w } = column ?? { x: top.x - 3, w: top.w + 6 };
-      roundRect(pen, x, top.y - 3, w, bottom.y + bottom.h - top.y + 6, 8);
-      paint(pen, null, colours.append, 2.5);
-    }
-  }
-
-  let free = all.x;
-  for (const { name, size, state } of [...marks].sort((a, b) => a.size - b.size)) {
-    const before = columns.find(({ to }) => to >= size);
-    const x = size === 0 || !before ? columns[0].x : before.x + before.w;
-    const colour = state === "settled" ? colours.ok : state === "bad" ? colours.bad : colours.soft;
-    pen.beginPath();
-    pen.moveTo(x, all.y + 1.5 * em);
-    pen.lineTo(x, all.y + all.h + 3);
-    paint(pen, null, colour, 3, state === "settled" || state === "bad" ? [] : [5, 5]);
-    const w = wide(name, 700) + 16;
-    const left = Math.max(free, Math.min(x - w / 2, layout.width - w - 4));
-    if (left > x || left + w > layout.width) continue;
-    roundRect(pen, left, all.y, w, 1.6 * em, 6);
-    paint(pen, colour);
-    write(pen, name, left + 8, all.y + 0.8 * em, { size: small, weight: 700, colour: colours.bg });
-    free = left + w + 4;
-  }
+  const head = (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults ? 7.6 : wide < 800 ? 9 : 10) * em;
+  const rows = { x: left, y: top, w: right - left, h: tall, head, gap, apart: apart?.node ?? -1 };
+  const all = { x: left, y: top - headings, w: rows.w + (margin ? MARGIN.bracket : 0), h: tall + headings };
+  return {
+    nodes,
+    em,
+    lines,
+    reserved: isFacing ? [{ ...all, h: headings }] : [all],
+    cutBox: { left: left - 4, right: Math.min(box.right, right + 4), top: box.top, bottom: box.bottom },
+    bracketOf: (members) => ({
+      x: right + MARGIN.bracket + 8,
+      y: nodes[members[(members.length - 1) >> 1]].y,
+      w: 0,
+      h: 0,
+    }),
+    route: isFacing ? across(nodes) : round(nodes, rows, box.left, tiles),
+    drawBehind: (pen, scene) => drawBands(pen, scene, rows),
+    drawNodes: (pen, scene) => drawRows(pen, scene, rows),
+  };
 }
 
+/** The lanes between two rows that face each other. @param {Place[]} nodes @returns {Route} */
+const across = (nodes) => (_, from, to) => {
+  if (from + to !== 1) return undefined;
+  const [a, b, down] = [nodes[from], nodes[to], to - from];
+  const x = a.x - down * Math.min(a.w / 4, 150);
+  return laneAlong(
+    [a.y + (down * a.h) / 2, b.y - (down * b.h) / 2].map((y) => ({ x, y })),
+    0,
+  );
+};
+
 /**
- * What a log has in a column: an entry, perhaps beside the one that it has replaced, or a stretch of entries.
- * @param {Context} pen
- * @param {Cell[]} log
- * @param {Column} column
- * @param {Rect} room
- * @param {Scene} scene
+ * The lanes round the left ends of the rows. Each sender has one upright line, and so have all messages to a hub. A
+ * label stands in front of the receiver; that of a message to a hub stands in front of the sender.
+ * @param {Place[]} nodes
+ * @param {import("./rows.js").Rows} rows
+ * @param {number} edge where the room for lanes begins
+ * @param {import("./figure.js").Tile[]} tiles
+ * @returns {Route}
  */
-function drawColumn(pen, log, column, room, { layout: { small, em }, colours, look: { words } }) {
-  const here = log.filter(({ at, to }) => at <= column.to && to >= column.at);
-  const kept = here.filter(({ state }) => state !== "gone");
-  const isSingle = column.at === column.to;
-  const [gone, present] = [here.find(({ state }) => state === "gone"), kept.at(-1)];
-  const shown = isSingle && gone && (!present || room.w >= 7 * small) ? [gone, present ?? []].flat() : kept.slice(-1);
-  shown.forEach((cell, place) => {
-    const w = (room.w - (shown.length - 1) * 4) / shown.length;
-    const box = { ...room, x: room.x + place * (w + 4), w };
-    const isMixed = kept.some(({ colour, state }) => colour !== cell.colour || state !== cell.state) && !isSingle;
-    const isSettled = kept.every(({ state }) => state === "settled");
-    // A log may end within a stretch of several periods.
-    const ends = !isSingle && cell.to < column.to ? `≤ ${cell.to}` : "…";
-    const colour = drawCell(pen, isMixed ? { colour: 0, state: isSettled ? "settled" : "open" } : cell, box, colours);
-    const fits = (/** @type {string} */ text, weight = 400) =>
-      text !== "" && textWidth(pen, text, font(small, weight)) * (text.length > 2 ? 1 : 0.9) <= w - 4;
-    const periods = cell.colour > 0 && words.period ? [`${words.period} ${cell.colour}`, String(cell.colour)] : [];
-    const note = isMixed || ends !== "…" ? ends : [cell.note, ...periods].find((text) => fits(text));
-    const text =
-      !isMixed && (isSingle || (kept.length === 1 && cell.to > cell.at)) && fits(cell.text, 700) && cell.text;
-    const hasBoth = text && note && box.h >= 2.5 * small;
-    const [x, y] = [box.x + w / 2, box.y + box.h / 2];
-    const style = { colour, room: w - 4, align: /** @type {const} */ ("center") };
-    const size = text && textWidth(pen, text, font(em, 700)) <= w - 8 ? Math.max(em, small) : small;
-    if (text) write(pen, text, x, y - (hasBoth ? 0.6 * small : 0), { ...style, size, weight: 700 });
-    if (note && (hasBoth || !text))
-      write(pen, note, x, y + (hasBoth ? 0.7 * small : 0), { ...style, size: small, weight: text ? 400 : 600 });
-  });
+function round(nodes, rows, edge, tiles) {
+  const step = Math.min(9, ((rows.x - edge) * 0.2) / (nodes.length + 1));
+  const upright = (/** @type {number} */ place) => edge + 4 + place * step;
+  const isHub = (/** @type {number} */ end) => end === rows.apart || end >= CLIENT_BASE || tiles[end].tier > 0;
+  return (layout, from, to) => {
+    const isRow = (/** @type {number} */ end) => end < CLIENT_BASE && end !== rows.apart;
+    const hasClient = from >= CLIENT_BASE || to >= CLIENT_BASE;
+    const isAtSender = !isRow(to) || (isRow(from) && isHub(to) && !isHub(from));
+    const x = upright(
+      hasClient
+        ? 0
+        : from === rows.apart || to === rows.apart
+          ? 2 - +isAtSender
+          : isAtSender
+            ? 3
+            : 4 + (isHub(from) ? 0 : from / 2),
+    );
+    /** From an end to the upright line. What leaves a row and what arrives are kept apart. */
+    const stub = (/** @type {number} */ end, /** @type {number} */ side) => {
+      const box = /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, end));
+      if (end === rows.apart) return [{ x, y: box.y + box.halfH }];
+      if (isRow(end)) {
+        const y = box.y + (hasClient ? side * 3 : side * Math.min(18, box.halfH * 0.5));
+        return [rows.x, x].map((at) => ({ x: at, y }));
+      }
+      const client = layout.clients[end - CLIENT_BASE];
+      if (!layout.narrow)
+        return [client.h > 3 * client.r ? client.x + client.r + 3 : box.x + box.halfW, x].map((at) => ({
+          x: at,
+          y: client.y + side * 4,
+        }));
+      const y = client.top - 9;
+      return [
+        { x: client.x, y: client.top },
+        { x: client.x, y },
+        { x, y },
+      ];
+    };
+    // Between a client and the node apart there is no row to stand in front of.
+    if (!isRow(from) && !isRow(to)) return undefined;
+    const points = [...stub(from, 1), ...stub(to, -1).reverse()];
+    return laneAlong(points, isAtSender ? 0 : points.length - 2, upright(4 + nodes.length / 2) + 6 - x);
+  };
 }
 
 export default { arrange };

@@ -24,14 +24,15 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
             Some((_, Role::Leader(_))) => ("leader, in phase 2", parts::no_tally()),
             _ => ("acceptor", parts::no_tally()),
         };
-        figure
-            .tiles
-            .push(Tile { status: Some(status.to_owned()), ..Tile::of(id, vec![promises, log]) });
+        let tier = node.and_then(Node::own_ballot).is_some().into();
+        let status = Some(status.to_owned());
+        figure.tiles.push(Tile { tier, status, ..Tile::of(id, vec![promises, log]) });
     }
     let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
     let executed = running().map(|(_, node)| node.executed).max().unwrap_or(0);
     let mark = worded!("executed up to slot {0}", executed);
-    figure.parts.push(Part::new(PartKind::Mark, &mark, executed, Vec::new()));
+    let note = "dashed: not known to be chosen".to_owned();
+    figure.parts.push(Part { note, ..Part::new(PartKind::Mark, &mark, executed, Vec::new()) });
     let highest = running()
         .filter_map(|(id, node)| Some((id, node, node.own_ballot()?)))
         .max_by_key(|it| it.2);

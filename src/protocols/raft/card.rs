@@ -25,7 +25,7 @@ pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
 /// An entry in a few characters.
 pub fn text(entry: &super::Entry) -> String {
     match &entry.command {
-        Command::Blank => "blank".to_owned(),
+        Command::Blank => "no-op".to_owned(),
         Command::Request(request) => request.operation.brief(),
         Command::Configuration(configuration) => configuration.to_string(),
     }

@@ -2,7 +2,7 @@
 //! with the race of the election timers.
 
 use super::state::Role;
-use super::{Command, ELECTION, Raft, card};
+use super::{ELECTION, Raft, card};
 use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::observation::Observation;
@@ -29,11 +29,13 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let mut figure = Figure { summary: summary(seen, leader), ..Figure::default() };
     let has_data = seen.keys() > 0 || !seen.history().records().is_empty();
     for id in seen.ids() {
-        let mut parts = vec![votes(seen, id)];
+        let mut tile = Tile::of(id, vec![votes(seen, id)]);
         if has_data {
-            parts.push(Part::new(PartKind::Log, "index", 0, log(seen, id, leader)));
+            tile.parts.push(Part::new(PartKind::Log, "index", 0, log(seen, id, leader)));
+            tile.tier =
+                seen.node(id).is_some_and(|node| !matches!(node.role, Role::Follower)).into();
         }
-        figure.tiles.push(Tile::of(id, parts));
+        figure.tiles.push(tile);
     }
     if !has_data {
         figure.parts.push(race(seen));
@@ -120,8 +122,6 @@ fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Cell> {
         if is_folded {
             let floor = if index > commit { commit } else { log.base() };
             cell.at = log.first_index_of_run(index).max(floor + 1);
-        }
-        if is_folded || entry.command == Command::Blank {
             cell.text.clear();
         }
         index = cell.at - 1;
@@ -166,15 +166,12 @@ fn copies(seen: &Seen<'_>, leader: NodeId, commit: u64) -> Option<Part> {
 /// The election timers: as they stood when one last ran out, or else as they run now.
 fn race(seen: &Seen<'_>) -> Part {
     let mut winner = None;
-    for after in seen.backwards() {
-        let Some(before) = after.before() else { break };
-        let is_first = |id: &NodeId| {
-            let disk = after.disk(*id);
-            disk.term > before.disk(*id).term
-                && disk.voted_for == Some(*id)
-                && before.timer(*id, ELECTION).is_some_and(|(_, due)| due == after.now_ms())
-        };
-        if let Some(id) = after.ids().find(is_first) {
+    for (before, after, id) in seen.changes() {
+        let disk = after.disk(id);
+        if disk.term > before.disk(id).term
+            && disk.voted_for == Some(id)
+            && before.timer(id, ELECTION).is_some_and(|(_, due)| due == after.now_ms())
+        {
             // A leader that is gone leaves a new race.
             winner = seen.node(id).map(|_| (id, after.now_ms(), before));
             break;

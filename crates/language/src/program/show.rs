@@ -13,21 +13,23 @@ use stdx::worded;
 /// Fields that may be shown in a way of their own, by the words of `show(…)`.
 pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
 /// The further words, which describe a figure.
-const DRAWN: [&str; 14] = [
+const DRAWN: [&str; 17] = [
     "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need",
-    "group", "mark", "matrix", "name",
+    "group", "mark", "matrix", "name", "first", "arcs", "ends",
 ];
 const ARRANGEMENTS: [&str; 5] = ["circle", "rows", "tiers", "line", "ring"];
 /// A word, and those of which the same call must have one.
-const COMPANIONS: [(&str, &[&str]); 8] = [
+const COMPANIONS: [(&str, &[&str]); 10] = [
     ("apart", &["arrange"]),
     ("order", &["arrange"]),
     ("ticks", &["arrange"]),
     ("place", &["arrange"]),
     ("keys", &["arrange"]),
+    ("ends", &["arrange"]),
+    ("first", &["log"]),
     ("rows", &["table"]),
     ("need", &["tally"]),
-    ("name", &["log", "tally", "group", "mark", "matrix"]),
+    ("name", &["log", "tally", "group", "mark", "matrix", "arcs"]),
 ];
 
 /// The words of one `show(…)`, each with a text or a number. A list is its word several times.
@@ -76,6 +78,15 @@ impl Program {
             ("apart", Expression::Constant(number @ Value::Int(0..=8)))
             | ("rows" | "need", Expression::Constant(number @ Value::Int(1..=9))) => {
                 return Ok(number.clone());
+            }
+            ("first", Expression::Constant(number @ Value::Int(0..=1))) => {
+                return Ok(number.clone());
+            }
+            ("first", _) => {
+                return problem(
+                    spot,
+                    worded!("expected a number from {0} to {1} for “{2}”", 0, 1, word),
+                );
             }
             ("apart" | "rows", _) | ("need", Expression::Constant(Value::Int(_))) => {
                 let least = u8::from(word != "apart");

@@ -40,7 +40,8 @@ fn check(figure: &Figure, nodes: u16, kinds: usize, place: &str) {
     assert!(firsts.eq(0..nodes), "{place}: the tiles are not in the order of the nodes");
     assert!(!figure.summary.is_empty(), "{place}: no summary");
     assert_eq!(figure.arrangement == Arrangement::Tiers, !figure.tiers.is_empty(), "{place}");
-    let is_tier = |tier: &u16| usize::from(*tier) < figure.tiers.len().max(1);
+    let tiers = if figure.arrangement == Arrangement::Rows { 2 } else { figure.tiers.len().max(1) };
+    let is_tier = |tier: &u16| usize::from(*tier) < tiers;
     assert!(
         figure.routes.iter().all(|route| route.len() == 2 && route.iter().all(is_tier)),
         "{place}"

@@ -3,12 +3,17 @@
 use language::Value;
 
 use super::datum::Datum;
-use super::sources::{Call, Sources};
-use crate::model::figure::{Cell, CellState, Part, PartKind};
+use super::sources::{Call, Sources, field_at};
+use crate::model::figure::{Cell, CellState, Part, PartKind, Tile};
 use crate::model::ids::NodeId;
+use stdx::worded;
 
 const TICKS_MAX: usize = 32;
+/// The most keys that are drawn. All are counted.
 const KEYS_MAX: usize = 12;
+/// The colours of a belief that differs from a node's word for itself, and of news that others lack.
+const DOUBT: u64 = 5;
+const NEWS: u64 = 2;
 
 fn is_before(one: &Value, other: &Value) -> bool {
     match (one, other) {
@@ -17,13 +22,14 @@ fn is_before(one: &Value, other: &Value) -> bool {
     }
 }
 
-/// The ticks, keys and members of a ring. Each has the colour of its owner, the next member clockwise.
+/// The ticks of a ring, those that the last change of members has moved, the keys and the members. Each has
+/// the colour of its owner, the next member clockwise.
 pub fn ring(
     sources: &Sources<'_>,
     call: Call<'_>,
     at: NodeId,
     order: &[Cell],
-) -> Option<[Part; 3]> {
+) -> Option<[Part; 4]> {
     let given = sources.value(call.text("ticks")?, at)?;
     let ticks: Vec<(Value, String)> = match &given.value {
         Value::Text(text) => {
@@ -37,24 +43,90 @@ pub fn ring(
         let before = ticks.iter().filter(|(tick, _)| is_before(tick, &datum.value)).count();
         Some(before.checked_rem(ticks.len())? as u64)
     };
-    let mut members = Vec::new();
-    for member in order {
-        let to = tick_of(&sources.value(call.text("place")?, NodeId(member.at as u16))?)?;
-        members.push(Cell { to, colour: member.at + 1, ..member.clone() });
-    }
-    let owner = |tick: u64| {
-        members.iter().min_by_key(|it| (it.to < tick, it.to, it.at)).map_or(0, |it| it.colour)
+    let placed = |nodes: Vec<NodeId>| {
+        let member = |id: NodeId| {
+            let to = tick_of(&sources.value(call.text("place")?, id)?)?;
+            Some(Cell { at: id.0.into(), to, colour: u64::from(id.0) + 1, ..Cell::default() })
+        };
+        nodes.into_iter().map(member).collect::<Option<Vec<Cell>>>()
     };
-    let cell = |tick, text| Cell::entry(tick, text, owner(tick), CellState::Settled);
-    let keys = call.text("keys").and_then(|keys| sources.value(keys, at));
-    let keys = keys.map(|keys| keys.first(KEYS_MAX)).unwrap_or_default();
-    let keys = keys.iter().filter_map(|key| Some(cell(tick_of(key)?, key.words(false)))).collect();
+    let nodes: Vec<NodeId> = order.iter().map(|it| NodeId(it.at as u16)).collect();
+    let former = call.text("order").and_then(|order| sources.field(order)).and_then(|place| {
+        let then = |past| Some(field_at(&past, at, place)?.nodes(sources.count()));
+        placed(sources.seen.backwards().filter_map(then).find(|then| *then != nodes)?)
+    });
+    let members = placed(nodes)?;
+    let cell = |tick, text| Cell::entry(tick, text, owner(&members, tick), CellState::Settled);
     let arcs = (0..).zip(&ticks).map(|(tick, (_, text))| cell(tick, text.clone())).collect();
+    let was = |tick| {
+        Cell::entry(
+            tick,
+            String::new(),
+            owner(former.as_deref().unwrap_or(&[]), tick),
+            CellState::Gone,
+        )
+    };
+    let has_moved = |old: &Cell| old.colour != 0 && old.colour != owner(&members, old.at);
+    let moved: Vec<Cell> = (0..ticks.len() as u64).map(was).filter(has_moved).collect();
+
+    let given = call.text("keys").and_then(|keys| sources.value(keys, at));
+    let given = given.map(|keys| keys.first(keys.len())).unwrap_or_default();
+    let is_moved =
+        |key: &&Datum| tick_of(key).is_some_and(|tick| moved.iter().any(|it| it.at == tick));
+    let drawn =
+        given.iter().take(KEYS_MAX).filter_map(|key| Some(cell(tick_of(key)?, key.words(false))));
+    let mut keys = Part::new(PartKind::Keys, "", 0, drawn.collect());
+    let change = |old: &Cell| (owner(&members, old.at), old.colour);
+    let name = |colour: u64| NodeId(colour as u16 - 1);
+    keys.note = match moved.first().map(change) {
+        None => "A key belongs to the next node clockwise.".to_owned(),
+        Some((new, old)) if new != 0 && moved.iter().all(|it| change(it) == (new, old)) => {
+            worded!("in the arc that {0} took from {1}", name(new), name(old))
+        }
+        Some(_) => "in the arcs that changed their owner".to_owned(),
+    };
+    if !moved.is_empty() {
+        keys.name = worded!("keys: {0} of {1}", given.iter().filter(is_moved).count(), given.len());
+    }
     Some([
         Part::new(PartKind::Ring, "", 0, arcs),
-        Part::new(PartKind::Keys, "", 0, keys),
+        Part::new(PartKind::Ring, "", 0, moved),
+        keys,
         Part::new(PartKind::Order, "", 0, members),
     ])
+}
+
+/// The colour of the first member at or behind a tick; zero without members.
+fn owner(members: &[Cell], tick: u64) -> u64 {
+    members.iter().min_by_key(|it| (it.to < tick, it.to, it.at)).map_or(0, |it| it.colour)
+}
+
+/// Puts into the corner of each tile what the panel says of its node: its arc, or its own number.
+pub fn chips(panel: &[Part], tiles: &mut [Tile]) {
+    for tile in tiles.iter_mut().filter(|tile| tile.chip.is_none()) {
+        let node = u64::from(tile.node);
+        let chip = match panel {
+            [ring, _, _, members] => {
+                arc(&ring.cells, &members.cells, node).map(|it| (it, node + 1))
+            }
+            [matrix] if !matrix.name.is_empty() => {
+                let own = matrix.cells.iter().find(|it| (it.at, it.to) == (node + 1, node + 1));
+                let own = own.filter(|it| !it.note.is_empty());
+                own.map(|it| (format!("{} {}", matrix.name, it.note), it.colour))
+            }
+            _ => None,
+        };
+        if let Some((text, colour)) = chip {
+            (tile.chip, tile.colour) = (Some(text), colour);
+        }
+    }
+}
+
+/// The arc that a node owns, from the tick of the member before it.
+fn arc(ticks: &[Cell], members: &[Cell], node: u64) -> Option<String> {
+    let to = members.iter().find(|it| it.at == node && owner(members, it.to) == it.colour)?.to;
+    let from = members.iter().map(|it| it.to).max_by_key(|from| (*from < to, *from))?;
+    Some(format!("({}, {}]", ticks[from as usize].text, ticks[to as usize].text))
 }
 
 /// A row for each node's beliefs, and a last one for the truth. Row and column 0 are the headings.
@@ -86,12 +158,18 @@ pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Part {
             put(place, other + 1, words(word), &words(1 - word), CellState::Settled);
         }
     }
-    // What differs from a node's word for itself stands out.
     let own =
         cells.iter().find(|it| it.at == it.to && !it.text.is_empty()).map(|it| it.text.clone());
-    for cell in cells.iter_mut().filter(|it| (1..=count).contains(&it.at) && it.to > 0) {
-        cell.colour =
-            if Some(&cell.text) == own.as_ref() { 2 * u64::from(cell.at == cell.to) } else { 1 };
+    let is_belief =
+        |it: &Cell| (1..=count).contains(&it.at) && it.to > 0 && it.state == CellState::Settled;
+    for place in 0..cells.len() {
+        let cell = &cells[place];
+        let is_behind = |it: &Cell| is_belief(it) && it.to == cell.to && it.note != cell.note;
+        cells[place].colour = match is_belief(cell) {
+            true if Some(&cell.text) != own.as_ref() => DOUBT,
+            true if cell.at == cell.to && cells.iter().any(is_behind) => NEWS,
+            _ => 0,
+        };
     }
     Part::new(PartKind::Matrix, call.text("name").unwrap_or(""), count, cells)
 }

@@ -79,12 +79,16 @@ impl<'a> Sources<'a> {
         Datum::root(Arc::new(self.program.evaluate_shown(name, state, &nodes, surroundings)?), 0)
     }
 
+    /// True if a node's role says that it leads.
+    pub fn leads(&self, id: NodeId) -> bool {
+        let role = view::role_field(self.program).and_then(|role| self.value(role, id));
+        role.is_some_and(|role| view::LEADS.contains(&&*role.words(false)))
+    }
+
     /// The node that leads in the latest period.
     pub fn leader(&self) -> Option<NodeId> {
-        let (role, period) = (view::role_field(self.program)?, view::period_field(self.program));
-        let leads = |id: &NodeId| {
-            self.value(role, *id).is_some_and(|role| view::LEADS.contains(&&*role.words(false)))
-        };
+        let period = view::period_field(self.program);
+        let leads = |id: &NodeId| self.leads(*id);
         self.seen.ids().filter(leads).max_by_key(|id| self.value(period?, *id)?.number())
     }
 }

@@ -10,7 +10,7 @@ use crate::model::ids::NodeId;
 use stdx::worded;
 
 /// The last entries of a log are cells of their own; those before are one cell.
-const ENTRIES_MAX: usize = 16;
+pub const ENTRIES_MAX: usize = 16;
 /// For how many steps an entry that was truncated or overwritten is still shown.
 const GONE_STEPS: usize = 24;
 /// The rows of a table, unless the text says otherwise.
@@ -26,7 +26,7 @@ const STATES: [(&str, CellState); 5] = [
 ];
 
 /// What a function returns for a cell: a value, or `(text, note, state, colour)` or a beginning of that.
-fn described(datum: &Datum) -> Cell {
+pub fn described(datum: &Datum) -> Cell {
     let parts = if datum.is_tuple() { datum.first(4) } else { vec![datum.clone()] };
     let words = |place: usize| parts.get(place).map(|part| part.words(false)).unwrap_or_default();
     let state = STATES.iter().find(|(word, _)| *word == words(2)).map(|(_, state)| *state);
@@ -35,17 +35,23 @@ fn described(datum: &Datum) -> Cell {
 }
 
 /// An entry of a field. In a protocol with periods, the number that it begins with is its period.
-fn entry(datum: &Datum, has_periods: bool) -> Cell {
+fn entry(datum: &Datum, periods: Option<&str>) -> Cell {
     // Entries are put into words for many steps back, so only their top is.
     if !datum.is_tuple() {
         return Cell::new(datum.words_within(false, 1), 0, CellState::Settled);
     }
     let parts = datum.first(6);
-    let period = parts.first().and_then(Datum::number).filter(|_| has_periods);
+    let period = parts.first().and_then(Datum::number).filter(|_| periods.is_some());
     let rest = parts.iter().skip(period.is_some().into()).filter(|part| !part.is_client());
     let words: Vec<String> =
         rest.map(|it| it.words_within(false, 1)).filter(|it| !it.is_empty()).collect();
-    Cell::new(words.join(" · "), period.unwrap_or(0).min(u32::MAX.into()), CellState::Settled)
+    let colour = period.unwrap_or(0).min(u32::MAX.into());
+    // Period 0 has no colour that could tell it.
+    let note = periods.filter(|_| period == Some(0)).map(|name| format!("{name} 0"));
+    Cell {
+        note: note.unwrap_or_default(),
+        ..Cell::new(words.join(" · "), colour, CellState::Settled)
+    }
 }
 
 fn entries(log: &Datum, cell: &dyn Fn(&Datum) -> Cell) -> Vec<Cell> {
@@ -73,14 +79,16 @@ pub fn log_source<'a>(sources: &Sources<'a>) -> Option<(Call<'a>, &'a str)> {
 /// A node's log, followed by the entries that it has just lost.
 pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     let (call, source) = log_source(sources)?;
-    let mut part = Part::new(PartKind::Log, call.text("name").unwrap_or("index"), 0, Vec::new());
+    let lower = (call.number("first") == Some(0)).into();
+    let mut part =
+        Part::new(PartKind::Log, call.text("name").unwrap_or("index"), lower, Vec::new());
     let Some(log) = sources.value(source, id) else { return Some(part) };
     let Some(place) = sources.field(source) else {
         part.cells = entries(&log, &described);
         return (log.value != Value::None).then_some(part);
     };
-    let has_periods = view::period_field(sources.program).is_some();
-    let cell = |datum: &Datum| entry(datum, has_periods);
+    let periods = view::period_field(sources.program);
+    let cell = |datum: &Datum| entry(datum, periods);
     part.cells = entries(&log, &cell);
     let committed = view::committed_field(sources.program).and_then(|it| sources.value(it, id));
     if let Some(committed) = committed.and_then(|it| it.number()) {
@@ -97,7 +105,10 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
         let Some(old) = field_at(&past, id, place) else { continue };
         let lost: Vec<Cell> = entries(&old, &cell).into_iter().filter(is_lost).collect();
         if !lost.is_empty() {
-            part.cells.extend(lost.into_iter().map(|old| Cell { state: CellState::Gone, ..old }));
+            for old in lost {
+                let note = if old.at > log.len() as u64 { "truncated" } else { "" }.to_owned();
+                part.cells.push(Cell { state: CellState::Gone, note, ..old });
+            }
             break;
         }
     }

@@ -39,9 +39,27 @@ def eventually_equal(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(table = "things")
+show(arrange = "rows", role = "duty", log = "things", name = "")
+show(table = "content", rows = 1)
 
-def things():
-    gone = [(thing, "removed", "gone") for thing in sorted(my.removed - my.cart)]
-    kept = [(thing, "in cart", "bad" if thing in my.taken else "") for thing in sorted(my.cart)]
-    return [("n%d #%d" % (it[0] + 1, it[1]), note, state, it[0] + 1) for it, note, state in gone + kept]
+def duty():
+    return "replica"
+
+def content():
+    names = [thing_name(thing) for thing in sorted(my.cart)]
+    return [(len(names) if len(names) > 4 else ", ".join(names) or "nothing", "in cart")]
+
+def thing_name(thing):
+    return "n%d #%d" % (thing[0] + 1, thing[1])
+
+def things(nodes):
+    """Every thing that was ever added has a column, under its unique tag."""
+    cells = []
+    for count, node in sorted([(count + 1, a.id) for a in nodes for count in range(a.count)]):
+        thing = (node, count)
+        if thing in my.cart:
+            state = ("came back", "bad") if thing in my.taken else ("added", "")
+        else:
+            state = ("tombstone", "gone") if thing in my.removed else ("not here", "missing")
+        cells.append((thing_name(thing),) + state + (node + 1,))
+    return cells

@@ -80,8 +80,13 @@ def always_reads_are_kept(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(arrange = "line", apart = 0, order = "chain", role = "position", log = "configuration")
+show(arrange = "line", apart = 0, order = "chain", ends = "ends", role = "position", log = "configuration")
 show(table = "versions", rows = 2)
+
+def ends():
+    if rule("read-at-the-end"):
+        return [("HEAD", "writes enter"), ("TAIL", "reads are answered")]
+    return [("HEAD", "writes and reads enter"), ("TAIL", "writes commit")]
 
 def configuration():
     return ["n%d" % (node + 1) for node in chain()] if me == 0 else None
@@ -92,10 +97,18 @@ def position(nodes):
         return "master" if me == 0 else "removed"
     return " and ".join(["head"] * (me == live[0]) + ["tail"] * (me == live[-1])) or "middle"
 
+def version(log, number):
+    return "v%d %s = %s" % (number, log[number - 1][0], log[number - 1][1]) if number else "v0 empty"
+
 def versions(nodes):
+    """The newest version that the tail has too, and the newest one beyond it."""
+    if me == 0:
+        return None
     logs = [a.log for a in nodes[1:] if a.id not in nodes[0].removed]
-    rows = []
-    for entry in my.log + [entry for log in logs[:1] for entry in log if entry not in my.log]:
-        state = ("clean", "", 3) if entry in logs[-1] else ("dirty", "open", 1)
-        rows.append(("%s = %s" % entry[:2],) + (state if entry in my.log else ("not here", "missing")))
-    return rows if me != 0 else None
+    clean = len([pair for pair in zip(my.log, logs[-1]) if pair[0] == pair[1]])
+    rows = [(version(my.log, clean), "clean", "", 3)]
+    if len(my.log) > clean:
+        rows.append((version(my.log, len(my.log)), "dirty", "open", 1))
+    elif len(logs[0]) > clean and me not in nodes[0].removed:
+        rows.append((version(logs[0], clean + 1), "not here", "missing"))
+    return rows

@@ -55,12 +55,24 @@ def always_reads_are_everywhere(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(arrange = "line", role = "position", table = "versions", rows = 2)
+show(arrange = "line", ends = "ends", role = "position", table = "versions", rows = 2)
+
+def ends():
+    return [("HEAD", "writes enter"), ("TAIL", "writes commit")]
 
 def position():
-    return "tail" if me == last_node() else "head" if me == 0 else "middle"
+    words = ["head"] * (me == 0) + ["tail"] * (me == last_node())
+    return " and ".join(words) or "middle"
+
+def version(log, number):
+    return "v%d %s = %s" % log[number - 1][:3] if number else "v0 empty"
 
 def versions(nodes):
-    states = [("clean", "", 3)] * my.committed + [("dirty", "open", 1)] * (len(my.log) - my.committed)
-    states += [("not here", "missing")] * len(nodes[0].log)
-    return [("%s = %s" % entry[1:3],) + states[entry[0] - 1] for entry in nodes[0].log]
+    """The newest version that the node knows to be committed, and the newest one beyond it."""
+    clean = min(my.committed, len(my.log))
+    rows = [(version(my.log, clean), "clean", "", 3)]
+    if len(my.log) > clean:
+        rows.append((version(my.log, len(my.log)), "dirty", "open", 1))
+    elif len(nodes[0].log) > clean:
+        rows.append((version(nodes[0].log, clean + 1), "not here", "missing"))
+    return rows

@@ -99,5 +99,14 @@ def eventually_all_alive(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(table = "suspected")
+show(role = "opinion", table = "nothing")
 show(matrix = "known", name = "incarnation")
+
+def nothing():
+    """The matrix says it all."""
+    return None
+
+def opinion(nodes):
+    if any(a.known.get(me, (0, "alive"))[1] != "alive" and a.known[me][0] < my.number for a in nodes):
+        return "refutes"
+    return "has doubts" if my.suspected + my.dead else "suspects nobody"

@@ -82,14 +82,17 @@ def always_no_key_lost(nodes):
 # The figure. Nothing from here on changes a run.
 
 show(arrange = "ring", apart = 0, order = "members", ticks = "letters", place = "place", keys = "all_keys")
-show(role = "duty", table = "held", rows = 3)
+show(role = "duty", table = "held", rows = 3, log = "directory")
+
+def directory():
+    return [("n%d" % (node + 1), "", "", node + 1) for node in my.members] if me == 0 else None
 
 def all_keys(nodes):
     return sorted({entry[0] for a in nodes for entry in a.log})
 
 def duty(nodes):
     if me not in nodes[0].members:
-        return "directory" if me == 0 else "outside"
+        return "directory" if me == 0 else "not on the ring"
     return "member" if my.ready else "joining"
 
 def held(nodes):
@@ -98,7 +101,7 @@ def held(nodes):
     for key in all_keys(nodes):
         is_mine = owner(key, nodes[0].members) == me
         if key in values:
-            rows.append(("%s = %s" % (key, values[key]), "", "" if is_mine else "gone", me + 1))
+            rows.append(("%s = %s" % (key, values[key]), "" if is_mine else "moved", "" if is_mine else "gone", me + 1))
         elif is_mine:
             rows.append((key, "not here", "missing"))
     return rows if me != 0 else None

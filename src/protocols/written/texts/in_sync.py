@@ -103,6 +103,11 @@ def always_records_are_kept(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(arrange = "rows", apart = 0)
+show(arrange = "rows", apart = 0, log = "log", name = "offset", first = 0)
 show(mark = "committed", name = "high watermark")
-show(group = "in_sync", name = "ISR")
+show(group = "in_sync", name = "ISR: in-sync replicas")
+show(table = "decided", rows = 2)
+
+def decided():
+    in_sync = " ".join(["n%d" % (node + 1) for node in my.in_sync])
+    return [("leader", "n%d" % (my.leader + 1)), ("ISR", in_sync)] if me == 0 else None

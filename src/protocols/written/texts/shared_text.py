@@ -69,11 +69,25 @@ def eventually_equal(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(arrange = "rows", role = "reading", log = "cells", name = "position")
+show(arrange = "rows", role = "duty", log = "cells", name = "")
+show(arcs = "targets", name = "inserted after")
+show(table = "reading", rows = 1)
+
+def duty():
+    return "replica"
 
 def reading():
-    return "“%s”" % my.text[-8:]
+    return [(my.text if len(my.text) <= 24 else "…" + my.text[-23:], "reads")]
 
 def cells():
     typed = {id: letter for id, target, letter in my.edits}
-    return [(typed[id], "%d, n%d" % (id[0], id[1] + 1), "" if it else "gone", id[1] + 1) for id, it in my.letters]
+    found = []
+    for id, shown in my.letters:
+        note = "(%d, n%d)" % (id[0], id[1] + 1)
+        found.append((typed[id], note if shown else "tombstone · " + note, "" if shown else "gone", id[1] + 1))
+    return found
+
+def targets():
+    places = {my.letters[place][0]: place for place in range(len(my.letters))}
+    behind = {id: target for id, target, letter in my.edits}
+    return [places.get(behind[id]) for id, shown in my.letters]

@@ -112,4 +112,14 @@ def always_records_are_kept(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(arrange = "rows", mark = "committed", name = "commit number")
+show(arrange = "rows", role = "duty", log = "log", name = "op")
+show(mark = "committed", name = "commit number")
+show(group = "reporters", name = "gave their logs to the new primary")
+
+def duty():
+    return "primary" if my.role == "leader" else "view change" if my.normal < my.view else "backup"
+
+def reporters(nodes):
+    view = max([a.view for a in nodes])
+    primary = nodes[view % node_count()]
+    return sorted(primary.reported) if primary.view == view else []

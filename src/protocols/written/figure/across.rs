@@ -1,0 +1,88 @@
+//! The parts that span nodes: the marks and arcs of rows, and the order of a line.
+
+use super::super::view;
+use super::sources::{Call, Sources, field_at};
+use super::tile;
+use crate::model::figure::{Cell, CellState, Figure, Part, PartKind};
+use crate::model::ids::NodeId;
+use stdx::worded;
+
+/// The nodes of a line. The first and the last have the words of `ends`; a lone one has both.
+pub fn line(sources: &Sources<'_>, call: Call<'_>, at: NodeId, mut order: Vec<Cell>) -> Part {
+    let ends = call.text("ends").and_then(|ends| sources.value(ends, at));
+    let ends = ends.map(|ends| ends.first(2)).unwrap_or_default();
+    for (end, place) in ends.iter().map(tile::described).zip([0, order.len().saturating_sub(1)]) {
+        let Some(cell) = order.get_mut(place) else { break };
+        for (words, more) in [(&mut cell.text, end.text), (&mut cell.note, end.note)] {
+            words.push_str(if words.is_empty() || more.is_empty() { "" } else { " · " });
+            words.push_str(&more);
+        }
+    }
+    Part::new(PartKind::Order, "", 0, order)
+}
+
+/// For each node, arrows from the last entries of its log to those that they name.
+pub fn arcs(sources: &Sources<'_>) -> Vec<Part> {
+    let Some((call, source)) = sources.calls("arcs").next() else { return Vec::new() };
+    let of_node = |id: NodeId| {
+        let mut cells = Vec::new();
+        if let Some(targets) = sources.value(source, id) {
+            for place in targets.len().saturating_sub(tile::ENTRIES_MAX)..targets.len() {
+                let target = targets.pair(place).and_then(|(_, target)| target.number());
+                let target = target.filter(|it| *it < targets.len() as u64 && *it != place as u64);
+                cells.extend(target.map(|it| Cell {
+                    at: place as u64 + 1,
+                    to: it + 1,
+                    ..Cell::default()
+                }));
+            }
+        }
+        Part::new(PartKind::Arcs, call.text("name").unwrap_or(""), id.0.into(), cells)
+    };
+    sources.seen.ids().map(of_node).collect()
+}
+
+/// The leader's mark, or else the furthest one. Where a mark was further before, that stands there too. If
+/// the leader lacks entries up to there, its mark is red and its log shows the gap.
+pub fn marks(
+    sources: &Sources<'_>,
+    name: &str,
+    source: &str,
+    leader: Option<NodeId>,
+    figure: &mut Figure,
+) {
+    let seen = sources.seen;
+    let length = |id| tile::log_source(sources).and_then(|(_, log)| sources.value(log, id));
+    let length = |id| length(id).map_or(0, |log| log.len() as u64);
+    let ids = seen.ids().filter(|id| leader.is_none_or(|leader| leader == *id));
+    let now = ids.filter_map(|id| Some(sources.value(source, id)?.number()?.min(length(id))));
+    let now = now.max().unwrap_or(0);
+    let mut mark = Part::new(PartKind::Mark, &format!("{name} {now}"), now, Vec::new());
+    if view::committed_field(sources.program) == Some(source) {
+        mark.note.push_str("dashed: not known to be committed");
+    }
+    let mut former = 0;
+    if let Some(place) = sources.field(source) {
+        for past in seen.backwards() {
+            for id in past.ids() {
+                former =
+                    former.max(field_at(&past, id, place).and_then(|it| it.number()).unwrap_or(0));
+            }
+        }
+    }
+    // A number far beyond all logs is no index.
+    let Some(leader) = leader.filter(|_| (now + 1..=now + 16).contains(&former)) else {
+        return figure.parts.push(mark);
+    };
+    let parts = &mut figure.tiles[usize::from(leader.0)].parts;
+    let mut log = parts.iter_mut().find(|part| part.kind == PartKind::Log);
+    for index in length(leader) + 1..=former {
+        mark.state = CellState::Bad;
+        if let Some(log) = log.as_mut().filter(|log| log.cells.iter().all(|cell| cell.at != index))
+        {
+            log.cells.push(Cell::entry(index, "missing".to_owned(), 0, CellState::Missing));
+        }
+    }
+    let was = Part::new(PartKind::Mark, &worded!("was {0}", former), former, Vec::new());
+    figure.parts.extend([mark, Part { state: CellState::Open, ..was }]);
+}

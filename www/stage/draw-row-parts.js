@@ -1,0 +1,131 @@
+// Draws what stands in one row: the entries of its log, the arcs between them, and its result.
+
+import { drawCell } from "./draw-parts.js";
+import { font, paint, textWidth, write } from "./pen.js";
+
+/**
+ * @typedef {import("./pen.js").Context} Context
+ * @typedef {import("./place.js").Rect} Rect
+ * @typedef {import("./figure.js").Cell} Cell
+ * @typedef {import("./scene.js").Scene} Scene
+ * @typedef {import("./log-columns.js").Column} Column
+ */
+
+/** Between an entry that is gone and the one that has replaced it. */
+const REPLACED = 14;
+
+/**
+ * What a log has in a column: an entry, perhaps beside the one that it has replaced, or a stretch of entries.
+ * @param {Context} pen
+ * @param {Cell[]} log
+ * @param {Column} column
+ * @param {Rect} room
+ * @param {Scene} scene
+ */
+export function drawColumn(pen, log, column, room, { layout: { small, em }, colours, look: { words } }) {
+  const here = log.filter(({ at, to }) => at <= column.to && to >= column.at);
+  const kept = here.filter(({ state }) => state !== "gone");
+  const isSingle = column.at === column.to;
+  const [gone, present] = [here.find(({ state }) => state === "gone"), kept.at(-1)];
+  const shown = isSingle && gone && (!present || room.w >= 7 * small) ? [gone, present ?? []].flat() : kept.slice(-1);
+  const w = shown.length > 1 ? (room.w - REPLACED) / 2 : room.w;
+  if (shown.length > 1) drawTip(pen, room.x + w + REPLACED - 3, room.y + room.h / 2, 0, colours.bad);
+  const fits = (/** @type {string} */ text, size = small, weight = 400) =>
+    text !== "" &&
+    textWidth(pen, text, font(size, weight)) * (text.length > 2 ? 1 : 0.9) <= w - (size > small ? 10 : 4);
+  shown.forEach((cell, place) => {
+    const box = { ...room, x: room.x + place * (w + REPLACED), w };
+    const isMixed = kept.some(({ colour, state }) => colour !== cell.colour || state !== cell.state) && !isSingle;
+    const isSettled = kept.every(({ state }) => state === "settled");
+    // A log may end within a stretch of several periods.
+    const ends = !isSingle && cell.to < column.to ? `≤ ${cell.to}` : "…";
+    const colour = drawCell(pen, isMixed ? { colour: 0, state: isSettled ? "settled" : "open" } : cell, box, colours);
+    const periods = cell.colour > 0 && words.period ? [`${words.period} ${cell.colour}`, String(cell.colour)] : [];
+    const own = cell.note.split(" · ").filter((text) => fits(text));
+    const notes =
+      isMixed || ends !== "…" ? [ends] : own.length > 0 ? own : periods.filter((text) => fits(text)).slice(0, 1);
+    const hasText = !isMixed && (isSingle || (kept.length === 1 && cell.to > cell.at)) && fits(cell.text, small, 700);
+    const [x, line] = [box.x + w / 2, 1.25 * small];
+    const style = { colour, room: w - 4, align: /** @type {const} */ ("center") };
+    if (!hasText) return void write(pen, notes[0] ?? "", x, box.y + box.h / 2, { ...style, size: small, weight: 600 });
+    const below = notes.slice(0, Math.max(0, Math.floor(box.h / line) - 1));
+    const rest = box.h - below.length * line;
+    const size = [2 * em, 1.25 * em, em].find((one) => rest >= 1.45 * one && fits(cell.text, one, 700)) ?? small;
+    const top = box.y + (rest - 1.2 * size) / 2;
+    write(pen, cell.text, x, top + 0.6 * size, { ...style, size, weight: cell.state === "missing" ? 400 : 700 });
+    below.forEach((note, at) => write(pen, note, x, top + 1.2 * size + (at + 0.5) * line, { ...style, size: small }));
+  });
+}
+
+/**
+ * Arrows above the entries, and their name where no arrow is.
+ * @param {Context} pen
+ * @param {import("./figure.js").Part} arcs
+ * @param {Column[]} columns
+ * @param {Rect} box above the entries
+ * @param {Scene} scene
+ */
+export function drawArcs(pen, { name, cells }, columns, box, { layout: { small }, colours }) {
+  const single = (/** @type {number} */ index) => columns.find(({ at, to }) => at === index && to === index);
+  const [floor, most] = [box.y + box.h - 1, box.h - 7];
+  let right = 0;
+  for (const { at, to } of cells) {
+    const [from, target] = [single(at), single(to)];
+    if (!from || !target) continue;
+    const [far, side] = [1 - 1 / Math.abs(at - to), Math.sign(at - to)];
+    // The longer of two arcs to one entry passes over the shorter.
+    const [start, end] = [
+      from.x + from.w * (0.5 - side * 0.1),
+      target.x + target.w * (0.5 + side * (0.25 - 0.4 * far)),
+    ];
+    const [qx, qy] = [(start + end) / 2, floor - 2 * most * (0.5 + 0.5 * far)];
+    pen.beginPath();
+    pen.moveTo(start, floor);
+    pen.quadraticCurveTo(qx, qy, end, floor);
+    paint(pen, null, colours.ink, 1.5);
+    drawTip(pen, end, floor, Math.atan2(floor - qy, end - qx), colours.ink);
+    right = Math.max(right, start, end);
+  }
+  if (right > 0 && box.h >= 1.6 * small && right + 8 + textWidth(pen, name, font(small)) < box.x + box.w)
+    write(pen, name, right + 8, box.y + box.h / 2, { size: small, colour: colours.soft });
+}
+
+/**
+ * What a log comes to, as large as there is room for. Of a long text the end is shown.
+ * @param {Context} pen
+ * @param {Cell} cell
+ * @param {Rect} box
+ * @param {Scene} scene
+ */
+export function drawResult(pen, { text, note }, { x, y, w, h }, { layout: { small, em }, colours }) {
+  pen.beginPath();
+  pen.moveTo(x, y + 6);
+  pen.lineTo(x, y + h - 6);
+  paint(pen, null, colours.line, 1.5);
+  const [left, room] = [x + em, w - 1.5 * em];
+  const above = h >= 3.2 * small && note ? 1.4 * small : 0;
+  const fits = (/** @type {string} */ some, /** @type {number} */ size) =>
+    textWidth(pen, some, font(size, 600)) <= room;
+  const size = [3.2 * em, 2.2 * em, 1.5 * em].find((one) => one * 1.3 + above <= h && fits(text, one)) ?? small;
+  let shown = text;
+  while (shown.length > 2 && !fits(shown, size)) shown = `…${shown.slice(2)}`;
+  const top = y + (h - above - 1.15 * size) / 2;
+  if (above) write(pen, note, left, top + above / 2, { size: small, colour: colours.soft, room });
+  write(pen, shown, left, top + above + 0.6 * size, { size, weight: 600, colour: colours.ink, room });
+}
+
+/**
+ * The tip of an arrow.
+ * @param {Context} pen
+ * @param {number} x
+ * @param {number} y
+ * @param {number} angle in which it points
+ * @param {string} colour
+ */
+export function drawTip(pen, x, y, angle, colour) {
+  pen.beginPath();
+  pen.moveTo(x, y);
+  for (const turn of [-0.42, 0.42]) pen.lineTo(x - 9.5 * Math.cos(angle + turn), y - 9.5 * Math.sin(angle + turn));
+  pen.closePath();
+  paint(pen, colour);
+}
