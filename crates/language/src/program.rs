@@ -1,5 +1,6 @@
 //! A program: what its text declares, checked as a whole.
 
+mod labels;
 mod show;
 mod usage;
 

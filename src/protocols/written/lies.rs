@@ -30,11 +30,13 @@ pub fn listed(
     };
     let honest: Vec<Arc<Graph>> = cluster.ids().filter_map(honest).collect();
     let honest: Vec<&Graph> = honest.iter().map(|state| &**state).collect();
-    let setup = Setup::new(cluster.node_count(), cluster.settings);
+    let setup = Arc::new(Setup::new(cluster.node_count(), cluster.settings));
     let mut random = |least, _| least;
     let lies = code.program.lies(liar.0, &honest, setup.surroundings(&mut random));
     let lies = lies.map_err(|problem| kept::word(&worded!("{0} failed: {1}.", liar, problem)))?;
-    let with_code = |(claim, held)| (claim, Message { code: Arc::clone(&code), held });
+    let with_code = |(claim, held)| {
+        (claim, Message { code: Arc::clone(&code), setup: Arc::clone(&setup), held })
+    };
     Ok(lies.into_iter().map(with_code).collect())
 }
 

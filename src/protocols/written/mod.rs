@@ -111,12 +111,13 @@ fn happen(context: &mut Context<'_, Written>, node: &mut Node, event: &Event<'_>
         *node = Node::new(Arc::clone(&code), Arc::clone(&node.setup), done.node);
     }
     for effect in done.effects {
-        carry_out(context, &code, effect);
+        carry_out(context, node, effect);
     }
 }
 
-fn carry_out(context: &mut Context<'_, Written>, code: &Arc<Code>, effect: Effect) {
-    let of = |held| Message { code: Arc::clone(code), held };
+fn carry_out(context: &mut Context<'_, Written>, node: &Node, effect: Effect) {
+    let Node { code, setup, .. } = node;
+    let of = |held| Message { code: Arc::clone(code), setup: Arc::clone(setup), held };
     match effect {
         Effect::Send { to, message } => context.send(NodeId(to), of(message)),
         Effect::Broadcast { message } => context.broadcast(&of(message)),
@@ -347,7 +348,7 @@ impl Protocol for Written {
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        view::period_of(message)
+        figure::label::colour(message).unwrap_or_else(|| view::period_of(message))
     }
 
     fn message_kind(&self, message: &Message) -> u8 {

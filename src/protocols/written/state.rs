@@ -67,6 +67,8 @@ pub struct Disk {
 #[derive(Clone, Debug)]
 pub struct Message {
     pub(super) code: Arc<Code>,
+    /// For the function that labels it.
+    pub(super) setup: Arc<Setup>,
     pub(super) held: language::Message,
 }
 

@@ -3,9 +3,9 @@
 
 use language::{Graph, Item, Program};
 
-use super::kept;
 use super::node_names::named;
 use super::state::{Disk, Message, Node};
+use super::{figure, kept};
 use crate::model::card::Card;
 use crate::model::view::{
     Field, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, NodeView, Shape, WholeLog,
@@ -26,8 +26,6 @@ const CELL_CHARS_MAX: usize = 22;
 const CELLS_MAX: usize = 3;
 /// Values that say nothing yet.
 const EMPTY: [&str; 4] = ["None", "[]", "{}", "set()"];
-/// The longest label of a message, in characters.
-const LABEL_CHARS_MAX: usize = 16;
 
 /// The places of the fields that the text says to show in this way, or of the first with a usual name.
 fn places<'a>(program: &'a Program, word: &'a str, usual: &'a [&str]) -> Vec<usize> {
@@ -93,9 +91,18 @@ pub fn node_view(node: &Node) -> NodeView {
     view
 }
 
-/// The card of a running node, or of the disk that a crashed one has left. Where nothing is a log the fields
-/// that say something in few letters stand there.
+/// The card of a running node, or of the disk that a crashed one has left.
 pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    let mut card = contents(disk, node);
+    if node.is_some_and(|node| !node.is_liar && role_field(&node.code.program).is_none()) {
+        // Otherwise the stage would show the role, which is only “node”.
+        "running".clone_into(&mut card.activity);
+    }
+    card
+}
+
+/// A card with the log, or else with the fields that say something in few letters.
+fn contents(disk: &Disk, node: Option<&Node>) -> Card {
     let (program, state) = match (node, &disk.code, &disk.state) {
         _ if disk.is_liar => return Card::default(),
         (Some(node), ..) => (&node.code.program, &node.state),
@@ -224,22 +231,14 @@ pub fn period_of(message: &Message) -> u64 {
     period.unwrap_or(0)
 }
 
-/// A message: its name with its values where they are short, and what they are.
+/// A message: its label, and its fields as the program has them.
 pub fn label(message: &Message) -> MessageLabel {
-    let Message { code, held } = message;
+    let Message { code, held, .. } = message;
     let kind = &code.program.messages[usize::from(held.kind)];
     let names = &kind.fields;
     let field = |(place, name): (usize, &std::sync::Arc<str>)| {
         Field::new(&**name, code.program.printed(&held.fields, place))
     };
     let fields: Vec<Field> = names.iter().enumerate().map(field).collect();
-    let mut short = kind.name.to_string();
-    for field in &fields {
-        let longer = format!("{short} {}", named(&code.program, &field.name, field.value.clone()));
-        if longer.chars().count() > LABEL_CHARS_MAX {
-            break;
-        }
-        short = longer;
-    }
-    MessageLabel { short, fields }
+    MessageLabel { short: figure::label::words(message), fields }
 }

@@ -37,6 +37,11 @@ impl Program {
     /// Checks one `show(…)`, and keeps it.
     pub(super) fn take_show(&mut self, given: Vec<(Name, Expression)>) -> Checked<()> {
         let has = |word: &str| given.iter().any(|(name, _)| *name.text == *word);
+        if has("message") {
+            let call = self.checked_label(&given)?;
+            self.show_calls.push(call);
+            return Ok(());
+        }
         let mut call = Call::new();
         for (name, value) in &given {
             let values = match value {
@@ -68,7 +73,7 @@ impl Program {
 
     fn checked_word(&mut self, name: &Name, value: &Expression) -> Checked<Value> {
         let (word, spot) = (&*name.text, name.spot);
-        let words = || SHOWN.into_iter().chain(DRAWN);
+        let words = || SHOWN.into_iter().chain(DRAWN).chain(["message"]);
         if !words().any(|known| known == word) {
             return unknown(word, &words().collect::<Vec<_>>(), spot);
         }
@@ -183,7 +188,7 @@ impl Program {
     }
 }
 
-fn unknown<T>(word: &str, known: &[&str], spot: Spot) -> Checked<T> {
+pub(super) fn unknown<T>(word: &str, known: &[&str], spot: Spot) -> Checked<T> {
     let text =
         worded!("“show(…)” does not know “{0}”; expected one of: {1}", word, known.join(", "));
     problem(spot, perhaps(word, known.iter().copied()).after(text))

@@ -86,7 +86,7 @@ impl Datum {
 
     /// Without brackets and quotation marks; empty for `None` and for what is empty.
     pub fn words(&self, is_nodes: bool) -> String {
-        self.words_within(is_nodes, 2)
+        super::label::phrase(self, &|_| None).unwrap_or_else(|| self.words_within(is_nodes, 2))
     }
 
     /// Collections that lie deeper are left out.

@@ -2,6 +2,7 @@
 //! A value of the wrong type, or a function that fails, shows less and does no harm.
 
 mod datum;
+pub(super) mod label;
 mod panel;
 mod sources;
 #[cfg(test)]

@@ -37,7 +37,11 @@ def always_in_order(nodes):
                 return False
     return True
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Say", label = "#{number}")
+
+# The figure.
 
 show(table = ["said"], log = "delivered")
 

@@ -58,6 +58,22 @@ def eventually_one_leader(nodes):
     leaders = {a.leader for a in nodes}
     return len(leaders) == 1 and None not in leaders
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(table = ["leader"])
+show(message = "Election", label = "election")
+show(message = "Wait", label = "answer")
+show(message = "Leader", label = "I lead")
+
+# The figure.
+
+show(role = "duty", table = "belief", rows = 1)
+
+def duty():
+    if my.role == "candidate":
+        return "asks higher ids"
+    return "waits for a leader" if my.leader == None else my.role
+
+def belief():
+    if my.leader == None:
+        return [("knows no leader", "", "missing")]
+    return [(("{} leads", "n%d" % (my.leader + 1)), "", "", my.leader + 1)]

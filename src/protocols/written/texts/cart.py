@@ -37,7 +37,16 @@ def eventually_equal(nodes):
     """All copies hold the same."""
     return len({tuple(sorted(a.cart)) for a in nodes}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Cart", label = "cart_label")
+
+def cart_label(cart, removed):
+    if removed:
+        return ("{} in cart, {} removed", len(cart), len(removed))
+    return ("{} in cart", len(cart))
+
+# The figure.
 
 show(table = "things")
 

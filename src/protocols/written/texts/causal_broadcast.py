@@ -41,7 +41,11 @@ def is_below(chat, place):
     above = [line[0] for line in chat[:place]]
     return all(above.count(node) >= clock[node] - (node == writer) for node in range(len(clock)))
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Line", label = "[{clock}]")
+
+# The figure.
 
 show(table = "progress", log = "lines", rows = 2)
 

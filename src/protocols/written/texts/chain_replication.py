@@ -78,7 +78,21 @@ def always_reads_are_kept(nodes):
     members = [a for a in nodes if a.id != 0 and not any(a.id in b.removed for b in nodes)]
     return all(a.told <= len(b.log) for a in nodes for b in members)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Ask", label = "request_label")
+show(message = "Read", label = "read {key}?")
+show(message = "Write", label = "write {key}={value}")
+show(message = "Log", label = "log_label")
+show(message = "Repair", label = "remove {removed}")
+
+def request_label(value):
+    return "get {key}" if value == None else "put {key} {value}"
+
+def log_label(log):
+    return ("write {}={}", log[-1][0], log[-1][1])
+
+# The figure.
 
 show(arrange = "line", apart = 0, order = "chain", role = "position", log = "configuration")
 show(table = "versions", rows = 2)

@@ -56,6 +56,19 @@ def eventually_all_decide(nodes):
     """Every node decides."""
     return all(a.decided != None for a in nodes)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Said", label = "said_label", colour = "said_colour")
+
+def said_label(said, decided):
+    if decided != None:
+        return "decided {decided}"
+    words = "R{}: value {}" if len(said) % 2 == 1 else "R{}: propose {}"
+    return (words, said_colour(said), "?" if said[-1] == None else said[-1])
+
+def said_colour(said):
+    return (len(said) + 1) // 2
+
+# The figure.
 
 show(table = "decided")

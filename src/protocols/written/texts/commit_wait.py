@@ -35,3 +35,12 @@ def on_Done(sender, time, before):
 def always_later_is_greater(nodes):
     """A write that begins when another is done has a greater time."""
     return all(before < time for a in nodes for (time, writer, before) in a.log)
+
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Now", label = "now_label")
+show(message = "Look", label = "{time} past?")
+show(message = "Done", label = "commit at {time}")
+
+def now_label(time):
+    return "write, time {now}" if time == None else "time {now}"

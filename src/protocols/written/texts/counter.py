@@ -38,9 +38,21 @@ def eventually_the_same_total(nodes):
     """All nodes come to the same total."""
     return len({a.total for a in nodes}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(table = ["total"], log = "counts")
+show(message = "Count", label = "count {count}")
 
-def counts():
-    return ["n%d: %d" % (node + 1, my.others.get(node, my.own * (node == me))) for node in range(node_count())]
+# The figure.
+
+show(arrange = "rows", role = "reading", log = "counts", name = "node")
+
+def reading():
+    return ("total {}", my.own + sum(my.others.values()))
+
+def counts(nodes):
+    cells = []
+    for a in nodes:
+        count = my.own if a.id == me else my.others.get(a.id, 0)
+        state = ("behind", "open") if count < a.own else ("too many", "bad") if count > a.own else ("", "")
+        cells.append((count, "own" if a.id == me else state[0] or "up to date", state[1], a.id + 1))
+    return cells

@@ -53,7 +53,18 @@ def always_reads_are_everywhere(nodes):
     """What a client has read is on every node."""
     return all(a.told <= len(b.log) for a in nodes for b in nodes)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Write", label = "put {key} {value}")
+show(message = "Log", label = "log_label")
+show(message = "Committed", label = "ack {count}")
+show(message = "Ask", label = "version?")
+show(message = "Count", label = "version {count}")
+
+def log_label(log):
+    return ("write {}={}", log[-1][1], log[-1][2])
+
+# The figure.
 
 show(arrange = "line", role = "position", table = "versions", rows = 2)
 

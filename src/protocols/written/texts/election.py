@@ -68,6 +68,23 @@ def eventually_a_leader(nodes):
     """A node leads."""
     return any(a.role == "leader" for a in nodes)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(table = ["voted_for"], tally = "votes")
+show(message = "RequestVote", label = "vote T{term}?")
+show(message = "Vote", label = "vote_label")
+show(message = "Heartbeat", label = "heartbeat")
+
+def vote_label(granted):
+    return "vote yes" if granted else "vote no"
+
+# The figure.
+
+show(role = "duty", table = "ballot", rows = 1, tally = "votes")
+
+def duty():
+    return ("follows {}", "n%d" % (my.leader + 1)) if my.leader not in [None, me] else my.role
+
+def ballot():
+    if my.voted_for == None:
+        return [("has not voted", "", "missing")]
+    return [(("voted for {}", "n%d" % (my.voted_for + 1)), "", "", my.term)]

@@ -97,7 +97,28 @@ def eventually_all_alive(nodes):
     """No running node is taken for dead."""
     return all(b.id not in a.dead for a in nodes for b in nodes)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Ask", label = "ping_label")
+show(message = "Alive", label = "ack_label")
+show(message = "Probe", label = "probe {target}")
+show(message = "Reached", label = "{target} answers")
+
+def ping_label(known):
+    return with_news("ping", known)
+
+def ack_label(known):
+    return with_news("ack", known)
+
+def with_news(kind, known):
+    """Of all that rides on a message, the label has room for the latest incarnation."""
+    news = [(it[0], it[1] != "alive", it[1], node) for node, it in known.items() if it != (1, "alive")]
+    if news == []:
+        return kind
+    number, is_bad, state, node = max(news)
+    return ("{}, {} {} {}", kind, "n%d" % (node + 1), state, number)
+
+# The figure.
 
 show(table = "suspected")
 show(matrix = "known", name = "incarnation")

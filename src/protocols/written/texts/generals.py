@@ -48,10 +48,25 @@ def always_one_plan(nodes):
     """All honest generals follow the same plan."""
     return len({a.plan for a in nodes if a.plan != None}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(arrange = "tiers", apart = 0, log = "reports")
+show(message = "Order", label = "{plan}", colour = "colour")
+show(message = "Heard", label = "heard {plan}", colour = "colour")
+
+def colour(plan):
+    return 1 + (plan == "attack")
+
+# The figure.
+
+show(table = "reports", rows = 3)
 
 def reports():
-    known = [(node, plan) for node, plan in enumerate(my.heard) if plan != None]
-    return [("n%d: %s" % (node + 1, plan), "", "", 1 + (plan == "attack")) for node, plan in known]
+    if me == 0:
+        return [(("orders {}", my.plan), "", "", colour(my.plan)) if my.plan else ("no order yet", "", "missing")]
+    rows = []
+    for plan in ["attack", "retreat"]:
+        # A lieutenant keeps what the commander said in its own place.
+        told = sorted([1 if node == me else node + 1 for node, it in enumerate(my.heard) if it == plan])
+        names = ["n%d" % number for number in told]
+        rows.append((("{} × {}", len(told), plan), names, "open" if told else "missing", colour(plan)))
+    return rows + [(("decides: {}", my.plan), "", "", colour(my.plan)) if my.plan else ("undecided", "", "missing")]

@@ -79,7 +79,24 @@ def always_no_key_lost(nodes):
                 return False
     return True
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Ask", label = "request_label")
+show(message = "Do", label = "request_label")
+show(message = "Members", label = "members_label")
+show(message = "Want", label = "my keys?")
+show(message = "Keys", label = "keys_label")
+
+def request_label(value):
+    return "get {key}" if value == None else "put {key} {value}"
+
+def members_label(members):
+    return ("ring of {}", len(members))
+
+def keys_label(log):
+    return ("keys: {}", sorted({entry[0] for entry in log})) if log else "no keys"
+
+# The figure.
 
 show(arrange = "ring", apart = 0, order = "members", ticks = "letters", place = "place", keys = "all_keys")
 show(role = "duty", table = "held", rows = 3)

@@ -107,7 +107,17 @@ def always_one_decision(nodes):
     """No two nodes decide differently."""
     return len({a.decided for a in nodes if a.decided != None}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Propose", label = "propose {value}")
+show(message = "Vote", label = "vote {value}")
+show(message = "Quorum", label = "quorum_label")
+show(message = "NewView", label = "new view {view}")
+
+def quorum_label(phase):
+    return ["prepare QC {value}", "pre-commit QC {value}", "commit QC {value}"][phase - 1]
+
+# The figure.
 
 show(table = "progress", rows = 2)
 show(tally = "voters", need = "quorum", name = "votes")

@@ -101,7 +101,18 @@ def always_records_are_kept(nodes):
     older = [(a, b) for a in nodes for b in leaders if a.epoch <= b.epoch]
     return all(a.log[:a.committed] == b.log[:a.committed] for a, b in older)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Record", label = "append {value}")
+show(message = "Copy", label = "copy_label")
+show(message = "Has", label = "has {count}")
+show(message = "InSync", label = "ISR {in_sync}?")
+show(message = "Lead", label = "lead epoch {epoch}")
+
+def copy_label(log):
+    return ("log: {}" if len(log) == 1 else "log: …, {}", log[-1][1]) if log else "empty log"
+
+# The figure.
 
 show(arrange = "rows", apart = 0)
 show(mark = "committed", name = "high watermark")

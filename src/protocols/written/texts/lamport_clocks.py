@@ -27,3 +27,7 @@ def on_Write(sender, time, key, value, read):
 def always_later_is_greater(nodes):
     """Whoever had read something writes with a greater time."""
     return all(read < time for a in nodes for (time, writer, key, value, read) in a.log)
+
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Write", label = "{key}={value}, time {time}")

@@ -49,3 +49,9 @@ def free():
 def always_in_turn(nodes):
     """Nobody writes after a later holder."""
     return all(a.file == sorted(a.file) for a in nodes)
+
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Ask", label = "lock?")
+show(message = "Lock", label = "token {number}", colour = "number")
+show(message = "Write", label = "write, token {number}", colour = "number")

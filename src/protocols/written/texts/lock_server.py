@@ -44,7 +44,21 @@ def always_one_holder(nodes):
     """No lock is held by two clients."""
     return all(len(holders) <= 1 for a in nodes for holders in a.holders.values())
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Ask", label = "ask_label")
+show(message = "Decided", label = "answer_label")
+
+def ask_label(client):
+    return ("{}: {what} {file}", letter(client[0]))
+
+def answer_label(client, done):
+    return ("{}: {}", letter(client[0]), "ok" if done else "refused")
+
+def letter(who):
+    return "ABCDEFGHIJKLMNOPQRSTUVWXYZ"[who % 26]
+
+# The figure.
 
 show(arrange = "tiers", apart = 0, role = "duty", table = "locks", rows = 2)
 
@@ -54,6 +68,7 @@ def duty():
 def locks():
     rows = []
     for file, holders in my.holders.items():
-        names = ", ".join(["ABCDEFGHIJKLMNOPQRSTUVWXYZ"[who % 26] for who in holders])
-        rows.append((file, names or "free", ["missing", "locked", "bad"][min(2, len(holders))]))
-    return rows if me == 0 else None
+        state = ["missing", "locked", "bad"][min(2, len(holders))]
+        names = [letter(who) for who in holders]
+        rows.append((file, ("held by {}", names), state, holders[0] + 1) if holders else (file, "free", state))
+    return (rows or [("no lock is held", "", "missing")]) if me == 0 else None

@@ -132,7 +132,18 @@ def always_one_decision(nodes):
     """No two nodes decide differently."""
     return len({a.decided for a in nodes if a.decided != None}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "PrePrepare", label = "pre-prepare {value}")
+show(message = "Prepare", label = "prepare {value}")
+show(message = "Commit", label = "commit {value}")
+show(message = "ViewChange", label = "change_label")
+show(message = "NewView", label = "new view {view}: {value}")
+
+def change_label(prepared):
+    return ("view {view}? had {}", prepared[1]) if prepared else "view {view}?"
+
+# The figure.
 
 show(table = "progress", rows = 2)
 show(tally = "preparers", need = "quorum", name = "prepares")

@@ -85,11 +85,29 @@ def eventually_all_or_none(nodes):
     """All honest nodes take a value, or none does."""
     return len({a.taken for a in nodes}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(table = "taken")
+show(message = "Say", label = "send {value}", colour = "colour")
+show(message = "Echo", label = "echo {value}", colour = "colour")
+show(message = "Ready", label = "ready {value}", colour = "colour")
+
+def colour(value):
+    return 1 + (value == "attack")
+
+# The figure.
+
+show(table = "progress", rows = 2)
 show(tally = "echoers", need = "enough", name = "echoes")
 show(tally = "ready_nodes", need = "enough", name = "readies")
+
+def progress():
+    echoed = stage("echoed {}", my.said, "open", "no echo yet")
+    if my.taken != None:
+        return [echoed, stage("delivered {}", my.taken, "", "")]
+    return [echoed, stage("ready for {}", my.ready, "open", "not ready")]
+
+def stage(words, value, state, otherwise):
+    return ((words, value), "", state, colour(value)) if value != None else (otherwise, "", "missing")
 
 def largest(said):
     groups = [[sender for heard, sender in said if heard == value] for value, other in said]

@@ -43,9 +43,28 @@ def always_one_inside(nodes):
     """No two nodes are inside at the same time."""
     return len([a for a in nodes if a.role == "inside"]) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(table = ["clock"], tally = "allowed", need = "others")
+show(message = "Ask", label = "request at {time}")
+show(message = "Allowed", label = "go ahead")
+
+# The figure.
+
+show(table = "progress", rows = 2)
+show(tally = "granted", need = "others", name = "replies")
+
+def progress(nodes):
+    rows = [("no request", ("clock {}", my.clock), "missing")]
+    if my.role == "waiting":
+        rows = [(("request at {}", my.asked), "", "open", 1)]
+    elif my.role == "inside":
+        is_alone = [a.role for a in nodes].count("inside") == 1
+        rows = [("critical section", "", "locked" if is_alone else "bad", 3)]
+    deferred = ["n%d" % (node + 1) for node, time in my.waiting]
+    return rows + [(("defers {}", deferred), "", "", 1) if deferred else ("defers nobody", "", "missing")]
+
+def granted():
+    return my.allowed if my.asked != None else []
 
 def others():
     return node_count() - 1

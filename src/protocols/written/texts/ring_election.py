@@ -57,3 +57,25 @@ def on_Leader(sender, leader):
 def always_one_leader(nodes):
     """No two nodes lead at the same time."""
     return len([a for a in nodes if a.role == "leader"]) <= 1
+
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Number", label = "elect {number}", colour = "colour")
+show(message = "Got", label = "ack")
+show(message = "Leader", label = "{leader} leads")
+
+def colour(number):
+    return number + 1
+
+# The figure.
+
+show(table = "progress", rows = 2)
+
+def progress():
+    onward = ("next: {}", "n%d" % (next_node() + 1))
+    passed = [(onward, "", "missing")]
+    if my.passed != None:
+        passed = [(("sent {}", "n%d" % (my.passed + 1)), onward, "", colour(my.passed))]
+    if my.leader == None:
+        return passed + [("knows no leader", "", "missing")]
+    return passed + [(("{} leads", "n%d" % (my.leader + 1)), "", "", colour(my.leader))]

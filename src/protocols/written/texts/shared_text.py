@@ -67,7 +67,24 @@ def eventually_equal(nodes):
     """All copies hold the same."""
     return len({a.text for a in nodes}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Edits", label = "edit_label", colour = "edit_colour")
+
+def edit_label(edits):
+    """Of all the edits in a message, the label has room for the latest."""
+    if edits == []:
+        return "no edits"
+    id, target, letter = edits[-1]
+    if target == ():
+        return ("insert {} first", letter)
+    where = "(%d, n%d)" % (target[0], target[1] + 1)
+    return ("insert {} after {}", letter, where) if letter else ("delete {}", where)
+
+def edit_colour(edits):
+    return edits[-1][0][1] + 1 if edits else 0
+
+# The figure.
 
 show(arrange = "rows", role = "reading", log = "cells", name = "position")
 

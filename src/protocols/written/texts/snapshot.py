@@ -56,6 +56,11 @@ def always_no_coin_lost_or_doubled(nodes):
     is_over = len(nodes) == node_count() and all(a.saved != None and a.awaited == [] for a in nodes)
     return not is_over or sum(a.saved + a.way for a in nodes) == 10 * len(nodes)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Coin", label = "1 coin")
+show(message = "Marker", label = "marker")
+
+# The figure.
 
 show(table = ["money", "saved", "way"])

@@ -110,6 +110,20 @@ def always_records_are_kept(nodes):
     older = [(a, b) for a in nodes for b in leaders if a.normal <= b.normal]
     return all(a.log[:a.committed] == b.log[:a.committed] for a, b in older)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Record", label = "request_label")
+show(message = "Log", label = "log_label")
+show(message = "Has", label = "has {count}")
+show(message = "Next", label = "view {view}?")
+show(message = "Mine", label = "my log, view {view}")
+
+def request_label(value):
+    return "get {key}" if value == None else "append {key} {value}"
+
+def log_label(log, committed):
+    return ("prepare {}", len(log)) if len(log) > committed else "commit {committed}"
+
+# The figure.
 
 show(arrange = "rows", mark = "committed", name = "commit number")

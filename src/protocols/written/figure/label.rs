@@ -1,0 +1,211 @@
+//! The few words on a message in flight: those that `show(message = …)` gives, or else its kind with its fields.
+
+use std::sync::Arc;
+
+use language::Value;
+
+use super::super::node_names::holds_nodes;
+use super::super::state::Message;
+use super::datum::Datum;
+use stdx::meter::Meter;
+use stdx::{worded, wording};
+
+/// The longest label, in characters.
+const CHARS_MAX: usize = 26;
+/// The longest collection that is spelled out unasked, in characters.
+const MEMBERS_CHARS_MAX: usize = 10;
+/// The most values in a phrase: a template counts them with one digit.
+const VALUES_MAX: usize = 10;
+/// The work of one function. A frame may ask for a hundred labels.
+const WORK_MAX: u64 = 20_000;
+
+/// The label of a message.
+pub fn words(message: &Message) -> String {
+    let fields = fields(message);
+    let field = |name: &str| {
+        let (_, datum, is_nodes) = fields.iter().find(|(known, ..)| *known == name)?;
+        Some(datum.words(*is_nodes))
+    };
+    let given = asked(message, "label").map(|label| match &label.value {
+        Value::Text(template) => filled(template, &[], &field),
+        _ => phrase(&label, &field).unwrap_or_else(|| label.words(false)),
+    });
+    let words = given.filter(|words| !words.is_empty()).unwrap_or_else(|| usual(message, &fields));
+    match words.chars().nth(CHARS_MAX) {
+        Some(_) => words.chars().take(CHARS_MAX - 1).chain(['…']).collect(),
+        None => words,
+    }
+}
+
+/// The colour that the text gives to a message.
+pub fn colour(message: &Message) -> Option<u64> {
+    Some(asked(message, "colour")?.number()?.min(u32::MAX.into()))
+}
+
+fn asked(message: &Message, word: &str) -> Option<Datum> {
+    let _meter = Meter::start(WORK_MAX);
+    let mut random = |least, _| least;
+    let surroundings = message.setup.surroundings(&mut random);
+    let graph = message.code.program.evaluate_label(word, &message.held, surroundings)?;
+    Datum::root(Arc::new(graph), 0)
+}
+
+/// The name and value of each field, and whether its numbers are nodes.
+fn fields(message: &Message) -> Vec<(&str, Datum, bool)> {
+    let (program, graph) = (&message.code.program, Arc::new(message.held.fields.clone()));
+    let mut fields = Vec::new();
+    for (place, name) in program.messages[usize::from(message.held.kind)].fields.iter().enumerate()
+    {
+        let Some(datum) = Datum::root(Arc::clone(&graph), place) else { break };
+        let is_nodes = holds_nodes(program, name, datum.object().is_some());
+        fields.push((&**name, datum.clone(), is_nodes && !datum.is_dictionary()));
+    }
+    fields
+}
+
+/// The words of `("held by {}", "A")`; `None` for a value of another form. Unlike a text that the program has
+/// put together, a phrase can be translated.
+pub fn phrase(datum: &Datum, field: &dyn Fn(&str) -> Option<String>) -> Option<String> {
+    let parts = datum.is_tuple().then(|| datum.first(1 + VALUES_MAX))?;
+    match &parts.first()?.value {
+        Value::Text(template) if template.contains("{}") => {
+            Some(filled(template, &parts[1..], field))
+        }
+        _ => None,
+    }
+}
+
+/// Puts the next value in place of each `{}`, and a field in place of its name in braces.
+fn filled(text: &str, values: &[Datum], field: &dyn Fn(&str) -> Option<String>) -> String {
+    let (mut values, mut pieces) = (values.iter(), text.split('{'));
+    let (mut template, mut words) = (pieces.next().unwrap_or_default().to_owned(), Vec::new());
+    for piece in pieces.take(VALUES_MAX) {
+        let (name, rest) = piece.split_once('}').unwrap_or((piece, ""));
+        // A value may contain its phrase, so it is not asked for one.
+        let value = match name {
+            "" => values.next().map(|value| value.words_within(false, 2)),
+            _ => field(name),
+        };
+        template.extend(['{', char::from(b'0' + words.len() as u8), '}']);
+        template.push_str(rest);
+        words.push(value.filter(|it| !it.is_empty()).unwrap_or_else(|| "–".to_owned()));
+    }
+    match words.len() {
+        1 if template == "{0}" => words.remove(0),
+        _ => wording::filled(&template, words),
+    }
+}
+
+/// `Vote: term 2, granted`. Fields that say nothing are left out, and “…” stands for those without room.
+fn usual(message: &Message, fields: &[(&str, Datum, bool)]) -> String {
+    let kind = &*message.code.program.messages[usize::from(message.held.kind)].name;
+    let mut told = Vec::new();
+    for (name, datum, is_nodes) in fields {
+        let (name, words) = (name.replace('_', " "), datum.words(*is_nodes));
+        told.push(match datum.value {
+            _ if words.is_empty() || datum.is_client() => continue,
+            Value::Bool(true) => name,
+            Value::Bool(false) => worded!("not {0}", name),
+            Value::Text(_) => words,
+            Value::Object(_) if words.chars().count() > MEMBERS_CHARS_MAX => {
+                worded!("{0} ({1})", name, datum.len())
+            }
+            _ if name.eq_ignore_ascii_case(kind) => words,
+            _ => worded!("{0} {1}", name, words),
+        });
+    }
+    let mut shown = told.len();
+    while shown > 0 {
+        let more = if shown < told.len() { ", …" } else { "" };
+        let label = worded!("{0}: {1}", kind, told[..shown].join(", ") + more);
+        if label.chars().count() <= CHARS_MAX {
+            return label;
+        }
+        shown -= 1;
+    }
+    kind.to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::page::session::Session;
+    use crate::scenario::presets;
+    use crate::timeline::BranchId;
+
+    /// The label and colour of each message that is in flight at one of the first steps.
+    fn labels(text: &str) -> Vec<(String, u64)> {
+        let mut session = Session::from_text(text).unwrap();
+        let mut all = Vec::new();
+        for step in 0..60 {
+            session.timeline_mut().seek(BranchId(0), step);
+            for id in session.messages().chunks(9).map(|row| row[0] as u32) {
+                let label = session.label(id).map(|it| (it.short, it.period)).unwrap();
+                if !all.contains(&label) {
+                    all.push(label);
+                }
+            }
+        }
+        all
+    }
+
+    /// The label of the one message that n1 sends.
+    fn sent(message: &str, inputs: &str, rest: &str) -> (String, u64) {
+        let kind = message.split('(').next().unwrap();
+        let text = format!(
+            "protocol written\nnodes 2\npace by-hand\n\nprogram\nmemory(a = 0)\n\
+             def on_start():\n    if me == 0:\n        send(1, {message})\n\
+             def on_{kind}(sender, {inputs}):\n    pass\n{rest}\n"
+        );
+        labels(&text).remove(0)
+    }
+
+    #[test]
+    fn without_asking_fields_are_named_and_plain() {
+        for (message, inputs, label) in [
+            ("Vote(2, False)", "term, granted", "Vote: term 2, not granted"),
+            ("Count(3)", "count", "Count: 3"),
+            ("Log([], None)", "log, best", "Log"),
+            ("Log([(1, 'a'), (1, 'b'), (2, 'c')])", "log", "Log: log (3)"),
+            ("Put((0, 1, 1, 0), 'x', 'tea')", "client, key, value", "Put: x, tea"),
+            ("Won(1, {0, 1})", "leader, votes", "Won: leader n2, …"),
+            ("Won({0, 1})", "votes", "Won: votes n1, n2"),
+        ] {
+            assert_eq!(sent(message, inputs, "").0, label);
+        }
+    }
+
+    #[test]
+    fn a_text_gives_words_and_a_colour_and_a_mistake_gives_the_usual_label() {
+        let given = |words: &str, body: &str| {
+            let rest = format!("show(message = 'Won', {words})\ndef f(count):\n    return {body}");
+            sent("Won(1, 3)", "leader, count", &rest)
+        };
+        assert_eq!(given("label = '{leader} won', colour = 'count'", "0"), ("n2 won".into(), 3));
+        assert_eq!(given("colour = 'f'", "count + node_count()").1, 5);
+        assert_eq!(given("label = 'f'", "('{leader}: {} of {}', count, 9)").0, "n2: 3 of 9");
+        assert_eq!(given("label = 'f'", "'ab' * 99").0, format!("{}a…", "ab".repeat(12)));
+        for body in ["my.a", "1 // 0", "None", "send(0, Won(0, 0))", "[a for a in range(99999)]"] {
+            assert_eq!(given("label = 'f'", body).0, "Won: leader n2, count 3", "{body}");
+        }
+    }
+
+    #[test]
+    fn built_in_examples_label_every_message_in_the_terms_of_the_field() {
+        let mut all = Vec::new();
+        for preset in presets::all().iter().filter(|it| it.id.starts_with("written/")) {
+            for (label, _) in labels(preset.text) {
+                // The usual label begins with the kind, which has a capital.
+                let mut letters = label.chars();
+                let is_usual = letters.next().is_some_and(char::is_uppercase)
+                    && letters.next().is_some_and(char::is_lowercase);
+                assert!(!is_usual && !label.ends_with('…'), "{}: {label}", preset.id);
+                all.push(label);
+            }
+        }
+        for label in
+            ["token 2", "write, token 1", "ack, n2 alive 2", "insert Y after (2, n1)", "marker"]
+        {
+            assert!(all.iter().any(|known| known == label), "{label}");
+        }
+    }
+}
