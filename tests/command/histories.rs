@@ -3,14 +3,14 @@
 use std::path::PathBuf;
 
 use crate::command::{complains, ends, json, playground};
+use crate::scratch::unused_path;
 
 /// A folder with files that is gone when it is dropped.
 struct Folder(PathBuf);
 
 impl Folder {
     fn new(name: &str, files: &[(&str, &str)]) -> Folder {
-        let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR"));
-        let path = path.join(format!("{}-{name}", std::process::id()));
+        let path = unused_path(name);
         for (file, text) in files {
             let file = path.join(file);
             std::fs::create_dir_all(file.parent().unwrap()).unwrap();

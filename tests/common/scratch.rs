@@ -1,14 +1,21 @@
 //! Files that only one test has.
 
 use std::path::PathBuf;
+use std::sync::atomic::{AtomicU32, Ordering};
+
+/// A path that ends with a name. No two calls give the same: tests are threads of one process, and share names.
+pub fn unused_path(name: &str) -> PathBuf {
+    static COUNT: AtomicU32 = AtomicU32::new(0);
+    let name = format!("{}-{}-{name}", std::process::id(), COUNT.fetch_add(1, Ordering::Relaxed));
+    PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name)
+}
 
 /// A file that is gone when it is dropped.
 pub struct Scratch(PathBuf);
 
 impl Scratch {
     pub fn new(name: &str, bytes: &[u8]) -> Scratch {
-        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR"));
-        let path = folder.join(format!("{}-{name}", std::process::id()));
+        let path = unused_path(name);
         std::fs::write(&path, bytes).unwrap();
         Scratch(path)
     }
@@ -22,4 +29,11 @@ impl Drop for Scratch {
     fn drop(&mut self) {
         let _ = std::fs::remove_file(&self.0);
     }
+}
+
+#[test]
+fn two_files_of_one_name_do_not_meet() {
+    let kept = Scratch::new("same.txt", b"kept");
+    drop(Scratch::new("same.txt", b"dropped"));
+    assert_eq!(std::fs::read(kept.path()).unwrap(), b"kept");
 }
