@@ -3,6 +3,7 @@
 
 mod across;
 mod datum;
+pub(super) mod label;
 mod panel;
 mod sources;
 #[cfg(test)]
