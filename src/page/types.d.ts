@@ -1321,7 +1321,7 @@ cells: Array<Cell>,
 /**
  * The kinds of part.
  */
-export type PartKind = "log" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
+export type PartKind = "log" | "arcs" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
 
 /**
  * A sentence or word, or something that is written the same in every language.
@@ -1959,7 +1959,7 @@ export type Tile = {
  */
 node: number,
 /**
- * Its tier.
+ * Its tier. Between rows, 1 marks a hub: a node that talks to all others, as a leader does.
  */
 tier: number,
 /**

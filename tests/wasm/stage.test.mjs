@@ -10,7 +10,7 @@ import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
 import { CLIENT_BASE } from "../../www/core/types.js";
-import { coloursOf, measure, openPlayground } from "../../xtask/picture.mjs";
+import { coloursOf, measure, openPlayground, openText } from "../../xtask/picture.mjs";
 import { IS_QUICK, sample, scaled } from "./sample.mjs";
 
 const LAPTOP = [1280, 508];
@@ -161,6 +161,61 @@ test("Raft's logs are aligned by index, and the circle can be chosen instead", (
   assert.equal(new Set(scene.layout.nodes.map(({ x }) => x)).size, 1);
   const { layout } = at("raft/figure-8", 86, LAPTOP, { view: "circle" }).scene;
   assert.equal(new Set(layout.nodes.map(({ x }) => x)).size, 5);
+});
+
+test("beside rows, a label stands in front of the follower that its message goes to or comes from", () => {
+  const { layout, placed } = at("raft/figure-8", 86).scene;
+  const labelled = placed.filter(({ text }) => text !== "");
+  assert.deepEqual(new Set(labelled.map(({ to }) => to === 4)), new Set([true, false]));
+  for (const { from, to, x, y, text } of labelled) {
+    const row = rectOf(layout, to === 4 ? from : to);
+    assert.ok(x < row.x && y > row.y && y < row.y + row.h, `“${text}” from ${from} to ${to}`);
+  }
+});
+
+test("the figures of Kafka, the chain, the ring and the text have the words of their idea", () => {
+  for (const [id, index, words] of [
+    ["replicas-in-sync", 33, ["offset 0", "offset 1", "high watermark 1", "ISR: in-sync replicas", "n2 n4"]],
+    ["chain", 6, ["HEAD", "TAIL", "clean", "dirty"]],
+    ["only-a-neighbour-gives", 23, ["1 of 3 keys", "(y, j]"]],
+    ["typing-together", 8, ["inserted after", "tombstone", "aX", "aXbY"]],
+  ]) {
+    const { texts } = at(`written/${id}`, index);
+    for (const word of words) assert.ok(texts.includes(word), `${id}: “${word}” is not among ${texts.join("|")}`);
+  }
+});
+
+test("rows, lines and rings stay legible with few and many nodes, and with long logs", () => {
+  const times = (count, line) => Array.from({ length: count }, (_, turn) => line(turn)).join("\n");
+  const writes = (verb) => () => times(18, (turn) => `invoke A ${verb} ${"bkt"[turn % 3]}${turn} v to n1\nsettle`);
+  const commands = (often, seldom) => (nodes) =>
+    times(
+      26,
+      (turn) => `command n${(turn % nodes) + 1} ${turn % 7 === 5 ? seldom : often} n1${turn % 3 ? "" : "\nsettle"}`,
+    );
+  const joins = (nodes) => times(nodes - 2, (turn) => `command n1 join n${turn + 3}\nsettle`);
+  for (const [protocol, sizes, steps] of [
+    ["in-sync", [2, 9], writes("append")],
+    ["craq", [1, 5], writes("put")],
+    ["hash-ring", [2, 9], (nodes) => `${writes("put")()}\n${joins(nodes)}`],
+    ["shared-text", [1, 2, 9], commands("type", "erase")],
+    ["cart", [2, 5], commands("add", "remove")],
+  ]) {
+    for (const nodes of sizes) {
+      const clients = protocol === "cart" || protocol === "shared-text" ? 0 : 1;
+      const playground = openText(
+        `protocol written ${protocol}\nnodes ${nodes}\nclients ${clients}\npace by-hand\n${steps(nodes)}`,
+      );
+      for (const part of [0.3, 1]) {
+        playground.seek(0, Math.floor(playground.cursor().length * part));
+        for (const size of [LAPTOP, PHONE, OTHER_SIZES[1]]) {
+          const { pen, scene } = draw(playground, size);
+          assert.deepEqual(faults(pen, scene), [], `${protocol} with ${nodes} nodes at ${size}`);
+        }
+      }
+      playground.free();
+    }
+  }
 });
 
 test("a partition's line parts the sides in every arrangement", () => {

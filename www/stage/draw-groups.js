@@ -45,7 +45,7 @@ export function groupLabels(figure, layout, inBoth) {
       : [];
   const names = groups.map(({ group, members, colour }) => {
     const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));
-    const near = layout.bracketOf?.(members) ?? rectOf(layout, own ?? members[0]);
+    const near = layout.besideGroup?.(members) ?? rectOf(layout, own ?? members[0]);
     return { title: group.name, text: group.note, near, colour };
   });
   return [...names, ...overlap];

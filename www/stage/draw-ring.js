@@ -3,7 +3,7 @@
 
 import { colourOfPeriod } from "../lib/theme.js";
 import { drawCell } from "./draw-parts.js";
-import { drawTip } from "./draw-row-parts.js";
+import { drawTip } from "./draw-tip.js";
 import { partOfKind } from "./figure.js";
 import { circle, font, paint, textWidth, wrap, write } from "./pen.js";
 import { touches } from "./place.js";
@@ -96,9 +96,9 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
     paint(pen, colours.ink);
   }
   const { name = "", note = "" } = partOfKind(figure, "keys") ?? {};
-  const large = radius > 9 * em ? 1.8 * em : 1.2 * em;
+  const large = radius > 9 * em ? 1.8 * em : small;
   // The words in the middle give way to the keys: first the note, then the count.
-  for (const lines of [wrap(pen, note, font(small), Math.max(9 * small, radius * 0.85), 9), []]) {
+  for (const lines of [wrap(pen, note, font(small), Math.max(9 * small, radius * 0.68), 9), []]) {
     const widths = [textWidth(pen, name, font(large, 700)), ...lines.map((line) => textWidth(pen, line, font(small)))];
     const [w, above] = [Math.max(...widths), name ? 1.3 * large : 0];
     const h = above + lines.length * 1.3 * small;

@@ -1,6 +1,7 @@
 // Draws what stands in one row: the entries of its log, the arcs between them, and its result.
 
 import { drawCell } from "./draw-parts.js";
+import { drawTip } from "./draw-tip.js";
 import { font, paint, textWidth, write } from "./pen.js";
 
 /**
@@ -31,8 +32,7 @@ export function drawColumn(pen, log, column, room, { layout: { small, em }, colo
   const w = shown.length > 1 ? (room.w - REPLACED) / 2 : room.w;
   if (shown.length > 1) drawTip(pen, room.x + w + REPLACED - 3, room.y + room.h / 2, 0, colours.bad);
   const fits = (/** @type {string} */ text, size = small, weight = 400) =>
-    text !== "" &&
-    textWidth(pen, text, font(size, weight)) * (text.length > 2 ? 1 : 0.9) <= w - (size > small ? 10 : 4);
+    text !== "" && textWidth(pen, text, font(size, weight)) * (text.length > 2 ? 1 : 0.9) <= w - (size > small ? 6 : 4);
   shown.forEach((cell, place) => {
     const box = { ...room, x: room.x + place * (w + REPLACED), w };
     const isMixed = kept.some(({ colour, state }) => colour !== cell.colour || state !== cell.state) && !isSingle;
@@ -44,15 +44,18 @@ export function drawColumn(pen, log, column, room, { layout: { small, em }, colo
     const own = cell.note.split(" · ").filter((text) => fits(text));
     const notes =
       isMixed || ends !== "…" ? [ends] : own.length > 0 ? own : periods.filter((text) => fits(text)).slice(0, 1);
-    const hasText = !isMixed && (isSingle || (kept.length === 1 && cell.to > cell.at)) && fits(cell.text, small, 700);
+    const hasText = !isMixed && (isSingle || (kept.length === 1 && cell.to > cell.at));
+    // The last of an entry's parts is mostly its value.
+    const text = hasText && [cell.text, ...cell.text.split(" · ").slice(-1)].find((one) => fits(one, small, 700));
     const [x, line] = [box.x + w / 2, 1.25 * small];
     const style = { colour, room: w - 4, align: /** @type {const} */ ("center") };
-    if (!hasText) return void write(pen, notes[0] ?? "", x, box.y + box.h / 2, { ...style, size: small, weight: 600 });
+    if (!text) return void write(pen, notes[0] ?? "", x, box.y + box.h / 2, { ...style, size: small, weight: 600 });
     const below = notes.slice(0, Math.max(0, Math.floor(box.h / line) - 1));
     const rest = box.h - below.length * line;
-    const size = [2 * em, 1.25 * em, em].find((one) => rest >= 1.45 * one && fits(cell.text, one, 700)) ?? small;
+    const sizes = cell.state === "missing" ? [em] : [2 * em, 1.25 * em, em];
+    const size = sizes.find((one) => rest >= 1.45 * one && fits(text, one, 700)) ?? small;
     const top = box.y + (rest - 1.2 * size) / 2;
-    write(pen, cell.text, x, top + 0.6 * size, { ...style, size, weight: cell.state === "missing" ? 400 : 700 });
+    write(pen, text, x, top + 0.6 * size, { ...style, size, weight: cell.state === "missing" ? 400 : 700 });
     below.forEach((note, at) => write(pen, note, x, top + 1.2 * size + (at + 0.5) * line, { ...style, size: small }));
   });
 }
@@ -112,20 +115,4 @@ export function drawResult(pen, { text, note }, { x, y, w, h }, { layout: { smal
   const top = y + (h - above - 1.15 * size) / 2;
   if (above) write(pen, note, left, top + above / 2, { size: small, colour: colours.soft, room });
   write(pen, shown, left, top + above + 0.6 * size, { size, weight: 600, colour: colours.ink, room });
-}
-
-/**
- * The tip of an arrow.
- * @param {Context} pen
- * @param {number} x
- * @param {number} y
- * @param {number} angle in which it points
- * @param {string} colour
- */
-export function drawTip(pen, x, y, angle, colour) {
-  pen.beginPath();
-  pen.moveTo(x, y);
-  for (const turn of [-0.42, 0.42]) pen.lineTo(x - 9.5 * Math.cos(angle + turn), y - 9.5 * Math.sin(angle + turn));
-  pen.closePath();
-  paint(pen, colour);
 }

@@ -1,6 +1,7 @@
 // Draws rows: the heads of their nodes, their logs below the headings, and the groups and marks that span them.
 
 import { drawCard, drawHead, drawOutline } from "./draw-card.js";
+import { drawCell } from "./draw-parts.js";
 import { drawArcs, drawColumn, drawResult } from "./draw-row-parts.js";
 import { drawingCode } from "./drawing-code.js";
 import { partOfKind } from "./figure.js";
@@ -18,6 +19,11 @@ import { rectOf } from "./place.js";
 
 const INSET = 6;
 
+/** @param {import("./figure.js").Cell} cell */
+const isThere = ({ state }) => state !== "gone" && state !== "missing";
+/** @param {import("./figure.js").Cell[]} log @param {Column} column */
+const reaches = (log, column) => log.some(({ at, to }) => at <= column.to && to >= column.at);
+
 /**
  * @param {Context} pen
  * @param {Scene} scene
@@ -28,6 +34,7 @@ export function drawRows(pen, scene, rows) {
   const { small, em } = layout;
   const tiles = figure.tiles.slice(0, layout.count).filter(({ node }) => node !== rows.apart);
   const logs = tiles.map((tile) => partOfKind(tile, "log")?.cells ?? []);
+  const hubs = logs.filter((_, row) => tiles[row].tier > 0).map((log) => log.filter(isThere));
   const marks = figure.parts.filter(({ kind }) => kind === "mark");
   const last = Math.max(0, ...logs.flat().map(({ to }) => to));
   const digits = textWidth(pen, String(last), font(small));
@@ -67,6 +74,9 @@ export function drawRows(pen, scene, rows) {
         h: box.h - 2 * inset - above,
       };
       drawColumn(pen, logs[row], column, room, scene);
+      // An empty outline shows what a hub has and this node lacks.
+      const isLacking = !reaches(logs[row], column) && hubs.some((log) => reaches(log, column));
+      if (isLacking) drawCell(pen, { colour: 0, state: "missing" }, room, scene.colours);
     }
     if (arcs && above) drawArcs(pen, arcs, columns, { ...box, w: box.w - result, h: inset + above }, scene);
   });
@@ -75,8 +85,8 @@ export function drawRows(pen, scene, rows) {
 }
 
 /**
- * Groups as tinted bands, with a bracket on the right that joins their members: without columns those of whole rows,
- * which lie behind the rows, and with columns those of an index.
+ * Groups as tinted bands: without columns those of whole rows, which lie behind the rows, and with columns those of
+ * an index.
  * @param {Context} pen
  * @param {Scene} scene
  * @param {Rows} rows
@@ -84,7 +94,7 @@ export function drawRows(pen, scene, rows) {
  */
 export function drawBands(pen, { figure, layout, colours }, rows, columns) {
   const order = [...Array(layout.count).keys()].filter((node) => node !== rows.apart);
-  const away = Math.min(columns ? 4 : 8, rows.gap / 2 - 0.5);
+  const away = Math.min(columns || layout.narrow ? 4 : 8, rows.gap / 2 - 0.5);
   for (const { cells, size } of figure.parts.filter(({ kind }) => kind === "group")) {
     if (size > 0 !== Boolean(columns)) continue;
     const { x, w } = columns?.find(({ at, to }) => at <= size && size <= to) ?? {
@@ -92,8 +102,6 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
       w: rows.w + 2 * away,
     };
     const isMember = order.map((node) => cells.some(({ at }) => at === node));
-    /** @type {number[]} */
-    const middles = [];
     // Neighbours share a band.
     for (let first = isMember.indexOf(true), end = first; first >= 0; first = end = isMember.indexOf(true, end + 1)) {
       while (isMember[end + 1]) end++;
@@ -103,21 +111,7 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
       paint(pen, colours.append);
       pen.globalAlpha = 1;
       paint(pen, null, colours.append, 2.5);
-      middles.push((top.y + bottom.y + bottom.h) / 2);
     }
-    const spine = rows.x + rows.w + 18;
-    if (middles.length === 0 || spine + 60 > layout.width) continue;
-    pen.beginPath();
-    for (const y of middles) {
-      pen.moveTo(rows.x + rows.w + (columns ? 0 : away), y);
-      pen.lineTo(spine, y);
-    }
-    const named = layout.bracketOf?.(cells.map(({ at }) => at)).y ?? 0;
-    pen.moveTo(spine, Math.min(named, middles[0]));
-    pen.lineTo(spine, Math.max(named, middles[middles.length - 1]));
-    pen.moveTo(spine, named);
-    pen.lineTo(spine + 8, named);
-    paint(pen, null, colours.append, 2.5);
   }
 }
 
@@ -142,7 +136,7 @@ function drawMarks(pen, { figure, layout, colours }, rows, columns) {
   const { small, em } = layout;
   const marks = figure.parts.filter(({ kind }) => kind === "mark").sort((a, b) => a.size - b.size);
   const [top, h] = [rows.y - 3.3 * em, 1.6 * em];
-  let [free, first] = [rows.x, Infinity];
+  let free = rows.x;
   for (const { name, size, state } of marks) {
     const before = columns.find(({ to }) => to >= size);
     const x = size === 0 || !before ? columns[0].x : before.x + before.w;
@@ -158,13 +152,11 @@ function drawMarks(pen, { figure, layout, colours }, rows, columns) {
     roundRect(pen, left, top, w, h, 6);
     paint(pen, isSolid ? colour : colours.bg, isSolid ? null : colour, 1.5, [4, 3]);
     write(pen, name, left + 8, top + h / 2, { size: small, weight: 700, colour: isSolid ? colours.bg : colour });
-    [free, first] = [left + w + 4, Math.min(first, left)];
+    free = left + w + 4;
   }
-  // A mark's note explains the dashed entries, on whichever side there is room.
+  // A mark's note explains the dashed entries, which lie on its right.
   const note = marks.find((mark) => mark.note !== "")?.note ?? "";
   const isDashed = figure.tiles.some((tile) => partOfKind(tile, "log")?.cells.some(({ state }) => state === "open"));
-  const w = textWidth(pen, note, font(small)) + 8;
-  const x = free + w <= rows.x + rows.w ? free + 6 : first - w;
-  if (isDashed && x >= rows.x && x < layout.width)
-    write(pen, note, x, top + h / 2, { size: small, colour: colours.soft });
+  if (isDashed && free + 6 + textWidth(pen, note, font(small)) <= layout.box.right)
+    write(pen, note, free + 6, top + h / 2, { size: small, colour: colours.soft });
 }

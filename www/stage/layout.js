@@ -28,7 +28,7 @@ import { partOfKind } from "./figure.js";
  * @property {Rect[]} [reserved] what labels keep out of, beside nodes and clients
  * @property {(layout: Layout, from: number, to: number) => import("./lanes.js").Lane | undefined} [route] in place of
  *   the usual bows
- * @property {(members: number[]) => Rect} [bracketOf] where the name of a group belongs, if not beside a member
+ * @property {(members: number[]) => Rect} [besideGroup] where the name of a group belongs, if not beside a member
  * @property {Box} [cutBox] where a partition's lines run: straight across, with their caption on the right
  * @property {Draw} [drawBehind]
  * @property {Draw} [drawNodes] in place of cards

@@ -1,6 +1,7 @@
 // The arrangement in a line: nodes one behind the other, joined by arrows, below those that stand apart. On a phone
 // the line runs downwards.
 
+import { drawTip } from "./draw-tip.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 import { bowed, endpointBox } from "./lanes.js";
 import { font, paint, textWidth, write } from "./pen.js";
@@ -20,21 +21,23 @@ function arrange({ figure, box, narrow, ems }) {
   const { tiles } = figure;
   const chain = tiles.filter(({ tier }) => tier > 0);
   const apart = tiles.find(({ tier }) => tier === 0);
-  const [wide, whole] = [box.right - box.left, box.bottom - box.top];
+  // Without a node apart the first node faces the clients, and their messages need room.
+  const inset = !apart && !narrow && box.left > 40 && box.right - box.left > 900 ? 100 : 0;
+  const [wide, whole] = [box.right - box.left - inset, box.bottom - box.top];
   const below = narrow || whole < 340 ? 0 : ENDS * ems[0];
   const high = whole - below;
   for (let lines = linesWanted(tiles); lines >= 0 && chain.length > 0; lines--) {
     for (const em of ems) {
       const h = cardHeight(null, { em, lines });
       const between = (narrow ? BETWEEN.down : BETWEEN.along) * em;
-      const fitting = narrow ? wide / 2 - 4 : (wide + between) / chain.length - 2 * between;
+      const fitting = narrow ? wide / 2 - 4 : (wide + 2.6 * between) / chain.length - 2.6 * between;
       const w = Math.round(Math.max(WIDTH.least * em, Math.min(WIDTH.most * em, fitting)));
       const [length, size] = narrow ? [high, h] : [wide, w];
       const step = Math.min(size + 14 * em, (length - size) / Math.max(1, chain.length - 1));
       const across = !apart ? 0 : narrow ? wide - w : Math.min(high - h - 2 * em, h + 11 * em);
       if (chain.length > 1 && step < size + between) continue;
       if (h > high || w > wide || (apart && across < (narrow ? w + 6 : h + BETWEEN.across * em))) continue;
-      const [x, y] = [(box.left + box.right) / 2, box.top + high / 2];
+      const [x, y] = [box.right - wide / 2, box.top + high / 2];
       const nodes = tiles.map((tile) => {
         const along = tile === apart ? 0 : (chain.indexOf(tile) - (chain.length - 1) / 2) * step;
         const aside = ((tile === apart ? -1 : 1) * across) / 2;
@@ -94,13 +97,29 @@ function drawEnds(pen, { figure, layout: { nodes, em, small }, colours }, top) {
   }
 }
 
-/** An arrow from each node to its successor. It passes behind nodes that have left. @type {import("./layout.js").Draw} */
+/** An arrow from each node to its successor. It goes round nodes that have left. @type {import("./layout.js").Draw} */
 function drawArrows(pen, { figure, layout: { nodes, narrow, em }, colours }) {
   const order = partOfKind(figure, "order")?.cells.map(({ at }) => nodes[at]) ?? [];
   const [along, size] = narrow ? /** @type {const} */ (["y", "h"]) : /** @type {const} */ (["x", "w"]);
+  const across = narrow ? "x" : "y";
   order.slice(1).forEach((to, place) => {
     const from = order[place];
     const sign = Math.sign(to[along] - from[along]);
+    const isBetween = (/** @type {typeof to} */ other) =>
+      other[across] === to[across] && (other[along] - from[along]) * (other[along] - to[along]) < 0;
+    if (nodes.some(isBetween)) {
+      // Below the line, and on a phone on its left.
+      const [side, depth] = narrow ? [-1, to.w / 2] : [1, to.h / 2];
+      const at = (/** @type {typeof to} */ card, /** @type {number} */ inwards, /** @type {number} */ away) => {
+        const [a, b] = [card[along] + inwards * sign * (card[size] / 2 - em), to[across] + side * (depth + away)];
+        return /** @type {[number, number]} */ (narrow ? [b, a] : [a, b]);
+      };
+      pen.beginPath();
+      pen.moveTo(...at(from, 1, 0));
+      for (const corner of [at(from, 1, 1.3 * em), at(to, -1, 1.3 * em), at(to, -1, 8)]) pen.lineTo(...corner);
+      paint(pen, null, colours.append, 4);
+      return drawTip(pen, ...at(to, -1, 0), narrow ? 0 : -Math.PI / 2, colours.append, 16);
+    }
     const [start, tip] = [from[along] + (sign * from[size]) / 2, to[along] - sign * (to[size] / 2 + 2)];
     const neck = tip - sign * 1.3 * em;
     const half = [

@@ -45,9 +45,8 @@ function arrange(room) {
 function aroundRing({ figure, count, box, ems }) {
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
   const tiles = figure.tiles.slice(0, count);
-  // The node apart is next to the clients. The others follow it, and those of one column are mostly neighbours.
-  const order = [...tiles].sort((a, b) => a.tier - b.tier);
-  const sides = [order.slice(0, Math.floor(count / 2)), order.slice(Math.floor(count / 2))];
+  // Places on the ring are known only once nodes join, so cards cannot follow them without moving.
+  const sides = [0, 1].map((side) => tiles.filter(({ node }) => node % 2 === side).reverse());
   for (let lines = linesWanted(tiles); lines >= 0; lines--) {
     for (const em of ems) {
       const w = Math.round(11.5 * em);

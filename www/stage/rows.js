@@ -5,6 +5,7 @@ import { CLIENT_BASE } from "../core/types.js";
 import { drawBands, drawRows } from "./draw-rows.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 import { endpointBox } from "./lanes.js";
+import { pillHeight } from "./place.js";
 import { laneAlong } from "./ways.js";
 
 /**
@@ -17,8 +18,10 @@ import { laneAlong } from "./ways.js";
 /** Heights in em: of a row, of one with arcs, and of the marks and headings above the rows. */
 const HIGH = { least: 1.9, good: 3.5, most: 5.4, arcs: 9.5, headings: 3.3 };
 const GAP = { least: 7, most: 20 };
-/** On the right: for the names of groups and for callouts, and for a group's bracket alone. */
-const MARGIN = { words: 236, bracket: 18 };
+/** On the right, for the names of groups and for callouts. */
+const MARGIN = 236;
+/** The most width of two rows that face each other, in em. */
+const FACING = 58;
 
 /**
  * @param {import("./layout.js").Room} room
@@ -32,7 +35,7 @@ function arrange({ figure, count, box, narrow, ems }) {
   const hasResults = listed.some((tile) => partOfKind(tile, "table"));
   // Two replicas face each other, and their messages go straight across.
   const isFacing = hasResults && count === 2 && !apart && box.left < 40;
-  const margin = wide >= 1000 && !hasResults ? MARGIN.words : 0;
+  const margin = wide >= 1000 && !hasResults ? MARGIN : 0;
   const below = margin || hasResults || high < 400 ? 0 : 50;
   const gutter = isFacing ? 0 : narrow ? 92 : Math.max(130, Math.min(260, wide * 0.23));
   const isNamed = listed.some((tile) => partOfKind(tile, "log")?.name);
@@ -46,14 +49,15 @@ function arrange({ figure, count, box, narrow, ems }) {
   const wanted = apart ? linesWanted([apart]) : 0;
   const sizes = [...new Set([wanted, 0])].flatMap((lines) => ems.map((em) => sized(em, lines)));
   const { em, lines, card, headings, above, each } =
-    sizes.find((one) => one.each - GAP.least >= HIGH.good * one.em) ?? sized(Math.min(...ems), apart ? -1 : 0);
+    sizes.find((one) => one.each - GAP.least >= HIGH.good * one.em) ?? sized(Math.min(...ems), 0);
   const most = (partOfKind(figure, "arcs") ? HIGH.arcs : isFacing ? 7 : HIGH.most) * em;
   const spare = each - HIGH.good * em;
   const gap = isFacing ? Math.min(8 * em, high * 0.27) : Math.max(GAP.least, Math.min(GAP.most, spare * 0.4));
   const h = Math.floor(Math.min(most, (each * listed.length - GAP.least - gap * (listed.length - 1)) / listed.length));
   if (h < HIGH.least * em) return null;
 
-  const [left, right] = [box.left + gutter, box.right - margin];
+  const aside = isFacing ? Math.max(0, wide - FACING * em) / 2 : 0;
+  const [left, right] = [box.left + gutter + aside, box.right - margin - aside];
   const tall = listed.length * (h + gap) - gap;
   const top = box.top + above + (high - above - below - 4 - tall) / 2;
   const cardW = Math.min(narrow ? wide : gutter - 12, 14 * em);
@@ -64,19 +68,15 @@ function arrange({ figure, count, box, narrow, ems }) {
   );
   const head = (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults ? 7.6 : wide < 800 ? 9 : 10) * em;
   const rows = { x: left, y: top, w: right - left, h: tall, head, gap, apart: apart?.node ?? -1 };
-  const all = { x: left, y: top - headings, w: rows.w + (margin ? MARGIN.bracket : 0), h: tall + headings };
+  const all = { x: left, y: top - headings, w: rows.w, h: tall + headings };
   return {
     nodes,
     em,
     lines,
-    reserved: isFacing ? [{ ...all, h: headings }] : [all],
+    // A mark's note may reach into the margin.
+    reserved: [{ ...all, w: rows.w + margin, h: headings / 2 }, isFacing ? { ...all, h: headings } : all],
     cutBox: { left: left - 4, right: Math.min(box.right, right + 4), top: box.top, bottom: box.bottom },
-    bracketOf: (members) => ({
-      x: right + MARGIN.bracket + 8,
-      y: nodes[members[(members.length - 1) >> 1]].y,
-      w: 0,
-      h: 0,
-    }),
+    besideGroup: (members) => ({ x: right + 20, y: nodes[members[(members.length - 1) >> 1]].y, w: 0, h: 0 }),
     route: isFacing ? across(nodes) : round(nodes, rows, box.left, tiles),
     drawBehind: (pen, scene) => drawBands(pen, scene, rows),
     drawNodes: (pen, scene) => drawRows(pen, scene, rows),
@@ -104,28 +104,27 @@ const across = (nodes) => (_, from, to) => {
  * @returns {Route}
  */
 function round(nodes, rows, edge, tiles) {
-  const step = Math.min(9, ((rows.x - edge) * 0.2) / (nodes.length + 1));
+  const step = Math.min(9, ((rows.x - edge) * 0.2) / (3 + nodes.length / 2));
   const upright = (/** @type {number} */ place) => edge + 4 + place * step;
   const isHub = (/** @type {number} */ end) => end === rows.apart || end >= CLIENT_BASE || tiles[end].tier > 0;
   return (layout, from, to) => {
     const isRow = (/** @type {number} */ end) => end < CLIENT_BASE && end !== rows.apart;
     const hasClient = from >= CLIENT_BASE || to >= CLIENT_BASE;
     const isAtSender = !isRow(to) || (isRow(from) && isHub(to) && !isHub(from));
-    const x = upright(
-      hasClient
-        ? 0
-        : from === rows.apart || to === rows.apart
-          ? 2 - +isAtSender
-          : isAtSender
-            ? 3
-            : 4 + (isHub(from) ? 0 : from / 2),
-    );
+    const isApart = from === rows.apart || to === rows.apart;
+    const place = hasClient ? 0 : isApart ? 1 : isAtSender ? 2 : 3 + (isHub(from) ? 0 : (1 + from) / 2);
+    const x = upright(place);
     /** From an end to the upright line. What leaves a row and what arrives are kept apart. */
     const stub = (/** @type {number} */ end, /** @type {number} */ side) => {
       const box = /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, end));
       if (end === rows.apart) return [{ x, y: box.y + box.halfH }];
       if (isRow(end)) {
-        const y = box.y + (hasClient ? side * 3 : side * Math.min(18, box.halfH * 0.5));
+        // A row has room for one, two or three labels; the node apart has the third, between the others.
+        const slot = pillHeight(layout) + 8;
+        const slots = Math.floor((2 * box.halfH + rows.gap) / slot);
+        const isMiddle = hasClient || slots < 2 || (isApart && slots > 2);
+        const away = isMiddle ? 3 : Math.min(slots > 2 && rows.apart >= 0 ? slot : slot / 2, box.halfH - 9);
+        const y = box.y + side * away;
         return [rows.x, x].map((at) => ({ x: at, y }));
       }
       const client = layout.clients[end - CLIENT_BASE];
@@ -144,7 +143,7 @@ function round(nodes, rows, edge, tiles) {
     // Between a client and the node apart there is no row to stand in front of.
     if (!isRow(from) && !isRow(to)) return undefined;
     const points = [...stub(from, 1), ...stub(to, -1).reverse()];
-    return laneAlong(points, isAtSender ? 0 : points.length - 2, upright(4 + nodes.length / 2) + 6 - x);
+    return laneAlong(points, isAtSender ? 0 : points.length - 2, upright(3 + nodes.length / 2) + 6 - x);
   };
 }
 

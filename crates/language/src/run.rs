@@ -39,6 +39,8 @@ pub(crate) struct Run<'a> {
     surroundings: Surroundings<'a>,
     /// False for invariants, which look and change nothing.
     pub may_act: bool,
+    /// True in a function of a figure, which may ask for rules although it may not act.
+    pub is_drawing: bool,
     variables: Vec<Option<Value>>,
     first: usize,
     left: i64,
@@ -72,6 +74,7 @@ impl<'a> Run<'a> {
             missed: 0,
             surroundings,
             may_act: true,
+            is_drawing: false,
             variables: Vec::new(),
             first: 0,
             left: STEPS_MAX,

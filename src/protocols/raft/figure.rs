@@ -43,7 +43,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     }
     figure.arrangement = Arrangement::Rows;
     let mark = worded!("commit index {0}", commit);
-    figure.parts.push(Part::new(PartKind::Mark, &mark, commit, Vec::new()));
+    let mut mark = Part::new(PartKind::Mark, &mark, commit, Vec::new());
+    mark.note.push_str("dashed: not known to be committed");
+    figure.parts.push(mark);
     if let Some(group) = leader.and_then(|leader| copies(seen, leader, commit)) {
         figure.parts.push(group);
     }

@@ -180,7 +180,7 @@ impl Program {
             return Some(Graph { roots: vec![value], objects: Vec::new() });
         };
         let mut run = Run::new(self, surroundings);
-        run.may_act = false;
+        (run.may_act, run.is_drawing) = (false, true);
         run.my = run.heap.load(node);
         let input = match self.functions[number].inputs.first() {
             Some(input) if *input.text == *"nodes" => {

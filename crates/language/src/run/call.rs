@@ -38,7 +38,9 @@ impl Run<'_> {
                 Ok(self.heap.make(Object::Record(kind, fields)))
             }
             Callee::Rule(rule) => {
-                self.acting(spot)?;
+                if !self.is_drawing {
+                    self.acting(spot)?;
+                }
                 let is_on = self.surroundings.rules >> rule & 1 == 1;
                 match is_on {
                     true => self.applied |= 1 << rule,

@@ -86,7 +86,7 @@ pub fn ring(
         Some(_) => "in the arcs that changed their owner".to_owned(),
     };
     if !moved.is_empty() {
-        keys.name = worded!("keys: {0} of {1}", given.iter().filter(is_moved).count(), given.len());
+        keys.name = worded!("{0} of {1} keys", given.iter().filter(is_moved).count(), given.len());
     }
     Some([
         Part::new(PartKind::Ring, "", 0, arcs),

@@ -30,6 +30,14 @@ fn texts(part: &Part) -> Vec<&str> {
     part.cells.iter().map(|cell| &*cell.text).collect()
 }
 
+fn rows(part: &Part) -> Vec<(&str, &str)> {
+    part.cells.iter().map(|cell| (&*cell.text, &*cell.note)).collect()
+}
+
+fn statuses(figure: &Figure) -> Vec<&str> {
+    figure.tiles.iter().map(|tile| tile.status.as_deref().unwrap()).collect()
+}
+
 #[test]
 fn fields_are_named_and_plain_without_asking() {
     let figure = own(
@@ -54,11 +62,106 @@ fn wrong_values_and_endless_functions_show_less() {
 fn an_unclean_election_shows_the_truncated_record_and_the_former_watermark() {
     let last = shipped("unclean-election").pop().unwrap();
     let names: Vec<&str> = last.parts.iter().map(|part| &*part.name).collect();
-    assert_eq!(names, ["ISR", "high watermark 0", "was 1"]);
-    assert_eq!(last.parts[2].state, CellState::Bad);
-    assert!(last.tiles[0].parts.is_empty(), "the controller has no log");
-    let lost = &last.tiles[1].parts[0].cells[0];
-    assert_eq!((&*lost.text, lost.state), ("payment", CellState::Gone));
+    assert_eq!(names, ["ISR: in-sync replicas", "high watermark 0", "was 1"]);
+    assert_eq!((last.parts[1].state, last.parts[2].state), (CellState::Bad, CellState::Open));
+    let [decided] = &last.tiles[0].parts[..] else { panic!("the controller has only a table") };
+    assert_eq!(rows(decided), [("leader", "n3"), ("ISR", "n2")]);
+    let [truncated, leading] = [1, 2].map(|node| &last.tiles[node].parts[0]);
+    assert_eq!((&*truncated.name, truncated.size), ("offset", 1), "offsets begin at 0");
+    assert_eq!(
+        (rows(truncated), truncated.cells[0].state),
+        (vec![("payment", "truncated")], CellState::Gone)
+    );
+    assert_eq!(texts(leading), ["missing"]);
+    assert_eq!(
+        last.tiles.iter().map(|tile| tile.tier).collect::<Vec<_>>(),
+        [0, 0, 1],
+        "the leader is the hub"
+    );
+}
+
+#[test]
+fn a_view_change_shows_whose_logs_the_primary_has_and_loses_nothing() {
+    let all = shipped("next-in-turn");
+    let reporters =
+        |figure: &Figure| figure.parts[0].cells.iter().map(|it| it.at).collect::<Vec<_>>();
+    assert_eq!((reporters(&all[0]), reporters(&all[11])), (vec![], vec![1, 2]));
+    assert_eq!(statuses(&all[11])[1..], ["primary", "view change"]);
+    assert!(all.iter().flat_map(|figure| &figure.parts).all(|part| part.state != CellState::Bad));
+}
+
+#[test]
+fn each_letter_points_to_the_one_that_it_was_typed_behind() {
+    let figure = &shipped("typing-together")[8];
+    let arcs =
+        |node: usize| figure.parts[node].cells.iter().map(|it| (it.at, it.to)).collect::<Vec<_>>();
+    assert_eq!((arcs(0), arcs(1)), (vec![(2, 1), (3, 1)], vec![(2, 1), (3, 1), (4, 3)]));
+    let [reading, log] = &figure.tiles[0].parts[..] else { panic!("{figure:?}") };
+    assert_eq!(
+        (rows(reading), rows(log)[2]),
+        (vec![("aX", "reads")], ("b", "tombstone · (2, n1)"))
+    );
+    let odd =
+        own("disk(log = [1, 2, 3, 4], to = [0, 9, 'x', 1])\nshow(arrange = 'rows', arcs = 'to')\n");
+    assert_eq!(odd.parts[0].cells.iter().map(|it| (it.at, it.to)).collect::<Vec<_>>(), [(4, 2)]);
+}
+
+#[test]
+fn carts_align_what_was_added_anywhere() {
+    let states = |figure: &Figure| -> Vec<Vec<CellState>> {
+        figure
+            .tiles
+            .iter()
+            .map(|tile| tile.parts[1].cells.iter().map(|it| it.state).collect())
+            .collect()
+    };
+    let (all, apart) =
+        (shipped("cart-agrees"), [[CellState::Gone, CellState::Missing], [CellState::Settled; 2]]);
+    assert!(all.iter().any(|figure| states(figure) == apart));
+    let last = all.last().unwrap();
+    assert_eq!(states(last), [[CellState::Gone, CellState::Settled]; 2]);
+    assert_eq!(rows(&last.tiles[0].parts[0]), [("eggs", "in cart")]);
+}
+
+#[test]
+fn the_ends_of_a_chain_follow_its_rules_and_its_length() {
+    let chain = |name| shipped(name).remove(0).parts.remove(0);
+    assert_eq!(
+        rows(&chain("chain")),
+        [("HEAD", "writes enter"), ("", ""), ("TAIL", "reads are answered")]
+    );
+    assert_eq!(rows(&chain("read-too-early"))[0], ("HEAD", "writes and reads enter"));
+    let lone = figures("protocol written craq\nnodes 1\npace by-hand\n").remove(0);
+    assert_eq!(texts(&lone.parts[0]), ["HEAD · TAIL"]);
+    let head = &shipped("read-at-every-node")[6].tiles[0].parts[0];
+    assert_eq!(rows(head), [("v0 empty", "clean"), ("v1 x = tea", "dirty")]);
+}
+
+#[test]
+fn a_ring_counts_the_keys_in_the_arc_that_moved() {
+    let all = shipped("only-a-neighbour-gives");
+    let [_, moved, keys, _] = &all[23].parts[..] else { panic!("{:?}", all[23]) };
+    let ticks: Vec<_> = moved.cells.iter().map(|it| (it.at, it.colour)).collect();
+    assert_eq!(
+        ticks,
+        (0..10).chain([25]).map(|tick| (tick, 2)).collect::<Vec<_>>(),
+        "z to j were n2's"
+    );
+    assert_eq!((&*keys.name, &*keys.note), ("1 of 3 keys", "in the arc that n4 took from n2"));
+    let chips: Vec<_> = all[23].tiles.iter().map(|tile| tile.chip.as_deref()).collect();
+    assert_eq!(chips, [None, Some("(j, n]"), Some("(n, y]"), Some("(y, j]")]);
+    assert!(all[0].parts[1].cells.is_empty() && all[0].parts[2].name.is_empty());
+}
+
+#[test]
+fn a_suspected_node_refutes_with_a_higher_incarnation() {
+    let figure = &shipped("slow-node-objects")[9];
+    assert_eq!(statuses(figure), ["suspects n2", "refutes", "suspects n2"]);
+    assert_eq!(
+        (figure.tiles[1].chip.as_deref(), figure.tiles[1].colour),
+        (Some("incarnation 2"), 2)
+    );
+    assert_eq!(figure.tiles[0].colour, 0);
 }
 
 #[test]
@@ -70,7 +173,7 @@ fn a_write_is_dirty_until_the_tail_has_it() {
     let all = shipped("chain");
     assert!(all.iter().any(|figure| notes(figure) == ["dirty", "dirty", "not here"]));
     assert!(all.iter().any(|figure| notes(figure) == ["clean"; 3]));
-    let roles: Vec<_> = all[0].tiles.iter().map(|tile| tile.status.as_deref().unwrap()).collect();
+    let roles = statuses(&all[0]);
     assert_eq!(
         (all[0].arrangement, roles),
         (Arrangement::Line, vec!["master", "head", "middle", "tail"])
@@ -86,15 +189,11 @@ fn keys_have_the_colours_of_their_owners() {
 }
 
 #[test]
-fn suspicions_tombstones_tallies_and_byzantine_nodes_are_seen() {
+fn suspicions_tallies_and_byzantine_nodes_are_seen() {
     let has =
         |name, is_it: &dyn Fn(&Figure) -> bool| assert!(shipped(name).iter().any(is_it), "{name}");
     has("slow-node-objects", &|it| {
-        it.parts[0].cells.iter().any(|cell| cell.text == "suspected" && cell.colour == 1)
-    });
-    has("typing-together", &|it| {
-        let is_tombstone = |cell: &&super::Cell| cell.state == CellState::Gone && cell.text == "b";
-        it.tiles[0].parts[0].cells.iter().any(|cell| is_tombstone(&cell))
+        it.parts[0].cells.iter().any(|cell| cell.text == "suspected" && cell.colour == 5)
     });
     has("pbft-three-phases", &|it| {
         let tally = it.tiles[1].parts.last().unwrap();

@@ -55,20 +55,21 @@ def duty():
     return "replica"
 
 def content():
-    names = [thing_name(thing) for thing in sorted(my.cart)]
-    return [(len(names) if len(names) > 4 else ", ".join(names) or "nothing", "in cart")]
+    names = [product(thing) for thing in sorted(my.cart)]
+    return [(("{} things", len(names)) if len(names) > 3 else names or "nothing", "in cart")]
 
-def thing_name(thing):
-    return "n%d #%d" % (thing[0] + 1, thing[1])
+def product(thing):
+    """A thing is only a unique tag. The figure gives it a name."""
+    return ["milk", "eggs", "rice", "tea", "salt", "soap", "jam"][(thing[0] + 2 * thing[1] - 2) % 7]
 
 def things(nodes):
-    """Every thing that was ever added has a column, under its unique tag."""
+    """Every thing that was ever added has a column."""
     cells = []
     for count, node in sorted([(count + 1, a.id) for a in nodes for count in range(a.count)]):
         thing = (node, count)
         if thing in my.cart:
-            state = ("came back", "bad") if thing in my.taken else ("added", "")
+            note, state = ("came back", "bad") if thing in my.taken else ("added", "")
         else:
-            state = ("tombstone", "gone") if thing in my.removed else ("not here", "missing")
-        cells.append((thing_name(thing),) + state + (node + 1,))
+            note, state = ("tombstone", "gone") if thing in my.removed else ("not here", "missing")
+        cells.append((product(thing), "%s · (n%d, %d)" % (note, node + 1, count), state, node + 1))
     return cells

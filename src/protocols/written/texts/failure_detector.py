@@ -130,4 +130,7 @@ def nothing():
 def opinion(nodes):
     if any(a.known.get(me, (0, "alive"))[1] != "alive" and a.known[me][0] < my.number for a in nodes):
         return "refutes"
-    return "has doubts" if my.suspected + my.dead else "suspects nobody"
+    names = ["n%d" % (node + 1) for node in sorted(my.suspected + my.dead)]
+    if len(names) > 2:
+        return ("suspects {} nodes", len(names))
+    return ("suspects {}" if my.suspected else "takes {} for dead", names) if names else "suspects nobody"

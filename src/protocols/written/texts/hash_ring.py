@@ -118,7 +118,7 @@ def held(nodes):
     for key in all_keys(nodes):
         is_mine = owner(key, nodes[0].members) == me
         if key in values:
-            rows.append(("%s = %s" % (key, values[key]), "" if is_mine else "moved", "" if is_mine else "gone", me + 1))
+            rows.append(("%s = %s" % (key, values[key]), "" if is_mine else "given up", "" if is_mine else "gone", me + 1))
         elif is_mine:
             rows.append((key, "not here", "missing"))
     return rows if me != 0 else None

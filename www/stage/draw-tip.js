@@ -1,0 +1,20 @@
+// Draws the tip of an arrow.
+
+import { paint } from "./pen.js";
+
+/**
+ * @param {import("./pen.js").Context} pen
+ * @param {number} x
+ * @param {number} y
+ * @param {number} angle in which it points
+ * @param {string} colour
+ * @param {number} [length]
+ */
+export function drawTip(pen, x, y, angle, colour, length = 9.5) {
+  pen.beginPath();
+  pen.moveTo(x, y);
+  for (const turn of [-0.42, 0.42])
+    pen.lineTo(x - length * Math.cos(angle + turn), y - length * Math.sin(angle + turn));
+  pen.closePath();
+  paint(pen, colour);
+}
