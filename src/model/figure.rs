@@ -18,8 +18,12 @@ pub struct Figure {
     pub(crate) tiles: Vec<Tile>,
     /// The parts that belong to no single node: groups, marks, a track, a race.
     pub(crate) parts: Vec<Part>,
-    /// For each kind of message, the tiers of its sender and its receiver, where nodes stand in several.
+    /// For each kind of message, the tiers of its sender and its receiver, where nodes stand in several;
+    /// then the number of its step, where the steps are numbered.
     pub(crate) routes: Vec<Vec<u16>>,
+    /// Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of message.
+    /// One from a client to itself is a remark on its last answer.
+    pub(crate) arrows: Vec<Cell>,
     /// The Byzantine nodes.
     pub(crate) byzantine: Vec<u16>,
     /// The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
@@ -91,7 +95,7 @@ pub(crate) enum PartKind {
     Log,
     /// One row for each cell; `size` rows are reserved.
     Table,
-    /// The nodes that have answered, of `size` that are needed.
+    /// The nodes that have answered, of `size` that are needed. With a note, an arrow from each has that label.
     Tally,
     /// Steps, of which one is the present one.
     Track,

@@ -11,4 +11,5 @@ pub mod initial_data;
 pub mod operation;
 pub mod phrase;
 pub mod request;
+pub(crate) mod staleness;
 pub mod view;

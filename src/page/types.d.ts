@@ -624,9 +624,15 @@ tiles: Array<Tile>,
  */
 parts: Array<Part>,
 /**
- * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several.
+ * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several;
+ * then the number of its step, where the steps are numbered.
  */
 routes: Array<Array<number>>,
+/**
+ * Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of message.
+ * One from a client to itself is a remark on its last answer.
+ */
+arrows: Array<Cell>,
 /**
  * The Byzantine nodes.
  */

@@ -22,8 +22,8 @@ pub(crate) trait Observed {
     /// The node that acted in this step.
     fn touched(&self) -> Option<NodeId>;
     fn is_in_flight(&self, message: MessageId) -> bool;
-    /// The message from a node to `to` that is in flight now and no longer in the next step, with its sender.
-    fn taken(&self, to: NodeId, next: &dyn Observed) -> Option<(NodeId, &Opaque)>;
+    /// The message between nodes that is in flight now and no longer in the next step, after both its ends.
+    fn taken(&self, next: &dyn Observed) -> Option<(NodeId, NodeId, &Opaque)>;
 }
 
 /// The recent steps of a run, the present one last.
@@ -79,9 +79,15 @@ impl<'a, P: Protocol> Observation<'a, P> {
 
     /// The message from another node that a node handled in this step, with its sender.
     pub(crate) fn received(&self, id: NodeId) -> Option<(NodeId, &'a P::Message)> {
-        self.node(id).filter(|_| self.present.touched() == Some(id))?;
-        let (from, message) = self.before()?.present.taken(id, self.present)?;
-        Some((from, seen(&**message)))
+        let (from, to, message, has_arrived) = self.departed()?;
+        (to == id && has_arrived).then_some((from, message))
+    }
+
+    /// The message that left the network in this step: sender, receiver, message, and false if it was lost.
+    pub(crate) fn departed(&self) -> Option<(NodeId, NodeId, &'a P::Message, bool)> {
+        let (from, to, message) = self.before()?.present.taken(self.present)?;
+        let has_arrived = self.present.touched() == Some(to) && self.present.node(to).is_some();
+        Some((from, to, seen(&**message), has_arrived))
     }
 
     /// The rules that a node keeps.

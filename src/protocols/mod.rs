@@ -1,6 +1,7 @@
 //! The protocols. Each is one module; the registry is the one list of them.
 
 pub mod abd;
+mod arrows;
 pub mod bank;
 mod clients;
 mod copies;

@@ -5,7 +5,7 @@ use std::any::Any;
 use super::{Payload, World};
 use crate::model::figure::Figure;
 use crate::model::history::History;
-use crate::model::ids::{Endpoint, MessageId, NodeId, RuleSet, TimerId};
+use crate::model::ids::{MessageId, NodeId, RuleSet, TimerId};
 use crate::protocol::Opaque;
 use crate::protocol::observation::{Observed, RecentSteps};
 
@@ -57,12 +57,10 @@ impl Observed for World {
         self.network.get(message).is_some()
     }
 
-    fn taken(&self, to: NodeId, next: &dyn Observed) -> Option<(NodeId, &Opaque)> {
-        let mut in_flight = self.network.in_flight();
-        let envelope =
-            in_flight.find(|it| it.to == Endpoint::Node(to) && !next.is_in_flight(it.id))?;
+    fn taken(&self, next: &dyn Observed) -> Option<(NodeId, NodeId, &Opaque)> {
+        let envelope = self.network.in_flight().find(|it| !next.is_in_flight(it.id))?;
         let Payload::Protocol(message) = &envelope.payload else { return None };
-        Some((envelope.from.node()?, message))
+        Some((envelope.from.node()?, envelope.to.node()?, message))
     }
 
     fn timer(&self, id: NodeId, timer: TimerId) -> Option<(u64, u64)> {

@@ -7,6 +7,8 @@ import { translate } from "../../www/i18n/i18n.js";
 import { frameOf } from "../../www/core/frame.js";
 import { momentOf, sceneOf } from "../../www/features/share/picture.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
+import { arrowsOf } from "../../www/stage/draw-arrows.js";
+import { crosses, endpointBox, laneBetween, pointAt } from "../../www/stage/lanes.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
 import { CLIENT_BASE } from "../../www/core/types.js";
@@ -58,6 +60,17 @@ function faults(pen, scene) {
     for (const other of looked.slice(at + 1))
       if (touches(rect, other.rect, 0)) found.push(`${what} lies on ${other.what}`);
   });
+  for (const { from, to, kind } of layout.isDots ? [] : placed) {
+    const lane = laneBetween(layout, from, to, kind);
+    const { x, y } = pointAt(lane, 0.5);
+    if (x < 0 || y < 0 || x > layout.width || y > layout.height) found.push(`the way ${from} → ${to} leaves the stage`);
+    // A curve cannot pass a full tier between two others, nor all cards of a small stage.
+    if (layout.width < LAPTOP[0] || (scene.figure.tiers.length > 2 && layout.count > 3)) continue;
+    const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
+    for (const tile of layout.nodes.keys())
+      if (!own.includes(tile) && crosses(lane, endpointBox(layout, tile), 0))
+        found.push(`the way ${from} → ${to} goes under ${tile}`);
+  }
   const texts = pen.drawn.filter(({ tag }) => tag === "text");
   const least = layout.width === LAPTOP[0] && layout.count <= 5 ? 14 : 12;
   for (const one of texts) {
@@ -124,7 +137,7 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
   assert.deepEqual([...found.values()].slice(0, 150), [], `${found.size} faults`);
   assert.ok(labelled > scaled(1000), `${labelled} messages with a label`);
   // The bound is on all scenarios together, not on a sample.
-  if (!IS_QUICK) assert.ok(bare <= labelled * 0.2, `${bare} messages without a label beside ${labelled} with one`);
+  if (!IS_QUICK) assert.ok(bare <= labelled * 0.05, `${bare} messages without a label beside ${labelled} with one`);
 });
 
 /** A scenario's picture at a step. */
@@ -178,4 +191,39 @@ test("a partition's line parts the sides in every arrangement", () => {
       for (const tile of layout.nodes.keys())
         assert.ok(!touches({ ...point, w: 0, h: 0 }, rectOf(layout, tile), -1), `${id}: the line crosses tile ${tile}`);
   }
+});
+
+/** The arrows of a picture that are no messages in flight. */
+const arrowsAt = (...where) => arrowsOf(at(...where).scene).map(({ from, to, state }) => `${from}→${to} ${state}`);
+
+test("traces and clients' arrows show why two-phase commit blocks", () => {
+  const where = ["two_phase_commit/coordinator-crash-blocks", 18];
+  const expected = ["0→1 gone", "0→2 gone", "1000→0 open", "1001→1 bad", "1→2 settled", "2→1 settled"];
+  assert.deepEqual(arrowsAt(...where).sort(), expected);
+  for (const size of [LAPTOP, PHONE]) assert.ok(at(...where, size).texts.includes("blocked"));
+});
+
+test("a trace gives way to messages in flight, and a client's arrow to its request", () => {
+  assert.deepEqual(arrowsAt("paxos/chosen-but-nobody-knows", 11), ["1→0 gone", "1000→0 open"]);
+  assert.deepEqual(arrowsAt("paxos/chosen-but-nobody-knows", 1), []);
+});
+
+test("Raft's votes leave traces, and its heartbeats none", () => {
+  assert.deepEqual(arrowsAt("raft/who-leads", 6), ["4→0 settled"]);
+  assert.deepEqual(arrowsAt("raft/who-leads", 40), []);
+});
+
+test("labels say the accepted value, the number of a step, and that an answer is stale", () => {
+  assert.ok(at("paxos/chosen-but-nobody-knows", 11).texts.includes("promise 13, accepted 11: tea"));
+  const labels = at("primary_backup/five-steps", 32).scene.placed.map(({ text }) => text);
+  assert.deepEqual(labels, ["❹ x=5"]);
+  assert.ok(at("gossip/one-write-spreads", 18).texts.includes("→ absent, stale"));
+});
+
+test("Paxos's acceptors stay where they are while proposers come and go", () => {
+  const places = [0, 3, 11, 14].map((index) => {
+    const { nodes } = at("paxos/chosen-but-nobody-knows", index).scene.layout;
+    return JSON.stringify(nodes.map(({ x, y }) => [x, y]));
+  });
+  assert.equal(new Set(places).size, 1);
 });

@@ -1,11 +1,10 @@
 // Words that stand free in a figure: a scenario's callouts, the names of groups, the caption of a cut. Each gets the
 // free spot that is nearest to what it speaks of.
 
-import { CLIENT_BASE } from "../core/types.js";
 import { drawingCode } from "./drawing-code.js";
 import { partOfKind } from "./figure.js";
 import { font, paint, roundRect, textWidth, wrap, write } from "./pen.js";
-import { rectOf, touches } from "./place.js";
+import { endRects, rectOf, touches } from "./place.js";
 
 /**
  * @typedef {import("./place.js").Rect} Rect
@@ -46,12 +45,11 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
     }),
   ];
   if (line) labels.push({ title: "", text: cutWords, near: { ...line.points[0], w: 0, h: 0 }, colour: "bad" });
-  const ends = [...layout.nodes.keys(), ...layout.clients.map((_, client) => CLIENT_BASE + client)];
   const obstacles = [layout.race ?? [], layout.banner ?? [], layout.reserved ?? []].flat();
   /** @type {Annotation[]} */
   const annotations = [];
   for (const label of labels) {
-    const taken = [...obstacles, ...ends.map((end) => rectOf(layout, end))];
+    const taken = [...obstacles, ...endRects(layout)];
     const placed = place(pen, layout, label, taken, JSON.stringify([label, obstacles]));
     if (!placed) continue;
     annotations.push(placed);

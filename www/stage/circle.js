@@ -88,7 +88,8 @@ function around(count, wide, high) {
       angles[at] = first + (step * 2 * Math.PI) / steps;
     }
   }
-  return angles.map((angle) => ({ x: Math.cos(angle), y: Math.sin(angle) }));
+  // Of five, the top one would stand too near its neighbours for a label between them.
+  return angles.map((angle, at) => ({ x: Math.cos(angle), y: count === 5 && at % 3 === 1 ? -0.06 : Math.sin(angle) }));
 }
 
 /** Two columns, clockwise from the top right: where it is high and narrow, a ring wastes its corners. @param {number} count */

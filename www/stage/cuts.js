@@ -1,7 +1,7 @@
 // Cuts of the network on the stage: a partition is one dashed line between the sides, anything else
 // a mark on each link that is cut. Finding out which, drawing it, and hitting it.
 
-import { laneBetween, pointAt, traceLane } from "./lanes.js";
+import { laneBetween, partOf, pointAt, traceLane } from "./lanes.js";
 import { partitionLines } from "./partition-lines.js";
 import { drawIcon } from "./pen.js";
 import { touches } from "./place.js";
@@ -199,4 +199,32 @@ function distanceToSegment(point, a, b) {
   const dy = b.y - a.y;
   const t = Math.max(0, Math.min(1, ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(point.x - a.x - t * dx, point.y - a.y - t * dy);
+}
+
+/**
+ * After which part of its way a cut stops a message; null where none does.
+ * @param {import("./lanes.js").Lane} lane
+ * @param {CutShape[]} cuts
+ */
+export function stopOn(lane, cuts) {
+  const STEPS = 32;
+  let before = pointAt(lane, lane.start);
+  for (let step = 1; step <= STEPS; step++) {
+    const here = pointAt(lane, partOf(lane, step / STEPS));
+    for (const cut of cuts) {
+      if (cut.kind !== "line") continue;
+      for (let at = 1; at < cut.points.length; at++) {
+        if (meet(before, here, cut.points[at - 1], cut.points[at])) return (step - 0.5) / STEPS;
+      }
+    }
+    before = here;
+  }
+  return null;
+}
+
+/** True if two straight pieces cross. @param {Point} a @param {Point} b @param {Point} c @param {Point} d */
+export function meet(a, b, c, d) {
+  const turn = (/** @type {Point} */ p, /** @type {Point} */ q, /** @type {Point} */ r) =>
+    (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
+  return turn(a, b, c) > 0 !== turn(a, b, d) > 0 && turn(c, d, a) > 0 !== turn(c, d, b) > 0;
 }

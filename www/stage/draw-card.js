@@ -32,7 +32,7 @@ export function drawCard(pen, tile, { x, y, w, h }, scene, partsCode) {
   const { em, lines } = scene.layout;
   const box = { x: x - w / 2, y: y - h / 2, w, h };
   const shown = partsWithin(tile, lines);
-  const head = { ...box, h: (2 * HEIGHTS.edge + HEIGHTS.title + (lines < 0 ? 0 : HEIGHTS.status)) * em };
+  const head = { ...box, h: Math.min(h, (2 * HEIGHTS.edge + HEIGHTS.title + (lines < 0 ? 0 : HEIGHTS.status)) * em) };
   const tally = partOfKind(tile, "tally");
   drawOutline(pen, tile, box, scene);
   drawHead(pen, tile, head, scene, shown.some(({ part }) => part === tally) ? undefined : tally);

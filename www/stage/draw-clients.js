@@ -1,5 +1,6 @@
 // Draws the clients: who they are, what they asked last, and what they were told.
 
+import { CLIENT_BASE } from "../core/types.js";
 import { circle, font, paint, textWidth, write } from "./pen.js";
 
 /** The least room in which words are drawn. */
@@ -16,8 +17,10 @@ export function drawClients(pen, { frame, layout, colours, look }) {
       circle(pen, x, y, r + 4);
       paint(pen, null, colours.append, 3);
     }
+    // That it is blocked, or what is wrong with its answer.
+    const remark = frame.figure?.arrows.find(({ at, state }) => at === CLIENT_BASE + index && state === "bad")?.text;
     circle(pen, x, y, r);
-    paint(pen, colours.panel, colours.ink, open ? 2.4 : 1.5);
+    paint(pen, colours.panel, remark ? colours.bad : colours.ink, open || remark ? 2.4 : 1.5);
     write(pen, name, x, y, { size, weight: 700, colour: colours.ink, align: "center" });
 
     const isBelow = h > 3 * r;
@@ -27,12 +30,15 @@ export function drawClients(pen, { frame, layout, colours, look }) {
     const fitting = (/** @type {string[]} */ texts, weight = 400) =>
       texts.find((text) => textWidth(pen, text, font(size, weight)) <= room) ?? texts[texts.length - 1];
     let asked = operation ? fitting([operation.text, operation.brief], 700) : "";
-    let told = open ? words.waits : last ? `→ ${last.outcome ?? words.noAnswer}` : fitting(words.ask);
+    let told = open ? (remark ?? words.waits) : last ? `→ ${last.outcome ?? words.noAnswer}` : fitting(words.ask);
+    // Short of room, its colour alone marks the answer.
+    if (remark && !open) told = fitting([`${told}, ${remark}`, `${told.slice(2)}, ${remark}`, told]);
     // An answer of several values that is too long takes both lines.
     const second = told.indexOf("|") + 1;
     if (second > 0 && textWidth(pen, told, font(size)) > room)
       [asked, told] = [told.slice(0, second), told.slice(second)];
-    const colour = open || !last ? colours.soft : last.outcome === null ? colours.bad : colours.ink;
+    const isBad = remark || (!open && last?.outcome === null);
+    const colour = isBad ? colours.bad : open || !last ? colours.soft : colours.ink;
     const style = { size, room, align: /** @type {CanvasTextAlign} */ (isBelow ? "center" : "left") };
     const [from, line] = isBelow ? [x, y + r + 12] : [x + r + 5, y - (asked && h >= 28 ? 7.5 : 0)];
     write(pen, asked, from, line, { ...style, weight: 700, colour: colours.ink });

@@ -23,7 +23,8 @@ function groupsOf({ parts, tiles }, layout) {
       const tile = tiles.findIndex(({ node, tier }) => node === at && tier === group.size);
       return layout.nodes[tile] ? tile : at;
     });
-    return members.length > 0 ? [{ group, members, place, colour: COLOURS[place % COLOURS.length] }] : [];
+    const colour = group.state === "bad" ? /** @type {const} */ ("bad") : COLOURS[place % COLOURS.length];
+    return members.length > 0 ? [{ group, members, place, colour }] : [];
   });
 }
 

@@ -4,7 +4,7 @@
 import { colourOfPeriod } from "../lib/theme.js";
 import { KIND_REPLY, KIND_REQUEST } from "../core/types.js";
 import { laneBetween, partOf, pointAt, spanFor, traceLane } from "./lanes.js";
-import { drawIcon, font, roundRect } from "./pen.js";
+import { drawIcon, font, roundRect, write } from "./pen.js";
 import { pillHeight, pillOf, pillWidth, touches } from "./place.js";
 
 /**
@@ -70,13 +70,13 @@ export function drawWays(context, placed, layout, colours, focus) {
   const few = placed.length <= LANES_MAX;
   context.lineCap = "round";
   for (const message of placed) {
-    const { id, from, to, kind, part, lost } = message;
+    const { id, from, to, kind, part, lost, dead } = message;
     const inFocus = id === focus.hovered || id === focus.selected || from === focus.node || to === focus.node;
     if (!few && !inFocus) continue;
     const lane = laneBetween(layout, from, to, kind);
     if (!lane) continue;
-    context.strokeStyle = context.fillStyle = inFocus ? colours.ink : colours.soft;
-    context.lineWidth = inFocus ? 2.2 : 1.5;
+    context.strokeStyle = context.fillStyle = lost ? colours.bad : inFocus || !dead ? colours.ink : colours.soft;
+    context.lineWidth = inFocus ? 2.6 : 1.6;
     context.beginPath();
     traceLane(context, lane, lane.start, Math.max(lane.start, part));
     context.stroke();
@@ -94,7 +94,7 @@ export function drawWays(context, placed, layout, colours, focus) {
  * @param {Context} context
  * @param {import("./lanes.js").Lane} lane
  */
-function drawTip(context, lane) {
+export function drawTip(context, lane) {
   const end = pointAt(lane, lane.end);
   const before = pointAt(lane, lane.end - Math.min(0.2, 8 / Math.max(40, lane.length)));
   const angle = Math.atan2(end.y - before.y, end.x - before.x);
@@ -141,13 +141,12 @@ function drawMessage(context, message, layout, colours, selected) {
   context.strokeStyle = lost ? colours.bad : dead ? colours.soft : colours.ink;
   context.stroke();
   context.setLineDash([]);
-  if (!isDot) {
-    context.fillStyle = dead ? colours.soft : colours.ink;
-    context.font = pillFont(layout);
-    context.textAlign = "center";
-    context.textBaseline = "middle";
-    context.fillText(text, x, y + 0.5);
-  }
+  write(context, text, x, y, {
+    size: layout.small,
+    weight: 600,
+    colour: dead ? colours.soft : colours.ink,
+    align: "center",
+  });
   context.globalAlpha = 1;
   if (!lost || message.progress < 0.2) return;
   const [crossX, crossY] = isDot ? [x, y] : [x + w / 2 + 1, y - h / 2 - 1];

@@ -92,7 +92,7 @@ export function drawTable(pen, { cells, size }, { x, y, w, h }, { layout: { smal
 }
 
 /**
- * Steps as chevrons. Short of room, only the present one has its name.
+ * Steps as chevrons. Short of room, those farthest from the present one have a number for a name.
  * @param {Context} pen
  * @param {Part} track
  * @param {Rect} box
@@ -103,14 +103,16 @@ export function drawTrack(pen, { cells }, { x, y, w, h }, { layout: { small }, c
   const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
   const present = cells.findIndex(({ state }) => state === "now" || state === "bad");
   const named = present >= 0 ? present : Math.max(0, cells.map(({ state }) => state).lastIndexOf("settled"));
-  let wanted = cells.map(({ text }, at) => wide(text, at === present || hasNotes ? 700 : 400) * 0.92 + 2 * tip + 2);
-  const sum = () => wanted.reduce((all, one) => all + one, 0);
-  const isWhole = sum() <= w + (cells.length - 1) * (tip - 2);
-  if (!isWhole) wanted = wanted.map((one, at) => (at === named ? one : 2 * tip + 2));
-  const spare = w + (cells.length - 1) * (tip - 2) - sum();
+  const texts = cells.map(({ text }) => text);
+  const wanted = (/** @type {number} */ at) =>
+    wide(texts[at], at === present || hasNotes ? 700 : 400) * 0.92 + 2 * tip + 3;
+  const spareOf = () => texts.reduce((rest, _, at) => rest - wanted(at), w + (cells.length - 1) * (tip - 2));
+  const farthest = [...cells.keys()].sort((a, b) => Math.abs(b - named) - Math.abs(a - named) || b - a);
+  for (const at of farthest.slice(0, -1)) if (spareOf() < 0) texts[at] = String(at + 1);
+  const spare = spareOf();
   let left = x;
-  cells.forEach(({ text, note, state }, at) => {
-    const right = left + wanted[at] + (isWhole ? spare / cells.length : at === named ? spare : 0);
+  cells.forEach(({ note, state }, at) => {
+    const right = left + wanted(at) + (spare >= 0 ? spare / cells.length : at === named ? spare : 0);
     pen.beginPath();
     pen.moveTo(left, y);
     pen.lineTo(right - tip, y);
@@ -126,7 +128,7 @@ export function drawTrack(pen, { cells }, { x, y, w, h }, { layout: { small }, c
     const style = { size: small, colour, room, align: /** @type {const} */ ("center") };
     const hasNote = hasNotes && note !== "" && wide(note) * 0.87 <= room;
     const [middle, line, weight] = [(left + right) / 2, y + h / 2, at === present || hasNotes ? 700 : 400];
-    if (isWhole || at === named) write(pen, text, middle, line - (hasNote ? 0.65 * small : 0), { ...style, weight });
+    write(pen, texts[at], middle, line - (hasNote ? 0.65 * small : 0), { ...style, weight });
     if (hasNote) write(pen, note, middle, line + 0.65 * small, style);
     left = right - tip + 2;
   });

@@ -20,7 +20,7 @@ export const CARDS_MAX = 24;
 export function figureOf({ figure, nodes }, view) {
   if (!figure?.tiles.length) {
     const tiles = nodes.length > CARDS_MAX ? [] : nodes.map(tileOf);
-    return { arrangement: "circle", tiers: [], tiles, parts: [], routes: [], byzantine: [], summary: "" };
+    return { arrangement: "circle", tiers: [], tiles, parts: [], routes: [], arrows: [], byzantine: [], summary: "" };
   }
   if (view !== "circle" || figure.arrangement === "circle") return figure;
   const tiles = nodes.map((_, node) => ({

@@ -14,6 +14,8 @@ import { CLIENT_BASE } from "../core/types.js";
 const LANE_KEY = 4096;
 const BEND = 0.1;
 const BEND_MAX = 34;
+/** How far beside the middle of a card a lane begins, in parts of the way to its edge. */
+const APART = 0.27;
 /** Wider bows that are tried, in this order, where a card stands in the way or a label has no room. */
 const DETOURS = [1, -1, 2, -2, 3, -3, 4.2, -4.2, 5.5, -5.5, 7, -7, 9, -9];
 /** The fallback if none of them is free: how finely a point is searched that the lane can be bent towards. */
@@ -55,8 +57,13 @@ export function laneBetween(layout, from, to, kind = -1) {
   const key = from * LANE_KEY + to;
   const known = layout.lanes.get(key);
   if (known) return known;
-  const a = endpointBox(layout, from);
-  const b = endpointBox(layout, to);
+  const [a, b] = [from, to].map((end) => {
+    const [box, client] = [endpointBox(layout, end), layout.clients[end - CLIENT_BASE]];
+    // Where a client's words stand below its circle, its ways begin above them.
+    return box && client?.h > 3 * client?.r
+      ? { x: box.x + 0.45 * box.halfW, y: client.y, halfW: 0.15 * box.halfW, halfH: client.r }
+      : box;
+  });
   if (!a || !b) return null;
   const lane =
     layout.route?.(layout, from, to) ??
@@ -105,14 +112,25 @@ function freeLane(layout, a, b, from, to) {
     (_, place) => place !== placeOf(layout, from) && place !== placeOf(layout, to),
   );
   const free = (/** @type {Lane[]} */ some, /** @type {number} */ gap) =>
-    some.filter((lane) => !others.some((other) => crosses(lane, other, gap)));
+    some.filter(
+      (lane) =>
+        [0.3, 0.5, 0.7].every((part) => isInside(layout, { ...pointAt(lane, part), halfW: 0, halfH: 0 })) &&
+        !others.some((other) => crosses(lane, other, gap)),
+    );
   const isRoomy = (/** @type {Lane} */ lane) => {
     const middle = pointAt(lane, 0.5);
     const label = { ...middle, halfW: LABEL.w * layout.em, halfH: LABEL.h * layout.em };
     return isInside(layout, label) && ![a, b, ...others].some((other) => overlap(label, other, AIR));
   };
+  // The two directions begin side by side, so that it is plain which label is whose.
+  const angle = Math.atan2(b.y - a.y, b.x - a.x);
+  const aside = (/** @type {Outline} */ box) => ({
+    ...box,
+    x: box.x - APART * box.halfW * Math.sin(angle),
+    y: box.y + APART * box.halfH * Math.cos(angle),
+  });
   const lanes = free(
-    DETOURS.map((times) => bowed(a, b, bend * times)),
+    [bowed(aside(a), aside(b), bend / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))],
     MARGIN - 1,
   );
   let roomy = lanes.filter(isRoomy);

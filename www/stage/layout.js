@@ -4,6 +4,7 @@
 import { circleLayout } from "./circle.js";
 import { drawingCode } from "./drawing-code.js";
 import { partOfKind } from "./figure.js";
+import { STEP_SIGNS } from "./pen.js";
 
 /**
  * @typedef {{x: number, y: number, w: number, h: number}} Place `x` and `y` are its middle
@@ -33,6 +34,7 @@ import { partOfKind } from "./figure.js";
  *
  * @typedef {Arranged & {width: number, height: number, count: number, small: number, narrow: boolean, box: Box,
  *   clients: ClientPlace[], race: Rect | null, banner: Rect | null, ports: (kind: number, end: number, node: number) => number,
+ *   numbered: (kind: number, text: string) => string,
  *   lanes: Map<number, import("./lanes.js").Lane>, spots: Map<string, Rect | null>}} Layout `small` is the smallest font
  */
 
@@ -53,7 +55,7 @@ export function layoutKey({ figure: { arrangement, tiers, routes, tiles, parts }
   const shapeOf = (/** @type {import("./figure.js").Part} */ { kind, name, size, cells }) =>
     kind === "table" ? size : [kind, name === "", cells.length > 0 || size > 0];
   const own = parts.flatMap(({ kind }) => (kind === "group" || kind === "mark" ? [] : kind));
-  const shapes = tiles.map(({ node, tier, parts: some }) => [node, tier, some.map(shapeOf)]);
+  const shapes = tiles.map(({ node, tier, status, parts: some }) => [node, tier, status === "", some.map(shapeOf)]);
   return JSON.stringify([sizes, arrangement, tiers, routes, own, shapes]);
 }
 
@@ -83,9 +85,14 @@ export function computeLayout({ figure, count, clients: clientCount, width, heig
     const tile = tiles.findIndex((other) => other.node === node && other.tier === tier);
     return tile < 0 ? node : tile;
   };
+  /** A message's label, after the number of its step. @type {Layout["numbered"]} */
+  const numbered = (kind, text) => {
+    const step = figure.routes[kind]?.[2];
+    return step ? `${STEP_SIGNS[step - 1]} ${text}` : text;
+  };
   const small = Math.max(least, Math.round(arranged.em * 0.88));
   const caches = { lanes: new Map(), spots: new Map() };
-  return { ...arranged, ...caches, width, height, count, small, narrow, box, clients, race, banner, ports };
+  return { ...arranged, ...caches, width, height, count, small, narrow, box, clients, race, banner, ports, numbered };
 }
 
 /** Takes a strip off the top of a box. @param {Box} box @param {number} h @returns {Rect} */

@@ -1,7 +1,9 @@
 // The drawing code that any arrangement may need, but the first picture does not.
 
-import { cutAt, cutShapes, drawCuts, healActions } from "./cuts.js";
+import { cutAt, cutShapes, drawCuts, healActions, stopOn } from "./cuts.js";
 import { dotLayout } from "./dots.js";
+import { drawArrows } from "./draw-arrows.js";
+import { drawClients } from "./draw-clients.js";
 import { drawGroups, groupLabels } from "./draw-groups.js";
 import { drawLog, drawTable, drawTrack } from "./draw-parts.js";
 import { drawQuorums } from "./draw-quorums.js";
@@ -11,6 +13,9 @@ export default {
   cutShapes,
   drawCuts,
   healActions,
+  stopOn,
+  drawArrows,
+  drawClients,
   dotLayout,
   drawGroups,
   groupLabels,

@@ -15,6 +15,8 @@ const FAMILY =
 const SMALLEST = 12;
 /** The least share of its width that a condensed text keeps. */
 const CLOSEST = 0.87;
+/** A text that begins with one of these and a blank belongs to the step of that number. */
+export const STEP_SIGNS = "❶❷❸❹❺❻❼❽❾";
 
 /**
  * @param {number} px
@@ -76,6 +78,16 @@ export function fitText(context, text, font, room) {
 export function write(context, text, x, y, { size, colour, weight, align = "left", room = 1e4 }) {
   if (text === "") return 0;
   const style = font(size, weight);
+  const step = STEP_SIGNS.indexOf(text[0]) + 1;
+  if (step > 0) {
+    // The signs of fonts are too small to be read.
+    const [rest, sign] = [text.slice(2), 1.5 * size];
+    const left = x - (align === "center" ? Math.min(room, sign + textWidth(context, rest, style)) / 2 + 2 : 0);
+    circle(context, left + 0.6 * size, y, 0.62 * size);
+    paint(context, null, colour, 1.4);
+    write(context, String(step), left + 0.6 * size, y, { size, colour, weight: 700, align: "center" });
+    return sign + write(context, rest, left + sign, y, { size, colour, weight, room: room - sign + 6 });
+  }
   const shown = fitText(context, text, style, room / CLOSEST + 0.01);
   const width = Math.min(room, textWidth(context, shown, style));
   context.font = style;

@@ -2,6 +2,7 @@
 // node or on a client. One that has no room moves a little along its way; copies from one sender to one receiver
 // share a label; what is left is a dot.
 
+import { drawingCode } from "./drawing-code.js";
 import { endpointBox, laneBetween, partOf, pointAt, spanFor } from "./lanes.js";
 import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
@@ -25,8 +26,12 @@ const PERIODS_MAX = 400;
 /** A lost message is seen to go this far where no cut stops it. */
 const LOST_REACH = 0.62;
 /** The distances of a label from its message, in parts of the way: before it is shared, and where it cannot be. */
-const NEAR = steps(0.16),
+export const NEAR = steps(0.16),
   FAR = steps(0.48).slice(NEAR.length);
+/** The last resort. */
+const ANYWHERE = steps(1);
+/** How far a label may stand aside, in parts of its size: its way still runs through it. */
+const ASIDE = 0.42;
 /** Between labels: a new one needs more room than one that is there, so that none flickers. */
 const GAP = { old: 3, new: 7 };
 
@@ -71,7 +76,7 @@ export function placeMessages(input) {
     const to = messages[at + MESSAGE.to];
     const lane = laneBetween(layout, from, to, messages[at + MESSAGE.kind]);
     if (!lane) continue;
-    if (lost) done = Math.min(done, stopOn(lane, cuts) ?? LOST_REACH);
+    if (lost) done = Math.min(done, (cuts.length > 0 && drawingCode("parts")?.stopOn(lane, cuts)) || LOST_REACH);
     const id = messages[at + MESSAGE.id];
     const part = partOf(lane, done);
     placed.push({
@@ -109,9 +114,7 @@ export const pillWidth = (text, layout) => Math.ceil(text + (layout.narrow ? 10 
 function giveLabels(placed, { layout, labelOf, measure, before, wanted, obstacles }) {
   const moved = new Map();
   const isCrowd = placed.length > LABELS_MAX || layout.count > NODES_MAX || layout.isDots;
-  const ends = [...layout.nodes.keys(), ...layout.clients.map((_, client) => CLIENT_BASE + client)];
-  /** @type {Rect[]} */
-  const fixed = [...obstacles, ...(layout.isDots ? [] : ends.map((end) => rectOf(layout, end)))];
+  const fixed = [...obstacles, ...(layout.isDots ? [] : endRects(layout))];
   /** @type {Placed[]} */
   const labelled = [];
   const rank = (/** @type {Placed} */ { id, isNext }) => (isNext ? 0 : wanted.has(id) ? 1 : before.has(id) ? 2 : 3);
@@ -123,31 +126,21 @@ function giveLabels(placed, { layout, labelOf, measure, before, wanted, obstacle
    * @param {Placed} message
    * @param {string} text
    * @param {number[]} offsets
+   * @param {boolean} [isAside]
    */
-  const put = (message, text, offsets) => {
+  const put = (message, text, offsets, isAside) => {
     const lane = laneBetween(layout, message.from, message.to, message.kind);
-    const w = pillWidth(measure(text), layout);
-    const span = lane && spanFor(lane, w, message.h);
-    if (!lane || !span) return false;
+    const words = layout.numbered(message.kind, text);
+    const w = pillWidth(measure(words), layout);
     const former = before.get(message.id);
-    const gap = former === undefined ? GAP.new : GAP.old;
-    const tries = former === undefined ? offsets : [former * 0.94, ...offsets];
-    for (const offset of tries) {
-      const progress = message.progress + offset;
-      if (progress < 0 || progress > 1) continue;
-      const part = span.start + (span.end - span.start) * progress;
-      const { x, y } = pointAt(lane, part);
-      const rect = { x: x - w / 2, y: y - message.h / 2, w, h: message.h };
-      const isFree =
-        isOnStage(rect, layout) &&
-        !fixed.some((other) => touches(rect, other, 4)) &&
-        !labelled.some((other) => other !== message && touches(rect, pillOf(other), gap));
-      if (!isFree) continue;
-      Object.assign(message, { x, y, w, part, text });
-      moved.set(message.id, offset);
-      return true;
-    }
-    return false;
+    const tries = (former === undefined ? offsets : [former * 0.94, ...offsets]).map((by) => message.progress + by);
+    const taken = [...fixed, ...labelled.flatMap((other) => (other === message ? [] : pillOf(other)))];
+    const gap = former === undefined && !isAside ? GAP.new : GAP.old;
+    const spot = lane && spotOn(layout, lane, w, message.h, tries, taken, gap, isAside);
+    if (!spot) return false;
+    Object.assign(message, { x: spot.x, y: spot.y, part: spot.part, w, text: words });
+    moved.set(message.id, spot.progress - message.progress);
+    return true;
   };
   /**
    * Lets the label of an equal message stand for this one, too. Both have one sender and one receiver: a count on a
@@ -165,11 +158,46 @@ function giveLabels(placed, { layout, labelOf, measure, before, wanted, obstacle
 
   for (const message of queue) {
     const { short } = labelOf(message.id);
-    const isPut = put(message, short, NEAR) || (!share(message, short) && put(message, short, FAR));
+    const isPut =
+      put(message, short, NEAR) ||
+      (!share(message, short) && (put(message, short, FAR) || put(message, short, ANYWHERE, true)));
     if (isPut && message.text !== "") labelled.push(message);
   }
   return moved;
 }
+
+/**
+ * The first free place for a label on a lane.
+ * @param {import("./layout.js").Layout} layout
+ * @param {import("./lanes.js").Lane} lane
+ * @param {number} w
+ * @param {number} h
+ * @param {number[]} tries parts of the way
+ * @param {Rect[]} taken
+ * @param {number} gap
+ * @param {boolean} [isAside] whether the way may run through the label off its middle
+ */
+export function spotOn(layout, lane, w, h, tries, taken, gap, isAside) {
+  const span = isAside ? lane : spanFor(lane, w, h);
+  if (!span) return;
+  for (const progress of tries) {
+    if (progress < 0 || progress > 1) continue;
+    const part = span.start + (span.end - span.start) * progress;
+    const [on, ahead] = [pointAt(lane, part), pointAt(lane, part + 0.001)];
+    const angle = Math.atan2(ahead.y - on.y, ahead.x - on.x);
+    for (const aside of isAside ? [0, ASIDE, -ASIDE] : [0]) {
+      const [x, y] = [on.x - aside * w * Math.sin(angle), on.y + aside * h * Math.cos(angle)];
+      const rect = pillOf({ x, y, w, h });
+      if (isOnStage(rect, layout) && !taken.some((other) => touches(rect, other, gap))) return { x, y, part, progress };
+    }
+  }
+}
+
+/** The room of all nodes and clients. @param {import("./layout.js").Layout} layout */
+export const endRects = (layout) =>
+  [...layout.nodes.keys(), ...layout.clients.map((_, client) => CLIENT_BASE + client)].map((end) =>
+    rectOf(layout, end),
+  );
 
 /** @param {import("./layout.js").Layout} layout @param {number} endpoint @returns {Rect} */
 export function rectOf(layout, endpoint) {
@@ -183,35 +211,7 @@ export const pillOf = ({ x, y, w, h }) => ({ x: x - w / 2, y: y - h / 2, w, h })
 /** @param {Rect} rect @param {import("./layout.js").Layout} layout */
 const isOnStage = ({ x, y, w, h }, { width, height }) => x >= 2 && y >= 2 && x + w <= width - 2 && y + h <= height - 2;
 
-/**
- * After which part of its way a cut stops a message; null where none does.
- * @param {import("./lanes.js").Lane} lane
- * @param {import("./cuts.js").CutShape[]} cuts
- */
-function stopOn(lane, cuts) {
-  const STEPS = 32;
-  let before = pointAt(lane, lane.start);
-  for (let step = 1; step <= STEPS; step++) {
-    const here = pointAt(lane, partOf(lane, step / STEPS));
-    for (const cut of cuts) {
-      if (cut.kind !== "line") continue;
-      for (let at = 1; at < cut.points.length; at++) {
-        if (meet(before, here, cut.points[at - 1], cut.points[at])) return (step - 0.5) / STEPS;
-      }
-    }
-    before = here;
-  }
-  return null;
-}
-
 /** @typedef {{x: number, y: number}} Point */
-
-/** True if two straight pieces cross. @param {Point} a @param {Point} b @param {Point} c @param {Point} d */
-function meet(a, b, c, d) {
-  const turn = (/** @type {Point} */ p, /** @type {Point} */ q, /** @type {Point} */ r) =>
-    (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
-  return turn(a, b, c) > 0 !== turn(a, b, d) > 0 && turn(c, d, a) > 0 !== turn(c, d, b) > 0;
-}
 
 /**
  * @param {Rect} a

@@ -3,10 +3,9 @@
 
 import { drawAnnotations } from "./annotations.js";
 import { drawCard } from "./draw-card.js";
-import { drawClients } from "./draw-clients.js";
 import { drawGhosts, drawMessages, drawWays, pillFont } from "./draw-messages.js";
 import { drawRace } from "./draw-race.js";
-import { drawingCode } from "./drawing-code.js";
+import { drawingCode, loadedCode } from "./drawing-code.js";
 import { partOfKind } from "./figure.js";
 import { textWidth } from "./pen.js";
 
@@ -42,11 +41,17 @@ export function drawScene(pen, scene) {
   drawRace(pen, scene);
   if (track && layout.banner) partsCode()?.drawTrack(pen, track, layout.banner, scene);
   if (!layout.drawNodes && partOfKind(figure, "group")) partsCode()?.drawGroups(pen, scene);
+  // The first picture has no clients, and plays: it fetches no code until it is stopped for a closer look.
+  const isWanted =
+    layout.clients.length || figure.arrows.length || (scene.look.touchedNode >= 0 && scene.frame.cursor.index > 1);
+  const code = isWanted ? partsCode() : loadedCode.parts;
+  const labelArrows = code?.drawArrows(pen, scene);
   drawWays(pen, placed, layout, colours, focus);
   if (layout.drawNodes) layout.drawNodes(pen, scene);
   else moving.forEach((place, tile) => drawCard(pen, figure.tiles[tile], place, scene, partsCode));
   if (cuts.length > 0) partsCode()?.drawCuts(pen, scene);
-  drawClients(pen, scene);
+  code?.drawClients(pen, scene);
+  labelArrows?.();
   if (quorums) partsCode()?.drawQuorums(pen, quorums, layout, colours);
   drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
   drawMessages(pen, placed, layout, colours, focus);

@@ -1,86 +1,153 @@
-// The arrangement in tiers: one band for each role. A node with two roles stands in two bands.
+// The arrangement in tiers: one band for each role. A node with two roles stands in two bands. Tiers without names
+// below a track of steps run from left to right, as the steps do.
 
-import { cardHeight, linesWanted } from "./figure.js";
+import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 import { paint, write } from "./pen.js";
 
-/** The widths of a card, in em: the most, and the least with parts and without. */
-const WIDTH = { most: 19, least: 12, narrow: 9.4, bare: 7.2 };
+/**
+ * @typedef {import("./figure.js").Tile} Tile
+ * @typedef {import("./layout.js").Room} Room
+ * @typedef {import("./layout.js").Arranged} Arranged
+ * @typedef {{name: string, tiles: Tile[]}} Tier
+ */
+
+/** The widths of a card, in em: the most, the usual, the least with parts and without, and that of a role not in use. */
+const WIDTH = { most: 19, usual: 14.5, least: 12, narrow: 9.4, bare: 7.2, unused: 3.2 };
 /** The least room between two tiers, for messages, and the most; in em. */
-const BETWEEN = { least: 3.4, most: 10 };
+const BETWEEN = { least: 3.4, most: 10, mostNarrow: 15 };
 const NAME = { beside: 8, above: 1.5 };
 
-/**
- * @param {import("./layout.js").Room} room
- * @returns {import("./layout.js").Arranged | null}
- */
-function arrange({ figure, box, narrow, ems }) {
+/** @param {Room} room */
+function arrange(room) {
+  const { figure, narrow, ems } = room;
   const tiers = figure.tiers
     .map((name, tier) => ({
       name,
       tiles: figure.tiles.filter((tile) => tile.tier === tier).sort((a, b) => a.node - b.node),
     }))
     .filter(({ tiles }) => tiles.length > 0);
-  const isBeside = box.right - box.left >= 1000;
+  const isSideways = !narrow && partOfKind(figure, "track") && tiers.every(({ name }) => name === "");
+  for (const em of isSideways ? ems : []) {
+    const arranged = inColumns(room, tiers, em);
+    if (arranged) return arranged;
+  }
   for (let lines = linesWanted(figure.tiles); lines >= -1; lines--) {
-    for (const em of ems) {
-      const left = box.left + (isBeside ? NAME.beside * em : 0);
-      // Groups are drawn around the cards.
-      const [wide, gap] = [box.right - 8 - left, (narrow ? 0.7 : 1.6) * em];
-      const across = Math.floor(
-        (wide + gap) / ((lines > 0 ? WIDTH[narrow ? "narrow" : "least"] : WIDTH.bare) * em + gap),
-      );
-      const bands = tiers.map(({ name, tiles }) => {
-        const rows = Math.ceil(tiles.length / Math.max(1, across));
-        const h = cardHeight(null, { em, lines: Math.min(lines, linesWanted(tiles)) });
-        const title = isBeside || name === "" ? 0 : NAME.above * em;
-        return { name, tiles, rows, h, title, top: 0, high: title + rows * (h + 1.3 * em) - 1.3 * em };
-      });
-      const spare = bands.reduce((rest, { high }) => rest - high, box.bottom - box.top - 8);
-      const between = Math.min(BETWEEN.most * em, spare / Math.max(1, bands.length - 1));
-      if (across < 1 || between < (bands.length > 1 ? BETWEEN.least * em : 0)) continue;
-
-      /** @type {import("./layout.js").NodePlace[]} */
-      const nodes = [];
-      let top = box.top + (spare - between * (bands.length - 1)) / 2;
-      for (const band of bands) {
-        const { tiles, rows, h, title } = band;
-        const perRow = Math.ceil(tiles.length / rows);
-        const slot = (wide + gap) / perRow;
-        // Neighbours send each other messages, too.
-        const w = Math.round(Math.min(WIDTH.most * em, Math.max(slot - 6 * em, Math.min(slot - gap, 14.5 * em))));
-        tiles.forEach((tile, place) => {
-          const row = Math.floor(place / perRow);
-          const missing = perRow - Math.min(perRow, tiles.length - row * perRow);
-          const x = Math.round(left - gap / 2 + ((place % perRow) + 0.5 + missing / 2) * slot);
-          const own = cardHeight(tile, { em, lines });
-          nodes[figure.tiles.indexOf(tile)] = {
-            x,
-            y: Math.round(top + title + row * (h + 1.3 * em) + h / 2),
-            w,
-            h: own,
-          };
-        });
-        band.top = top;
-        top += band.high + between;
+    // Smaller letters are better than a tier in two rows, whose messages go round cards.
+    for (const mayWrap of [false, true]) {
+      for (const em of ems) {
+        const arranged = inBands(room, tiers, { em, lines, mayWrap });
+        if (arranged) return arranged;
       }
-      const named = bands.filter(({ name }) => name !== "");
-      const reserved = named.map(({ top: y }) => ({ x: box.left, y, w: (NAME.beside - 0.5) * em, h: 1.3 * em }));
-      /** @type {import("./layout.js").Draw} */
-      const drawBehind = (pen, { layout, colours }) => {
-        for (const { top: y, high } of bands.filter((_, tier) => tier % 2 === 0)) {
-          pen.beginPath();
-          pen.rect(narrow ? 0 : box.left - 8, y - 8, layout.width - (narrow ? 0 : box.left - 8), high + 16);
-          pen.globalAlpha = 0.35;
-          paint(pen, colours.line);
-          pen.globalAlpha = 1;
-        }
-        const style = { size: layout.small, weight: 700, colour: colours.soft, room: (NAME.beside - 0.3) * em };
-        for (const { name, top: y } of named) write(pen, name, box.left, y + 0.65 * em, style);
-      };
-      return { nodes, em, lines, reserved, drawBehind };
     }
   }
   return null;
+}
+
+/**
+ * The lines that tiles may come to want: a tally that counts nothing yet has its line, so that no card moves when it
+ * begins.
+ * @param {Tile[]} tiles
+ */
+const linesReserved = (tiles) =>
+  Math.max(...tiles.map(({ parts }) => parts.reduce((sum, { kind, size }) => sum + (kind === "table" ? size : 1), 0)));
+
+/**
+ * @param {Room} room
+ * @param {Tier[]} tiers
+ * @param {number} em
+ * @returns {Arranged | null}
+ */
+function inColumns({ figure, box }, tiers, em) {
+  const [lines, w] = [linesWanted(figure.tiles), Math.round(WIDTH.usual * em)];
+  const between = (box.right - box.left - tiers.length * w) / (tiers.length - 0.15);
+  /** @type {import("./layout.js").NodePlace[]} */
+  const nodes = [];
+  for (const [column, tier] of tiers.entries()) {
+    const tiles = [...tier.tiles].sort((a, b) => b.parts.length - a.parts.length);
+    const heights = tiles.map((tile) => cardHeight(null, { em, lines: linesReserved([tile]) }));
+    const spare = heights.reduce((rest, h) => rest - h, box.bottom - box.top);
+    if (between < BETWEEN.most * em || spare < (tiles.length - 1) * 1.5 * em) return null;
+    const gap = Math.min(5 * em, spare / Math.max(1, tiles.length - 1));
+    let top = box.top + (spare - gap * (tiles.length - 1)) / 2;
+    tiles.forEach((tile, row) => {
+      const x = Math.round(box.right - w / 2 - (tiers.length - 1 - column) * (w + between));
+      const y = Math.round(top + heights[row] / 2);
+      nodes[figure.tiles.indexOf(tile)] = { x, y, w, h: cardHeight(tile, { em, lines }) };
+      top += heights[row] + gap;
+    });
+  }
+  return { nodes, em, lines };
+}
+
+/**
+ * @param {Room} room
+ * @param {Tier[]} tiers
+ * @param {{em: number, lines: number, mayWrap: boolean}} size
+ * @returns {Arranged | null}
+ */
+function inBands({ figure, box, narrow }, tiers, { em, lines, mayWrap }) {
+  const isBeside = box.right - box.left >= 1000;
+  const left = box.left + (isBeside ? NAME.beside * em : 0);
+  // Groups are drawn around the cards.
+  const [wide, gap] = [box.right - (narrow ? 0 : 8) - left, (narrow ? 0.7 : 1.6) * em];
+  const least = (lines > 0 ? WIDTH[narrow ? "narrow" : "least"] : WIDTH.bare) * em;
+  const across = Math.floor((wide + gap) / (least + gap));
+  const bands = tiers.map(({ name, tiles }) => {
+    const rows = Math.ceil(tiles.length / Math.max(1, across));
+    const h = cardHeight(null, { em, lines: Math.min(lines, linesReserved(tiles)) });
+    const title = isBeside || name === "" ? 0 : NAME.above * em;
+    return { name, tiles, rows, h, title, top: 0, high: title + rows * (h + 1.3 * em) - 1.3 * em };
+  });
+  const spare = bands.reduce((rest, { high }) => rest - high, box.bottom - box.top - 8);
+  const between = Math.min(BETWEEN[narrow ? "mostNarrow" : "most"] * em, spare / Math.max(1, bands.length - 1));
+  if (across < 1 || between < (bands.length > 1 ? BETWEEN.least * em : 0)) return null;
+  if (!mayWrap && bands.some(({ rows }) => rows > 1)) return null;
+
+  /** @type {import("./layout.js").NodePlace[]} */
+  const nodes = [];
+  let top = box.top + (spare - between * (bands.length - 1)) / 2;
+  for (const [tier, band] of bands.entries()) {
+    const { tiles, rows, h, title } = band;
+    const perRow = Math.ceil(tiles.length / rows);
+    // Between the tiers above and below, messages need a way through the middle.
+    const isParted = perRow === 2 && tier > 0 && tier < bands.length - 1;
+    const slot = (wide + gap) / perRow;
+    // Neighbours send each other messages, too.
+    const usual = Math.min(slot - gap, (isParted && narrow ? WIDTH.least : WIDTH.usual) * em);
+    const w = Math.round(Math.min((isParted ? WIDTH.usual + 2 : WIDTH.most) * em, Math.max(slot - 8 * em, usual)));
+    tiles.forEach((tile, place) => {
+      const row = Math.floor(place / perRow);
+      const missing = perRow - Math.min(perRow, tiles.length - row * perRow);
+      const middle = left - gap / 2 + ((place % perRow) + 0.5 + missing / 2) * slot;
+      const x = Math.round(isParted ? left + (place % 2 === 0 ? w / 2 : wide - w / 2) : middle);
+      const y = Math.round(top + title + row * (h + 1.3 * em) + h / 2);
+      const isUnused = tile.status === "" && figure.tiles.some((other) => other !== tile && other.node === tile.node);
+      nodes[figure.tiles.indexOf(tile)] = isUnused
+        ? { x, y, w: Math.round(WIDTH.unused * em), h: cardHeight(null, { em, lines: -1 }) }
+        : { x, y, w, h: cardHeight(tile, { em, lines }) };
+    });
+    band.top = top;
+    top += band.high + between;
+  }
+  const named = bands.filter(({ name }) => name !== "");
+  const reserved = named.map((band) => {
+    // The clients' arrows come from the middle of the left side.
+    const isLow = isBeside && band.top > (box.top + box.bottom) / 2;
+    return { x: box.left, y: band.top + (isLow ? band.high - 1.3 * em : 0), w: (NAME.beside - 0.5) * em, h: 1.3 * em };
+  });
+  /** @type {import("./layout.js").Draw} */
+  const drawBehind = (pen, { layout, colours }) => {
+    for (const { top: y, high } of bands.filter((_, tier) => tier % 2 === 0)) {
+      pen.beginPath();
+      pen.rect(narrow ? 0 : box.left - 8, y - 8, layout.width - (narrow ? 0 : box.left - 8), high + 16);
+      pen.globalAlpha = 0.35;
+      paint(pen, colours.line);
+      pen.globalAlpha = 1;
+    }
+    const style = { size: layout.small, weight: 700, colour: colours.soft, room: (NAME.beside - 0.3) * em };
+    named.forEach(({ name }, at) => write(pen, name, box.left, reserved[at].y + 0.65 * em, style));
+  };
+  return { nodes, em, lines, reserved, drawBehind };
 }
 
 export default { arrange };

@@ -2,8 +2,10 @@
 
 use super::{Record, Shard, State, Tx, accounts_of, shard_of};
 use crate::model::figure::{Cell, CellState, Part, Tile};
+use crate::model::history::History;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Text;
+use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
 use stdx::worded;
 
@@ -97,6 +99,12 @@ pub fn status(reads: Option<&super::Reads>) -> &'static str {
         1 => "a read is blocked",
         _ => "reads are blocked",
     }
+}
+
+/// The arrows of the clients whose reads wait for a lock at a node.
+pub fn blocked(history: &History, id: NodeId, reads: &super::Reads) -> Vec<Cell> {
+    let arrow = |request| arrows::held(history, request, id, "blocked", CellState::Bad);
+    reads.waiting.iter().filter_map(arrow).collect()
 }
 
 /// The oldest transaction that is undecided at some node, or else the last. `shards` has one for each node.

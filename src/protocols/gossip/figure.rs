@@ -1,11 +1,11 @@
 //! Gossip's figure: whose copies are stale, and who told whom.
 
 use super::{Gossip, Version};
-use crate::model::figure::{Cell, Figure};
+use crate::model::figure::{Cell, CellState, Figure};
 use crate::model::ids::NodeId;
 use crate::model::operation::Text;
 use crate::protocol::observation::Observation;
-use crate::protocols::{copies, parts};
+use crate::protocols::{arrows, copies, parts};
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, Gossip>;
@@ -19,7 +19,8 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let is_current = on_disks().all(|key| has_newest(seen, id, key));
         current += u32::from(is_current);
         let standing = if is_current { "up to date" } else { "behind" };
-        let status = news(seen, id, &keys).unwrap_or_else(|| standing.to_owned());
+        let (status, told) = news(seen, id, &keys).unwrap_or_else(|| (standing.to_owned(), None));
+        figure.arrows.extend(told);
         let rows = keys.iter().map(|key| copy(seen, id, key)).collect();
         let mut tile = parts::tile(id, 0, &status, vec![parts::table(size, rows)]);
         if let Some(rumor) = seen.node(id).and_then(|node| node.hot.values().next()) {
@@ -53,8 +54,8 @@ fn copy(seen: &Seen<'_>, id: NodeId, key: &Text) -> Cell {
     copies::copy(key, value, &version, own.stamp.time, is_stale)
 }
 
-/// Where the copy came from that a node took last.
-fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<String> {
+/// Where the copy came from that a node took last; and the trace of its message, while it is the newest.
+fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<Cell>)> {
     seen.changes().filter(|(.., changed)| *changed == id).find_map(|(before, after, _)| {
         let (key, version) = keys.iter().find_map(|key| {
             let own = seen.disk(id).items.get(*key)?;
@@ -62,10 +63,17 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<String> {
             (has(&after) && !has(&before)).then_some((key, own))
         })?;
         match (after.received(id), version.value()) {
-            (Some((from, _)), _) => Some(worded!("got {0} from {1}", key, from)),
+            (Some((from, message)), value) => {
+                let text = format!("{key}={}", value.map_or("∅", |value| value));
+                let told = arrows::trace(from, id, message.kind(), &text, CellState::Now);
+                Some((
+                    worded!("got {0} from {1}", key, from),
+                    has_newest(seen, id, key).then_some(told),
+                ))
+            }
             _ if version.stamp.node != id => None,
-            (None, Some(_)) => Some(worded!("wrote {0}", key)),
-            (None, None) => Some(worded!("deleted {0}", key)),
+            (None, Some(_)) => Some((worded!("wrote {0}", key), None)),
+            (None, None) => Some((worded!("deleted {0}", key), None)),
         }
     })
 }

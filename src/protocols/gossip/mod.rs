@@ -261,7 +261,8 @@ impl Protocol for Gossip {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        figure::figure(seen)
+        // Its own arrows say who told whom; exchanges that brought nothing new would hide them.
+        super::arrows::with(figure::figure(seen), seen, |_| false)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

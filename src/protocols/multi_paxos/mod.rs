@@ -267,7 +267,9 @@ impl Protocol for MultiPaxos {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        figure::figure(seen)
+        super::arrows::with(figure::figure(seen), seen, |it| {
+            !matches!(it, Message::Heartbeat { .. })
+        })
     }
 
     fn period_of(&self, message: &Message) -> u64 {

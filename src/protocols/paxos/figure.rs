@@ -29,7 +29,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         });
     }
     for id in sizes.acceptors().take(sizes.proposers.into()) {
-        figure.tiles.push(acceptor(seen, id, "acceptor"));
+        // A node that has never proposed is drawn small among the proposers, so it learns here.
+        let learner = seen.node(id).filter(|_| seen.disk(id).attempted == Ballot::NONE);
+        figure.tiles.push(acceptor(seen, id, &learned(learner, "acceptor")));
     }
     add_quorums(&mut figure, seen, sizes);
     figure
@@ -43,7 +45,10 @@ fn learned(node: Option<&Node>, otherwise: &str) -> String {
 fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     let (node, ballot) = (seen.node(id), seen.disk(id).attempted);
     let status = match node.map(|node| &node.attempt) {
-        None => String::new(),
+        None | Some(Attempt::Idle) if ballot == Ballot::NONE && sizes.is_acceptor(id) => {
+            String::new()
+        }
+        None => "crashed".to_owned(),
         Some(Attempt::Idle) => learned(node, "idle"),
         Some(Attempt::Waiting) => "rejected, backs off".to_owned(),
         Some(Attempt::Preparing { .. }) => "phase 1: prepare".to_owned(),

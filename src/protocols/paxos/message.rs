@@ -75,7 +75,12 @@ impl Message {
                 (worded!("prepare {0}", ballot), vec![Field::new("ballot", ballot)])
             }
             Message::Promise { ballot, accepted } => (
-                worded!("promise {0}", ballot),
+                match accepted {
+                    Some(it) => {
+                        worded!("promise {0}, accepted {1}: {2}", ballot, it.ballot, it.value)
+                    }
+                    None => worded!("promise {0}", ballot),
+                },
                 vec![Field::new("ballot", ballot), Field::new("accepted", or_nothing(accepted))],
             ),
             Message::Accept { proposal } => (worded!("accept {0}", proposal), fields_of(proposal)),

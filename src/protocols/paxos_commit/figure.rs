@@ -46,6 +46,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let tile = bank::tile(id, tx, &status, vec![parts::table(lines.into(), rows)]);
         figure.tiles.push(Tile { tier: ACCEPTORS_TIER, leads: Some(false), ..tile });
     }
+    for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
+        figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
+    }
     figure.summary = bank::summary(&shards);
     figure
 }
@@ -76,12 +79,7 @@ fn leader(seen: &Seen<'_>, lines: usize, majority: u32) -> Tile {
                 vote = Some(last);
                 by.insert(from);
             }
-            let name = match vote {
-                Some(Ok(())) => worded!("{0}: yes", instance),
-                Some(Err(_)) => worded!("{0}: no", instance),
-                None => format!("{instance}: ?"),
-            };
-            tallies.push(parts::tally(&name, majority, by));
+            tallies.push(parts::tally(&vote_of(instance, vote.map(|it| it.is_ok())), majority, by));
         }
     }
     tallies.resize(lines, parts::no_tally());
@@ -110,19 +108,23 @@ fn accepted<'a>(
     (tx, instance): (Tx, NodeId),
 ) -> Cell {
     let held = |step: &Seen<'a>, id| step.disk(id).acceptors.get(&tx)?.accepted.get(&instance);
-    let text = worded!("{0}’s vote", instance);
     let Some((_, vote)) = held(seen, id) else {
-        return row(&text, "nothing", 0, CellState::Missing);
+        return row(&vote_of(instance, None), "nothing", 0, CellState::Missing);
     };
     let is_chosen = seen.backwards().any(|step| {
         let all = || acceptors.iter().filter_map(|id| held(&step, id)).filter(|(_, it)| it == vote);
         all().any(|one| all().filter(|other| *other == one).count() as u32 > acceptors.len() / 2)
     });
-    let (note, state) = match (vote.is_ok(), is_chosen) {
-        (true, true) => ("yes, chosen", CellState::Settled),
-        (false, true) => ("no, chosen", CellState::Settled),
-        (true, false) => ("yes", CellState::Open),
-        (false, false) => ("no", CellState::Open),
-    };
-    row(&text, note, tx.0.into(), state)
+    let (note, state) =
+        if is_chosen { ("chosen", CellState::Settled) } else { ("not chosen", CellState::Open) };
+    row(&vote_of(instance, Some(vote.is_ok())), note, tx.0.into(), state)
+}
+
+/// A participant's vote, as far as it is known.
+fn vote_of(instance: NodeId, is_yes: Option<bool>) -> String {
+    match is_yes {
+        Some(true) => worded!("{0}: yes", instance),
+        Some(false) => worded!("{0}: no", instance),
+        None => format!("{instance}: ?"),
+    }
 }

@@ -265,7 +265,7 @@ impl Protocol for PaxosCommit {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        figure::figure(seen)
+        super::arrows::with_all(figure::figure(seen), seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

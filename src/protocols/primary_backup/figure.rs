@@ -5,6 +5,7 @@ use crate::model::figure::{Cell, CellState, Figure, Part, Tile};
 use crate::model::ids::NodeId;
 use crate::model::operation::Operation;
 use crate::protocol::observation::Observation;
+use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
 use stdx::worded;
 
@@ -13,12 +14,14 @@ type Seen<'a> = Observation<'a, PrimaryBackup>;
 /// The number of updates that a server shows.
 const UPDATES: u64 = 2;
 const STEPS: [(&str, &str); 5] = [
-    ("1 initialise", "backups get the state"),
-    ("2 detect", "is it a change?"),
-    ("3 update", "the primary executes"),
-    ("4 notify", "it sends the update"),
-    ("5 acknowledge", "backups confirm"),
+    ("❶ initialise", "backups get the state"),
+    ("❷ detect", "is it a change?"),
+    ("❸ update", "the primary executes"),
+    ("❹ notify", "it sends the update"),
+    ("❺ acknowledge", "backups confirm"),
 ];
+/// The number of the step of each kind of message.
+const NUMBERS: [u16; 7] = [0, 0, 1, 4, 5, 0, 0];
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let mut figure = parts::tiers(&["", ""], &[]);
@@ -28,6 +31,20 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     figure.tiles.push(service(seen.disk(VIEW_SERVICE)));
     figure.tiles.extend(seen.ids().skip(1).map(|id| server(seen, id, latest)));
     figure.parts.push(steps(seen, latest.and_then(|id| seen.node(id))));
+    // Servers stand in one tier only, so any will do in a route.
+    figure.routes = NUMBERS.iter().map(|number| vec![0, 0, *number]).collect();
+    for id in seen.ids() {
+        for waiting in seen.node(id).and_then(primary_of).map_or(&[][..], |it| &it.waiting) {
+            let text = format!("❷ {}", waiting.request.operation);
+            figure.arrows.extend(arrows::held(
+                seen.history(),
+                &waiting.request,
+                id,
+                &text,
+                CellState::Open,
+            ));
+        }
+    }
     figure.summary = match latest.map(|id| (id, seen.node(id), seen.disk(id).view.number)) {
         None => "No server is the primary.".to_owned(),
         Some((id, None, view)) => worded!("{0}, the primary of view {1}, has crashed.", id, view),
@@ -108,7 +125,8 @@ fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Cell> {
         } else {
             (&*index, if is_awaited { CellState::Open } else { CellState::Settled })
         };
-        row(&update.change.brief(), note, update.view, state)
+        let step = if latest == Some(id) && state == CellState::Open { "❸ " } else { "" };
+        row(&format!("{step}{}", update.change.brief()), note, update.view, state)
     };
     (last.saturating_sub(UPDATES) + 1..=last).map(cell).collect()
 }

@@ -128,8 +128,8 @@ impl Message {
             Message::Notify { view, after, updates, .. } => {
                 let short = match &updates[..] {
                     [] => "still?".to_owned(),
-                    [update] => format!("{} {}", after + 1, update.change),
-                    _ => format!("{}–{}", after + 1, after + updates.len() as u64),
+                    [update] => update.change.brief(),
+                    _ => worded!("index {0}–{1}", after + 1, after + updates.len() as u64),
                 };
                 let mut fields = vec![Field::new("view", view), Field::new("after index", after)];
                 fields.extend((after + 1..).zip(updates).map(|(place, update)| {

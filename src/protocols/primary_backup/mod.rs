@@ -327,7 +327,9 @@ impl Protocol for PrimaryBackup {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        figure::figure(seen)
+        super::arrows::with(figure::figure(seen), seen, |it| {
+            !matches!(it, Message::Ping { .. } | Message::View { .. })
+        })
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -2,8 +2,8 @@
 
 use super::ring::Sizes;
 use super::version::{add, has_all, stamps, values};
-use super::{Operation, Phase, Quorum};
-use crate::model::figure::{Cell, CellState, Figure};
+use super::{Message, Operation, Phase, Quorum};
+use crate::model::figure::{Cell, CellState, Figure, Part};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Text;
 use crate::protocol::observation::Observation;
@@ -34,7 +34,40 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         figure.tiles.push(copies::replica(id, role, parts::table(size, rows), &rounds));
     }
     copies::add_quorums(&mut figure, &rounds, sizes.n);
+    if let Some(read) = rounds.first().filter(|round| round.is_open && round.reads) {
+        add_replier(&mut figure, seen, read);
+    }
     figure
+}
+
+/// Widens the group of an open read by the replica whose reply would complete its quorum: the quorums meet
+/// when that replica answers, not when the answer arrives.
+fn add_replier(figure: &mut Figure, seen: &Seen<'_>, read: &Round<'_>) -> Option<()> {
+    let group = figure.parts.iter_mut().find(|part| part.name == "read quorum")?;
+    let operations = &seen.node(read.coordinator)?.operations;
+    let asking = operations
+        .iter()
+        .find(|it| it.number == read.number && matches!(it.phase, Phase::Reading(_)))?;
+    let (mut settled, mut first) = (read.answered_by, None);
+    for (from, to, message, has_arrived) in seen.backwards().filter_map(|step| step.departed()) {
+        match message {
+            Message::ReadReply { round, .. }
+                if to == read.coordinator && *round == asking.round =>
+            {
+                settled.insert(from);
+            }
+            Message::Read { round, .. } if from == read.coordinator && *round == asking.round => {
+                first = Some(to).filter(|to| has_arrived && !settled.contains(*to)).or(first);
+            }
+            _ => {}
+        }
+    }
+    let replier = first.filter(|_| read.answered_by.len() + 1 == read.needed)?;
+    let mut members = read.answered_by;
+    members.insert(replier);
+    group.cells = Part::of_nodes(group.kind, "", 0, members).cells;
+    group.note = worded!("once {0}’s reply arrives", replier);
+    Some(())
 }
 
 fn copy(seen: &Seen<'_>, sizes: &Sizes, id: NodeId, key: &Text) -> Cell {

@@ -118,7 +118,7 @@ impl Message {
     pub fn label(&self) -> MessageLabel {
         let (short, fields) = match self {
             Message::Read { round, key } => {
-                (worded!("{0}?", key), vec![Field::new("key", key), round_field(*round)])
+                (worded!("what is {0}?", key), vec![Field::new("key", key), round_field(*round)])
             }
             Message::ReadReply { round, versions } if versions.is_empty() => {
                 ("none".to_owned(), vec![Field::new("version", "none"), round_field(*round)])
@@ -126,7 +126,7 @@ impl Message {
             Message::ReadReply { round, versions } => {
                 let mut fields = versions_fields(versions);
                 fields.push(round_field(*round));
-                (values(versions), fields)
+                (worded!("has {0}", values(versions)), fields)
             }
             Message::Write { round, key, version } => {
                 (assignment(key, version).english(), version_fields(*round, key, version))

@@ -91,7 +91,15 @@ fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
         _ => {}
     }
     let needed = if voters.is_empty() { 0 } else { majority(seen, id) };
-    Part::of_nodes(PartKind::Tally, name, needed, voters)
+    let mut tally = Part::of_nodes(PartKind::Tally, name, needed, voters);
+    // The votes leave traces during the election and a little longer.
+    for past in seen.backwards().take(GONE_STEPS) {
+        if past.node(id).is_some_and(|node| matches!(node.role, Role::Candidate { .. })) {
+            tally.note.push_str(if name == "votes" { "vote yes" } else { "" });
+            break;
+        }
+    }
+    tally
 }
 
 /// A node's log, followed by the entries that it has just lost.

@@ -1,14 +1,14 @@
 //! The figure of shared memory: the memory word by word, and below it the threads with what they have loaded.
 
 use super::state::joined;
-use super::{MEMORY, Node, SharedMemory, Step, Task, WRITER, Work, rules};
+use super::{MEMORY, Node, SharedMemory, Step, Task, WRITER, Work, rules, view};
 use crate::model::figure::CellState::{Bad, Locked, Missing, Now, Open, Settled};
-use crate::model::figure::{Cell, Figure, Part, Tile};
-use crate::model::ids::NodeId;
+use crate::model::figure::{Cell, Figure, Part, PartKind, Tile};
+use crate::model::ids::{ClientId, NodeId, NodeSet};
 use crate::model::operation::{Operation, Outcome, Text};
 use crate::protocol::observation::Observation;
-use crate::protocols::copies;
 use crate::protocols::parts::{self, row};
+use crate::protocols::{arrows, copies};
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, SharedMemory>;
@@ -55,8 +55,42 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         vec![parts::table(1 + count * words, rows)],
     ));
     figure.tiles.extend(seen.ids().skip(1).map(|id| thread(seen, id, has_counter, words)));
+    let threads = || seen.ids().skip(1).filter_map(|id| Some((id, seen.node(id)?)));
+    let holders: NodeSet =
+        threads().filter(|(_, node)| view::holds(node)).map(|(id, _)| id).collect();
+    if !holders.is_empty() {
+        let mut group = Part::of_nodes(PartKind::Group, "critical section", 1, holders);
+        if holders.len() > 1 {
+            (group.state, group.note) = (Bad, "more than one thread".to_owned());
+        }
+        figure.parts.push(group);
+    }
+    for (id, node) in threads() {
+        if node.task.as_ref().is_some_and(|task| task.step == Step::Spin) {
+            figure.arrows.push(arrows::trace(id, MEMORY, 0, "spins", Bad));
+        }
+        figure.arrows.extend(torn(seen, node));
+    }
     figure.summary = summary;
     figure
+}
+
+/// Remarks for the clients whose last answer is this thread's torn read.
+fn torn(seen: &Seen<'_>, node: &Node) -> Vec<Cell> {
+    let Some(answered) = node.answered.as_ref().filter(|it| it.seen.is_torn) else {
+        return Vec::new();
+    };
+    let has_it = |client: &ClientId| {
+        let last = arrows::latest(seen.history(), *client).and_then(|it| it.completion.as_ref());
+        last.is_some_and(|done| done.outcome == answered.seen.outcome)
+    };
+    answered
+        .requests
+        .iter()
+        .map(|it| it.client)
+        .filter(has_it)
+        .map(|it| arrows::remark(it, "torn"))
+        .collect()
 }
 
 fn thread(seen: &Seen<'_>, id: NodeId, has_counter: bool, words: u64) -> Tile {

@@ -221,7 +221,7 @@ impl Protocol for SharedMemory {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        figure::figure(seen)
+        super::arrows::with_all(figure::figure(seen), seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -15,6 +15,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
     figure.tiles.extend(seen.ids().map(|id| site(seen, id)));
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
+    for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
+        figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
+    }
     figure.summary = bank::summary(&shards);
     figure
 }

@@ -31,8 +31,10 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
             .push(Tile { status: Some(status.to_owned()), ..Tile::of(id, vec![tally, log]) });
     }
     let stable = running().map(|(_, node)| node.stable).max().unwrap_or(0);
-    let mark = worded!("known stable up to {0}", stable);
-    figure.parts.push(Part::new(PartKind::Mark, &mark, stable, Vec::new()));
+    if stable > 0 {
+        let mark = worded!("known stable up to {0}", stable);
+        figure.parts.push(Part::new(PartKind::Mark, &mark, stable, Vec::new()));
+    }
     let Some((id, node)) = sequencer else {
         figure.summary.push_str("No node is the sequencer.");
         return figure;
@@ -57,14 +59,18 @@ fn sequence(seen: &Seen<'_>, id: NodeId, sequencer: Option<&Node>) -> Vec<Cell> 
         let Some(entry) = disk.log.get(number).or_else(|| node?.early.get(&number)) else {
             return Cell::entry(number, "gap".to_owned(), 0, CellState::Missing);
         };
+        // It overtook a lower number: this node received in another order than it delivers.
+        let came_early = seen
+            .backwards()
+            .any(|past| past.node(id).is_some_and(|it| it.early.get(&number) == Some(entry)));
         let (note, mut state) = match node {
             None => ("on disk", CellState::Open),
             Some(node)
                 if number <= node.delivered_up_to || node.delivered_early.contains(&number) =>
             {
-                ("delivered", CellState::Settled)
+                (if came_early { "early, delivered" } else { "delivered" }, CellState::Settled)
             }
-            Some(_) => ("held back", CellState::Open),
+            Some(_) => (if came_early { "early, held back" } else { "held back" }, CellState::Open),
         };
         if sequencer
             .and_then(|it| it.disk.log.get(number))

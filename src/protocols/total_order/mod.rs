@@ -306,7 +306,7 @@ impl Protocol for TotalOrder {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        figure::figure(seen)
+        super::arrows::with_all(figure::figure(seen), seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

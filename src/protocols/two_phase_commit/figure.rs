@@ -18,6 +18,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     figure.tiles.push(coordinator(seen));
     figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id)));
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
+    for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
+        figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
+    }
     figure.summary = bank::summary(&shards);
     figure
 }

@@ -331,7 +331,7 @@ impl Protocol for Written {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        figure::figure(seen)
+        super::arrows::with_all(figure::figure(seen), seen)
     }
 
     fn disk_view(&self, disk: &Disk) -> NodeView {

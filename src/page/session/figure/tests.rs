@@ -1,7 +1,7 @@
 //! The figures of the built-in protocols at every step of every built-in scenario.
 
 use crate::model::figure::{Arrangement, CellState, Figure, Part, PartKind};
-use crate::model::ids::NodeId;
+use crate::model::ids::{Endpoint, NodeId};
 use crate::page::session::Session;
 use crate::scenario::presets;
 use crate::timeline::BranchId;
@@ -42,11 +42,15 @@ fn check(figure: &Figure, nodes: u16, kinds: usize, place: &str) {
     assert_eq!(figure.arrangement == Arrangement::Tiers, !figure.tiers.is_empty(), "{place}");
     let is_tier = |tier: &u16| usize::from(*tier) < figure.tiers.len().max(1);
     assert!(
-        figure.routes.iter().all(|route| route.len() == 2 && route.iter().all(is_tier)),
+        figure
+            .routes
+            .iter()
+            .all(|route| (2..=3).contains(&route.len()) && route[..2].iter().all(is_tier)),
         "{place}"
     );
-    let has_second_tiles = figure.tiles.len() > nodes.into();
-    assert_eq!(figure.routes.len(), if has_second_tiles { kinds } else { 0 }, "{place}");
+    let has_routes =
+        figure.tiles.len() > nodes.into() || figure.routes.iter().any(|it| it.len() == 3);
+    assert_eq!(figure.routes.len(), if has_routes { kinds } else { 0 }, "{place}");
     let count = |parts: &[Part], kind| parts.iter().filter(|part| part.kind == kind).count();
     assert!(count(&figure.parts, PartKind::Group) <= 2, "{place}");
     for (before, tile) in figure.tiles.iter().enumerate() {
@@ -100,7 +104,8 @@ fn part_text(part: &Part) -> String {
     });
     let needed =
         if part.kind == PartKind::Tally { format!(" of {}", part.size) } else { String::new() };
-    let name = marked([&part.name, &part.note], part.state);
+    let note = if part.kind == PartKind::Tally { "" } else { &part.note };
+    let name = marked([&part.name, note], part.state);
     format!("{name}[{}]{needed}", cells.collect::<Vec<_>>().join(", "))
 }
 
@@ -116,6 +121,10 @@ fn lines(figure: Figure) -> Vec<String> {
         lines.push(words.join(" | "));
     }
     lines.extend(figure.parts.iter().map(part_text));
+    for arrow in &figure.arrows {
+        let [from, to] = [arrow.at, arrow.to].map(|code| Endpoint::from_code(code as u16).unwrap());
+        lines.push(format!("{from} → {to} {} ({:?})", arrow.text, arrow.state));
+    }
     lines.push(figure.summary);
     lines
 }
@@ -156,7 +165,7 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         "paxos/chosen-but-nobody-knows",
         11,
         &[
-            "n1 | ballot 11 | promises[n1, n2] of 2 | accepted[n1] of 2",
+            "n1 | ballot 11 | crashed | promises[n1, n2] of 2 | accepted[n1] of 2",
             "n2 | acceptor | [promised 13, accepted 11: tea]",
             "accepted 11: “tea” is chosen quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
@@ -215,12 +224,12 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
     shows(
         "paxos_commit/leader-crash",
         5,
-        &["n3 | T1 | acceptor | [n2’s vote yes, chosen, n3’s vote yes (Open)]"],
+        &["n3 | T1 | acceptor | [n2: yes chosen, n3: yes not chosen (Open)]"],
     );
     shows(
         "paxos_commit/leader-crash",
         10,
-        &["n2 | T1 | promised ballot 1.n2 | [n2’s vote yes, chosen, n3’s vote yes, chosen]"],
+        &["n2 | T1 | promised ballot 1.n2 | [n2: yes chosen, n3: yes chosen]"],
     );
 }
 
@@ -231,10 +240,10 @@ fn the_primary_waits_for_a_backup_that_lacks_the_update() {
         32,
         &[
             "n1 | view 2 | view service | [primary n2, backups n3 n4]",
-            "n2 | view 2 | primary | [x=1 index 1, x=5 index 2 (Open)] | acks[n3] of 2",
+            "n2 | view 2 | primary | [x=1 index 1, ❸ x=5 index 2 (Open)] | acks[n3] of 2",
             "n4 | view 2 | backup | [x=1 index 1, index 2 not here yet (Missing)]",
-            "[1 initialise backups get the state, 2 detect is it a change?, 3 update the primary \
-             executes, 4 notify it sends the update, 5 acknowledge backups confirm (Now)]",
+            "[❶ initialise backups get the state, ❷ detect is it a change?, ❸ update the primary \
+             executes, ❹ notify it sends the update, ❺ acknowledge backups confirm (Now)]",
         ],
     );
     shows(
@@ -305,12 +314,12 @@ fn a_message_after_a_gap_is_held_back() {
     shows(
         "total_order/messages-overtake",
         6,
-        &["n2 | replica | number[gap (Missing), x=b held back (Open)]"],
+        &["n2 | replica | number[gap (Missing), x=b early, held back (Open)]"],
     );
     shows(
         "total_order/messages-overtake",
         14,
-        &["n2 | replica | number[x=a delivered, x=b delivered]"],
+        &["n2 | replica | number[x=a delivered, x=b early, delivered]"],
     );
 }
 
@@ -327,3 +336,5 @@ fn memory_shows_half_a_write_and_a_torn_read() {
         &["n3 | reader | get x | [lock, load, unlock (Now)] | [x = new|old torn (Bad)]"],
     );
 }
+
+mod arrows;

@@ -1,6 +1,6 @@
 //! The staleness of the values that clients read, judged from the history alone.
 
-use super::OperationRecord;
+use crate::model::history::OperationRecord;
 use crate::model::operation::{Operation, Outcome};
 use stdx::sorted_map::{SortedMap, SortedSet};
 
@@ -25,6 +25,14 @@ struct Write<'a> {
 /// Judges the reads among `records`. Only keys that are read and set are judged: there each value
 /// is written once, so that a read tells which write it saw.
 pub fn staleness(records: &[OperationRecord]) -> Staleness {
+    staleness_of(records, &|_| true)
+}
+
+/// The same, of some of the reads.
+pub(crate) fn staleness_of(
+    records: &[OperationRecord],
+    counts: &dyn Fn(&OperationRecord) -> bool,
+) -> Staleness {
     let mut writes: SortedMap<&str, Vec<Write<'_>>> = SortedMap::new();
     let mut unclear: SortedSet<&str> = SortedSet::new();
     for record in records {
@@ -50,7 +58,7 @@ pub fn staleness(records: &[OperationRecord]) -> Staleness {
         let (Operation::Get { key }, Some(done)) = (&record.operation, &record.completion) else {
             continue;
         };
-        if unclear.contains(&**key) {
+        if unclear.contains(&**key) || !counts(record) {
             continue;
         }
         let of_key = writes.get(&**key).map_or(&[][..], |writes| writes);
@@ -95,7 +103,7 @@ fn behind(writes: &[Write<'_>], seen: Option<&str>, call_step: u64) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::{Completion, History};
+    use crate::model::history::{Completion, History};
     use crate::model::ids::ClientId;
 
     /// A call: the operation, its step, and the step and value of its return.

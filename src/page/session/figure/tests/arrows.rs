@@ -1,0 +1,87 @@
+//! Traces of messages, and the arrows and remarks of clients.
+
+use super::{figure_at, lines, shows};
+use crate::page::session::Session;
+
+/// The arrows at the end of a scenario.
+fn arrows_after(text: &str) -> Vec<String> {
+    let mut session = Session::from_text(text).unwrap();
+    let length = session.timeline.own_length();
+    lines(figure_at(&mut session, length)).into_iter().filter(|line| line.contains(" → ")).collect()
+}
+
+#[test]
+fn lost_commits_and_the_blocked_read_are_seen_after_the_crash() {
+    let expected = [
+        "n1 → n2 T1 commit (Gone)",
+        "n1 → n3 T1 commit (Gone)",
+        "n3 → n2 T1 in doubt (Settled)",
+        "B → n2 blocked (Bad)",
+    ];
+    shows("two_phase_commit/coordinator-crash-blocks", 18, &expected);
+}
+
+#[test]
+fn a_client_that_gave_up_is_not_blocked() {
+    let text = "protocol two_phase_commit\nclients 2\npace by-hand\ndisk n2 a=100\ndisk n3 b=50\n\
+                invoke A transfer a b 30 to n1\ndeliver A->n1 Request\ndeliver n1->n2 Prepare\n\
+                invoke B get a to n2\ndeliver B->n2 Request\n";
+    assert_eq!(arrows_after(text), ["B → n2 blocked (Bad)", "n1 → n2 T1 prepare (Settled)"]);
+    assert_eq!(arrows_after(&format!("{text}give-up B\n")), ["n1 → n2 T1 prepare (Settled)"]);
+}
+
+#[test]
+fn pings_and_heartbeats_leave_no_trace() {
+    for protocol in ["primary_backup", "multi_paxos", "total_order"] {
+        assert_eq!(
+            arrows_after(&format!("protocol {protocol}\nrun 5000\n")),
+            [""; 0],
+            "{protocol}"
+        );
+    }
+}
+
+#[test]
+fn the_five_steps_show_the_request_that_the_primary_holds() {
+    shows(
+        "primary_backup/five-steps",
+        32,
+        &["A → n2 ❷ put x 5 (Open)", "n2 → n3 x=5 (Settled)", "n3 → n2 has 2 (Settled)"],
+    );
+}
+
+#[test]
+fn gossip_shows_who_told_whom() {
+    let tree = ["n1 → n3 x=1 (Now)", "n1 → n4 x=1 (Now)", "n4 → n2 x=1 (Now)", "n3 → n5 x=1 (Now)"];
+    shows("gossip/one-write-spreads", 30, &tree);
+}
+
+#[test]
+fn a_read_quorum_takes_in_the_replica_whose_reply_is_on_its_way() {
+    shows("quorum/read-after-write", 10, &["read quorum once n2’s reply arrives (Open)[n2, n3]"]);
+    let text = "protocol quorum\npace by-hand\ninvoke A get x to n3\ndeliver A->n3 Request\n\
+                deliver n3->n2 Read\ndrop n2->n3\n";
+    let lines = lines(figure_at(&mut Session::from_text(text).unwrap(), 4));
+    assert!(lines.contains(&"read quorum not a quorum yet (Open)[n3]".to_owned()), "{lines:#?}");
+}
+
+#[test]
+fn an_answer_is_stale_only_if_it_missed_an_acknowledged_write() {
+    let is_stale = |steps: &[&str]| {
+        let mut text = "protocol gossip\nclients 2\npace by-hand\n".to_owned();
+        for step in steps {
+            text += &format!("invoke {step}\ndeliver *->* Request\ndeliver *->* Reply\n");
+        }
+        arrows_after(&text).contains(&"B → B stale (Bad)".to_owned())
+    };
+    assert!(is_stale(&["A put x 1 to n1", "B get x to n2"]));
+    assert!(!is_stale(&["B get x to n2", "A put x 1 to n1"]));
+    assert!(!is_stale(&["A put x 1 to n1", "B get x to n2", "B get x to n1"]));
+    assert!(!is_stale(&["A put x 1 to n1", "A put x 2 to n1", "A put x 1 to n1", "B get x to n1"]));
+}
+
+#[test]
+fn shared_memory_shows_who_is_inside_who_spins_and_a_torn_answer() {
+    shows("shared_memory/with-a-lock", 10, &["critical section[n2]", "n3 → n1 spins (Bad)"]);
+    shows("shared_memory/torn-read", 12, &["B → B torn (Bad)"]);
+}

@@ -1,0 +1,113 @@
+// Draws the arrows that are no messages in flight: the traces of those that have just arrived or were lost, and whom a
+// client waits on. They give way to everything else.
+
+import { CLIENT_BASE } from "../core/types.js";
+import { meet } from "./cuts.js";
+import { drawTip, pillFont } from "./draw-messages.js";
+import { crosses, endpointBox, laneBetween, partOf, pointAt, traceLane } from "./lanes.js";
+import { drawIcon, paint, roundRect, textWidth, write } from "./pen.js";
+import { endRects, FAR, NEAR, pillHeight, pillOf, pillWidth, spotOn } from "./place.js";
+
+/**
+ * @typedef {Pick<import("./figure.js").Cell, "at" | "to" | "text" | "colour" | "state">} Arrow `colour` is the kind of
+ *   message
+ */
+
+/** Traces are left out where they would make more lines than this, with the messages in flight. */
+const LINES_MAX = { wide: 6, narrow: 4 };
+/** An arrow that would come nearer than this to a card is left out. */
+const CLEARANCE = 6;
+/** A lost message is seen to have gone this far. */
+const LOST_REACH = 0.85;
+
+/**
+ * The arrows of a scene, at most one on each way. No trace crosses a message in flight or another trace.
+ * @param {import("./scene.js").Scene} scene
+ */
+export function arrowsOf({ frame: { figure, clients }, layout, placed }) {
+  /** @type {Arrow[]} */
+  const all = [
+    ...(figure?.arrows ?? []),
+    // A tally's note is what its members said, as long as that is news.
+    ...(figure?.tiles ?? []).flatMap(({ node, parts }) =>
+      parts.flatMap(({ kind, note, cells }) =>
+        kind === "tally" && note ? cells.map((cell) => ({ ...cell, to: node, text: note, colour: -1 })) : [],
+      ),
+    ),
+    ...clients.flatMap(({ open, contact }, client) =>
+      open ? { at: CLIENT_BASE + client, to: contact, text: "", colour: -1, state: /** @type {const} */ ("open") } : [],
+    ),
+  ];
+  const lines = placed.flatMap(({ from, to, kind, lost, part }) => {
+    const lane = laneBetween(layout, from, to, kind);
+    return lane ? { from, to, lane, end: lost ? part : lane.end, isNews: true } : [];
+  });
+  const chord = (/** @type {{lane: import("./lanes.js").Lane, end: number}} */ { lane, end }) =>
+    /** @type {const} */ ([pointAt(lane, lane.start), pointAt(lane, end)]);
+  let count = lines.length;
+  return (layout.isDots ? [] : all).flatMap((arrow) => {
+    const { at: from, to, colour, state } = arrow;
+    const isClient = from >= CLIENT_BASE;
+    const kind = isClient ? -1 : colour;
+    const lane = from !== to && laneBetween(layout, from, to, kind);
+    if (!lane) return [];
+    const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
+    const isNear = (/** @type {number} */ tile) =>
+      crosses(lane, /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);
+    if (!layout.drawNodes && layout.nodes.some((_, tile) => !own.includes(tile) && isNear(tile))) return [];
+    const line = { from, to, lane, end: partOf(lane, state === "gone" ? LOST_REACH : 1), isNews: state === "gone" };
+    const isTrace = state === "settled" || state === "gone";
+    /** @param {typeof line} other */
+    const givesWayTo = (other) => {
+      if (isClient) return other.from === from || other.to === from;
+      if (other.lane === lane) return true;
+      // What was asked is no news beside its answer.
+      if (other.from === to && other.to === from) return state === "settled" && other.isNews;
+      return isTrace && other.from < CLIENT_BASE && meet(...chord(line), ...chord(other));
+    };
+    if ((isTrace && count >= LINES_MAX[layout.narrow ? "narrow" : "wide"]) || lines.some(givesWayTo)) return [];
+    count += Number(isTrace);
+    lines.push(line);
+    return { ...arrow, ...line };
+  });
+}
+
+/**
+ * Draws the lines, which lie under the cards.
+ * @param {import("./pen.js").Context} pen
+ * @param {import("./scene.js").Scene} scene
+ * @returns {() => void} draws their labels
+ */
+export function drawArrows(pen, scene) {
+  const { layout, colours, placed, annotations } = scene;
+  const arrows = arrowsOf(scene);
+  const taken = [layout.race ?? [], layout.banner ?? [], layout.reserved ?? [], endRects(layout)].flat();
+  taken.push(...annotations.map(({ rect }) => rect), ...placed.map((message) => pillOf(message)));
+  const labels = arrows.map(({ at, text, colour: kind, state, lane, end }) => {
+    const isLost = state === "gone";
+    const colour = isLost || state === "bad" ? colours.bad : state === "now" ? colours.append : colours.soft;
+    pen.beginPath();
+    traceLane(pen, lane, lane.start, end);
+    paint(pen, null, colour, colour === colours.soft ? 1 : 1.8);
+    pen.fillStyle = colour;
+    const tip = pointAt(lane, end);
+    if (isLost) {
+      drawIcon(pen, "cross", tip.x, tip.y, 22, colour, 2.6);
+      taken.push(pillOf({ ...tip, w: 8, h: 8 }));
+    } else drawTip(pen, lane);
+    return () => {
+      // A client's own words say that it is blocked.
+      if (text === "" || (at >= CLIENT_BASE && state === "bad")) return;
+      const words = layout.numbered(kind, text);
+      const [w, h] = [pillWidth(textWidth(pen, words, pillFont(layout)), layout) - 4, pillHeight(layout) - 2];
+      const tries = [...NEAR, ...FAR].map((offset) => 0.5 + offset).filter((part) => !isLost || part < LOST_REACH);
+      const spot = spotOn(layout, lane, w, h, tries, taken, 3) ?? spotOn(layout, lane, w, h, tries, taken, 3, true);
+      if (!spot) return;
+      taken.push(pillOf({ ...spot, w, h }));
+      roundRect(pen, spot.x - w / 2, spot.y - h / 2, w, h, h / 2);
+      paint(pen, colours.bg, colour);
+      write(pen, words, spot.x, spot.y, { size: layout.small, colour, align: "center", room: w - 6 });
+    };
+  });
+  return () => labels.forEach((draw) => draw());
+}
