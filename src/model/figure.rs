@@ -18,8 +18,12 @@ pub struct Figure {
     pub(crate) tiles: Vec<Tile>,
     /// The parts that belong to no single node: groups, marks, a track, a race.
     pub(crate) parts: Vec<Part>,
-    /// For each kind of message, the tiers of its sender and its receiver, where nodes stand in several.
+    /// For each kind of message, the tiers of its sender and its receiver, where nodes stand in several;
+    /// then the number of its step, where the steps are numbered.
     pub(crate) routes: Vec<Vec<u16>>,
+    /// Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of message.
+    /// One from a client to itself is a remark on its last answer.
+    pub(crate) arrows: Vec<Cell>,
     /// The Byzantine nodes.
     pub(crate) byzantine: Vec<u16>,
     /// The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
@@ -52,7 +56,7 @@ pub(crate) enum Arrangement {
 pub(crate) struct Tile {
     /// The node.
     pub node: u16,
-    /// Its tier.
+    /// Its tier. Between rows, 1 marks a hub: a node that talks to all others, as a leader does.
     pub tier: u16,
     /// The words below its name; `None` for the activity on the node's card.
     pub status: Option<String>,
@@ -89,11 +93,13 @@ pub(crate) struct Part {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum PartKind {
-    /// Entries by index, from `at` to `to`.
+    /// Entries by index, from `at` to `to`, which are counted from 1. Their headings are lower by `size`.
     Log,
+    /// Arrows in the log of the node `size`, each from the index `at` to the index `to`.
+    Arcs,
     /// One row for each cell; `size` rows are reserved.
     Table,
-    /// The nodes that have answered, of `size` that are needed.
+    /// The nodes that have answered, of `size` that are needed. With a note, an arrow from each has that label.
     Tally,
     /// Steps, of which one is the present one.
     Track,
@@ -105,7 +111,7 @@ pub(crate) enum PartKind {
     Race,
     /// The nodes of a line in their order, or those of a ring, each at the tick `to`.
     Order,
-    /// The ticks of a ring.
+    /// The ticks of a ring. A second one has the ticks that have changed their owner, in the former's colour.
     Ring,
     /// The keys on a ring, each just before the tick `at`.
     Keys,

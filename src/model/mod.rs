@@ -12,4 +12,5 @@ pub mod lanes;
 pub mod operation;
 pub mod phrase;
 pub mod request;
+pub(crate) mod staleness;
 pub mod view;

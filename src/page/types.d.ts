@@ -658,9 +658,15 @@ tiles: Array<Tile>,
  */
 parts: Array<Part>,
 /**
- * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several.
+ * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several;
+ * then the number of its step, where the steps are numbered.
  */
 routes: Array<Array<number>>,
+/**
+ * Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of message.
+ * One from a client to itself is a remark on its last answer.
+ */
+arrows: Array<Cell>,
 /**
  * The Byzantine nodes.
  */
@@ -1454,7 +1460,7 @@ cells: Array<Cell>,
 /**
  * The kinds of part.
  */
-export type PartKind = "log" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
+export type PartKind = "log" | "arcs" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
 
 /**
  * A sentence or word, or something that is written the same in every language.
@@ -2092,7 +2098,7 @@ export type Tile = {
  */
 node: number,
 /**
- * Its tier.
+ * Its tier. Between rows, 1 marks a hub: a node that talks to all others, as a leader does.
  */
 tier: number,
 /**

@@ -7,10 +7,12 @@ import { translate } from "../../www/i18n/i18n.js";
 import { frameOf } from "../../www/core/frame.js";
 import { momentOf, sceneOf } from "../../www/features/share/picture.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
+import { arrowsOf } from "../../www/stage/draw-arrows.js";
+import { crosses, endpointBox, laneBetween, pointAt } from "../../www/stage/lanes.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
 import { CLIENT_BASE } from "../../www/core/types.js";
-import { coloursOf, measure, openPlayground } from "../../xtask/picture.mjs";
+import { coloursOf, measure, openPlayground, openText } from "../../xtask/picture.mjs";
 import { IS_QUICK, sample, scaled } from "./sample.mjs";
 
 const LAPTOP = [1280, 508];
@@ -58,6 +60,17 @@ function faults(pen, scene) {
     for (const other of looked.slice(at + 1))
       if (touches(rect, other.rect, 0)) found.push(`${what} lies on ${other.what}`);
   });
+  for (const { from, to, kind } of layout.isDots ? [] : placed) {
+    const lane = laneBetween(layout, from, to, kind);
+    const { x, y } = pointAt(lane, 0.5);
+    if (x < 0 || y < 0 || x > layout.width || y > layout.height) found.push(`the way ${from} → ${to} leaves the stage`);
+    // A curve cannot pass a full tier between two others, nor all cards of a small stage.
+    if (layout.width < LAPTOP[0] || (scene.figure.tiers.length > 2 && layout.count > 3)) continue;
+    const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
+    for (const tile of layout.nodes.keys())
+      if (!own.includes(tile) && crosses(lane, endpointBox(layout, tile), 0))
+        found.push(`the way ${from} → ${to} goes under ${tile}`);
+  }
   const texts = pen.drawn.filter(({ tag }) => tag === "text");
   const least = layout.width === LAPTOP[0] && layout.count <= 5 ? 14 : 12;
   for (const one of texts) {
@@ -124,7 +137,7 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
   assert.deepEqual([...found.values()].slice(0, 150), [], `${found.size} faults`);
   assert.ok(labelled > scaled(1000), `${labelled} messages with a label`);
   // The bound is on all scenarios together, not on a sample.
-  if (!IS_QUICK) assert.ok(bare <= labelled * 0.2, `${bare} messages without a label beside ${labelled} with one`);
+  if (!IS_QUICK) assert.ok(bare <= labelled * 0.05, `${bare} messages without a label beside ${labelled} with one`);
 });
 
 /** A scenario's picture at a step. */
@@ -163,6 +176,61 @@ test("Raft's logs are aligned by index, and the circle can be chosen instead", (
   assert.equal(new Set(layout.nodes.map(({ x }) => x)).size, 5);
 });
 
+test("beside rows, a label stands in front of the follower that its message goes to or comes from", () => {
+  const { layout, placed } = at("raft/figure-8", 86).scene;
+  const labelled = placed.filter(({ text }) => text !== "");
+  assert.deepEqual(new Set(labelled.map(({ to }) => to === 4)), new Set([true, false]));
+  for (const { from, to, x, y, text } of labelled) {
+    const row = rectOf(layout, to === 4 ? from : to);
+    assert.ok(x < row.x && y > row.y && y < row.y + row.h, `“${text}” from ${from} to ${to}`);
+  }
+});
+
+test("the figures of Kafka, the chain, the ring and the text have the words of their idea", () => {
+  for (const [id, index, words] of [
+    ["replicas-in-sync", 33, ["offset 0", "offset 1", "high watermark 1", "ISR: in-sync replicas", "n2 n4"]],
+    ["chain", 6, ["HEAD", "TAIL", "clean", "dirty"]],
+    ["only-a-neighbour-gives", 23, ["1 of 3 keys", "(y, j]"]],
+    ["typing-together", 8, ["inserted after", "tombstone", "aX", "aXbY"]],
+  ]) {
+    const { texts } = at(`written/${id}`, index);
+    for (const word of words) assert.ok(texts.includes(word), `${id}: “${word}” is not among ${texts.join("|")}`);
+  }
+});
+
+test("rows, lines and rings stay legible with few and many nodes, and with long logs", () => {
+  const times = (count, line) => Array.from({ length: count }, (_, turn) => line(turn)).join("\n");
+  const writes = (verb) => () => times(18, (turn) => `invoke A ${verb} ${"bkt"[turn % 3]}${turn} v to n1\nsettle`);
+  const commands = (often, seldom) => (nodes) =>
+    times(
+      26,
+      (turn) => `command n${(turn % nodes) + 1} ${turn % 7 === 5 ? seldom : often} n1${turn % 3 ? "" : "\nsettle"}`,
+    );
+  const joins = (nodes) => times(nodes - 2, (turn) => `command n1 join n${turn + 3}\nsettle`);
+  for (const [protocol, sizes, steps] of [
+    ["in-sync", [2, 9], writes("append")],
+    ["craq", [1, 5], writes("put")],
+    ["hash-ring", [2, 9], (nodes) => `${writes("put")()}\n${joins(nodes)}`],
+    ["shared-text", [1, 2, 9], commands("type", "erase")],
+    ["cart", [2, 5], commands("add", "remove")],
+  ]) {
+    for (const nodes of sizes) {
+      const clients = protocol === "cart" || protocol === "shared-text" ? 0 : 1;
+      const playground = openText(
+        `protocol written ${protocol}\nnodes ${nodes}\nclients ${clients}\npace by-hand\n${steps(nodes)}`,
+      );
+      for (const part of [0.3, 1]) {
+        playground.seek(0, Math.floor(playground.cursor().length * part));
+        for (const size of [LAPTOP, PHONE, OTHER_SIZES[1]]) {
+          const { pen, scene } = draw(playground, size);
+          assert.deepEqual(faults(pen, scene), [], `${protocol} with ${nodes} nodes at ${size}`);
+        }
+      }
+      playground.free();
+    }
+  }
+});
+
 test("a partition's line parts the sides in every arrangement", () => {
   for (const [id, index] of [
     ["raft/figure-8", 20],
@@ -178,4 +246,39 @@ test("a partition's line parts the sides in every arrangement", () => {
       for (const tile of layout.nodes.keys())
         assert.ok(!touches({ ...point, w: 0, h: 0 }, rectOf(layout, tile), -1), `${id}: the line crosses tile ${tile}`);
   }
+});
+
+/** The arrows of a picture that are no messages in flight. */
+const arrowsAt = (...where) => arrowsOf(at(...where).scene).map(({ from, to, state }) => `${from}→${to} ${state}`);
+
+test("traces and clients' arrows show why two-phase commit blocks", () => {
+  const where = ["two_phase_commit/coordinator-crash-blocks", 18];
+  const expected = ["0→1 gone", "0→2 gone", "1000→0 open", "1001→1 bad", "1→2 settled", "2→1 settled"];
+  assert.deepEqual(arrowsAt(...where).sort(), expected);
+  for (const size of [LAPTOP, PHONE]) assert.ok(at(...where, size).texts.includes("blocked"));
+});
+
+test("a trace gives way to messages in flight, and a client's arrow to its request", () => {
+  assert.deepEqual(arrowsAt("paxos/chosen-but-nobody-knows", 11), ["1→0 gone", "1000→0 open"]);
+  assert.deepEqual(arrowsAt("paxos/chosen-but-nobody-knows", 1), []);
+});
+
+test("Raft's votes leave traces, and its heartbeats none", () => {
+  assert.deepEqual(arrowsAt("raft/who-leads", 6), ["4→0 settled"]);
+  assert.deepEqual(arrowsAt("raft/who-leads", 40), []);
+});
+
+test("labels say the accepted value, the number of a step, and that an answer is stale", () => {
+  assert.ok(at("paxos/chosen-but-nobody-knows", 11).texts.includes("promise 13, accepted 11: tea"));
+  const labels = at("primary_backup/five-steps", 32).scene.placed.map(({ text }) => text);
+  assert.deepEqual(labels, ["❹ x=5"]);
+  assert.ok(at("gossip/one-write-spreads", 18).texts.includes("→ absent, stale"));
+});
+
+test("Paxos's acceptors stay where they are while proposers come and go", () => {
+  const places = [0, 3, 11, 14].map((index) => {
+    const { nodes } = at("paxos/chosen-but-nobody-knows", index).scene.layout;
+    return JSON.stringify(nodes.map(({ x, y }) => [x, y]));
+  });
+  assert.equal(new Set(places).size, 1);
 });

@@ -52,7 +52,15 @@ export const FOR_PEOPLE = {
   formulas: ["text", "filled", "meaning", "quorums.name"],
   meters: ["name"],
   nodes: ["timers.name", ...within("view", VIEW), "card.activity", "card.cells.text"],
-  figure: ["tiers", "summary", "tiles.status", "tiles.chip", ...within("tiles.parts", PART), ...within("parts", PART)],
+  figure: [
+    "tiers",
+    "summary",
+    "tiles.status",
+    "tiles.chip",
+    "arrows.text",
+    ...within("tiles.parts", PART),
+    ...within("parts", PART),
+  ],
   lanes: within("events", [
     "cause",
     "sent.text",

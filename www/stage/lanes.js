@@ -7,13 +7,17 @@ import { CLIENT_BASE } from "../core/types.js";
  * A quadratic curve, and the part of it that lies outside both ends' outlines.
  * @typedef {{ax: number, ay: number, qx: number, qy: number, bx: number, by: number,
  *   start: number, end: number, length: number, spans: Map<number, {start: number, end: number} | null>,
- *   ends?: Outline[]}} Lane `ends` stand for the outlines, where those are not the ends' own
+ *   ends?: Outline[], way?: Way}} Lane `ends` stand for the outlines, where those are not the ends' own
+ * @typedef {{at: (part: number) => {x: number, y: number}, trace: (pen: CanvasRenderingContext2D, from: number, to: number) => void,
+ *   span: (w: number, h: number) => {start: number, end: number} | null}} Way another shape in place of the curve
  * @typedef {{x: number, y: number, halfW: number, halfH: number}} Outline
  */
 
 const LANE_KEY = 4096;
 const BEND = 0.1;
 const BEND_MAX = 34;
+/** How far beside the middle of a card a lane begins, in parts of the way to its edge. */
+const APART = 0.27;
 /** Wider bows that are tried, in this order, where a card stands in the way or a label has no room. */
 const DETOURS = [1, -1, 2, -2, 3, -3, 4.2, -4.2, 5.5, -5.5, 7, -7, 9, -9];
 /** The fallback if none of them is free: how finely a point is searched that the lane can be bent towards. */
@@ -55,8 +59,13 @@ export function laneBetween(layout, from, to, kind = -1) {
   const key = from * LANE_KEY + to;
   const known = layout.lanes.get(key);
   if (known) return known;
-  const a = endpointBox(layout, from);
-  const b = endpointBox(layout, to);
+  const [a, b] = [from, to].map((end) => {
+    const [box, client] = [endpointBox(layout, end), layout.clients[end - CLIENT_BASE]];
+    // Where a client's words stand below its circle, its ways begin above them.
+    return box && client?.h > 3 * client?.r
+      ? { x: box.x + 0.45 * box.halfW, y: client.y, halfW: 0.15 * box.halfW, halfH: client.r }
+      : box;
+  });
   if (!a || !b) return null;
   const lane =
     layout.route?.(layout, from, to) ??
@@ -105,14 +114,25 @@ function freeLane(layout, a, b, from, to) {
     (_, place) => place !== placeOf(layout, from) && place !== placeOf(layout, to),
   );
   const free = (/** @type {Lane[]} */ some, /** @type {number} */ gap) =>
-    some.filter((lane) => !others.some((other) => crosses(lane, other, gap)));
+    some.filter(
+      (lane) =>
+        [0.3, 0.5, 0.7].every((part) => isInside(layout, { ...pointAt(lane, part), halfW: 0, halfH: 0 })) &&
+        !others.some((other) => crosses(lane, other, gap)),
+    );
   const isRoomy = (/** @type {Lane} */ lane) => {
     const middle = pointAt(lane, 0.5);
     const label = { ...middle, halfW: LABEL.w * layout.em, halfH: LABEL.h * layout.em };
     return isInside(layout, label) && ![a, b, ...others].some((other) => overlap(label, other, AIR));
   };
+  // The two directions begin side by side, so that it is plain which label is whose.
+  const angle = Math.atan2(b.y - a.y, b.x - a.x);
+  const aside = (/** @type {Outline} */ box) => ({
+    ...box,
+    x: box.x - APART * box.halfW * Math.sin(angle),
+    y: box.y + APART * box.halfH * Math.cos(angle),
+  });
   const lanes = free(
-    DETOURS.map((times) => bowed(a, b, bend * times)),
+    [bowed(aside(a), aside(b), bend / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))],
     MARGIN - 1,
   );
   let roomy = lanes.filter(isRoomy);
@@ -226,6 +246,7 @@ function leaves(lane, box, marginX, marginY, inside, outside) {
  * @param {number} t
  */
 export function pointAt(lane, t) {
+  if (lane.way) return lane.way.at(t);
   const u = 1 - t;
   return {
     x: u * u * lane.ax + 2 * u * t * lane.qx + t * t * lane.bx,
@@ -247,7 +268,7 @@ export const partOf = (lane, progress) => lane.start + (lane.end - lane.start) *
  * @param {number} h
  */
 export function spanFor(lane, w, h) {
-  const known = lane.spans.get(w);
+  const known = lane.way ? lane.way.span(w, h) : lane.spans.get(w);
   if (known !== undefined) return known;
   const [a, b] = lane.ends ?? [];
   const [marginX, marginY] = [w / 2 + AIR, h / 2 + AIR];
@@ -270,6 +291,7 @@ export function spanFor(lane, w, h) {
  * @param {number} [to]
  */
 export function traceLane(context, lane, from = 0, to = 1) {
+  if (lane.way) return lane.way.trace(context, from, to);
   const { ax, ay, qx, qy, bx, by } = lane;
   const [start, end] = [pointAt(lane, from), pointAt(lane, to)];
   const [none, once, both] = [(1 - from) * (1 - to), from + to - 2 * from * to, from * to];

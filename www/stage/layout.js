@@ -4,6 +4,7 @@
 import { circleLayout } from "./circle.js";
 import { drawingCode } from "./drawing-code.js";
 import { partOfKind } from "./figure.js";
+import { STEP_SIGNS } from "./pen.js";
 
 /**
  * @typedef {{x: number, y: number, w: number, h: number}} Place `x` and `y` are its middle
@@ -29,7 +30,10 @@ import { partOfKind } from "./figure.js";
  * @property {number} lines the lines of parts that a card has room for
  * @property {boolean} [isDots]
  * @property {Rect[]} [reserved] what labels keep out of, beside nodes and clients
- * @property {(layout: Layout, from: number, to: number) => import("./lanes.js").Lane} [route] in place of the usual bows
+ * @property {(layout: Layout, from: number, to: number) => import("./lanes.js").Lane | undefined} [route] in place of
+ *   the usual bows
+ * @property {(members: number[]) => Rect} [besideGroup] where the name of a group belongs, if not beside a member
+ * @property {Box} [cutBox] where a partition's lines run: straight across, with their caption on the right
  * @property {ClientPlace[]} [clients] in place of the usual ones
  * @property {Box} [box]
  * @property {import("./space-time/arrangement.js").Plot} [plot]
@@ -42,6 +46,7 @@ import { partOfKind } from "./figure.js";
  *
  * @typedef {Arranged & {width: number, height: number, count: number, small: number, narrow: boolean, box: Box,
  *   clients: ClientPlace[], race: Rect | null, banner: Rect | null, ports: (kind: number, end: number, node: number) => number,
+ *   numbered: (kind: number, text: string) => string,
  *   lanes: Map<number, import("./lanes.js").Lane>, spots: Map<string, Rect | null>}} Layout `small` is the smallest font
  */
 
@@ -62,7 +67,7 @@ export function layoutKey({ figure: { arrangement, tiers, routes, tiles, parts }
   const shapeOf = (/** @type {import("./figure.js").Part} */ { kind, name, size, cells }) =>
     kind === "table" ? size : [kind, name === "", cells.length > 0 || size > 0];
   const own = parts.flatMap(({ kind }) => (kind === "group" || kind === "mark" ? [] : kind));
-  const shapes = tiles.map(({ node, tier, parts: some }) => [node, tier, some.map(shapeOf)]);
+  const shapes = tiles.map(({ node, tier, status, parts: some }) => [node, tier, status === "", some.map(shapeOf)]);
   return JSON.stringify([sizes, arrangement, tiers, routes, own, shapes]);
 }
 
@@ -92,9 +97,14 @@ export function computeLayout({ figure, count, clients: clientCount, width, heig
     const tile = tiles.findIndex((other) => other.node === node && other.tier === tier);
     return tile < 0 ? node : tile;
   };
+  /** A message's label, after the number of its step. @type {Layout["numbered"]} */
+  const numbered = (kind, text) => {
+    const step = figure.routes[kind]?.[2];
+    return step ? `${STEP_SIGNS[step - 1]} ${text}` : text;
+  };
   const small = Math.max(least, Math.round(arranged.em * 0.88));
   const caches = { lanes: new Map(), spots: new Map() };
-  return { box, clients, ...arranged, ...caches, width, height, count, small, narrow, race, banner, ports };
+  return { box, clients, ...arranged, ...caches, width, height, count, small, narrow, race, banner, ports, numbered };
 }
 
 /** Takes a strip off the top of a box. @param {Box} box @param {number} h @returns {Rect} */

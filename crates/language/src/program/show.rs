@@ -13,24 +13,26 @@ use stdx::worded;
 /// Fields that may be shown in a way of their own, by the words of `show(…)`.
 pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
 /// The further words, which describe a figure.
-const DRAWN: [&str; 14] = [
+const DRAWN: [&str; 17] = [
     "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need",
-    "group", "mark", "matrix", "name",
+    "group", "mark", "matrix", "name", "first", "arcs", "ends",
 ];
 /// The words that put something on the lanes of a space-time diagram.
 const ON_LANES: [&str; 7] = ["stamp", "vector", "span", "during", "phase", "quorums", "coins"];
 const ARRANGEMENTS: [&str; 6] = ["circle", "rows", "tiers", "line", "ring", "lanes"];
 /// A word, and those of which the same call must have one.
-const COMPANIONS: [(&str, &[&str]); 9] = [
+const COMPANIONS: [(&str, &[&str]); 11] = [
     ("apart", &["arrange"]),
     ("order", &["arrange"]),
     ("ticks", &["arrange"]),
     ("place", &["arrange"]),
     ("keys", &["arrange"]),
+    ("ends", &["arrange"]),
+    ("first", &["log"]),
     ("rows", &["table"]),
     ("during", &["span"]),
     ("need", &["tally", "quorums", "coins"]),
-    ("name", &["log", "tally", "group", "mark", "matrix", "stamp", "span", "coins"]),
+    ("name", &["log", "tally", "group", "mark", "matrix", "arcs", "stamp", "span", "coins"]),
 ];
 
 /// The words of one `show(…)`, each with a text or a number. A list is its word several times.
@@ -40,6 +42,11 @@ impl Program {
     /// Checks one `show(…)`, and keeps it.
     pub(super) fn take_show(&mut self, given: Vec<(Name, Expression)>) -> Checked<()> {
         let has = |word: &str| given.iter().any(|(name, _)| *name.text == *word);
+        if has("message") {
+            let call = self.checked_label(&given)?;
+            self.show_calls.push(call);
+            return Ok(());
+        }
         let mut call = Call::new();
         for (name, value) in &given {
             let values = match value {
@@ -71,7 +78,7 @@ impl Program {
 
     fn checked_word(&mut self, name: &Name, value: &Expression) -> Checked<Value> {
         let (word, spot) = (&*name.text, name.spot);
-        let words = || SHOWN.into_iter().chain(DRAWN).chain(ON_LANES);
+        let words = || SHOWN.into_iter().chain(DRAWN).chain(ON_LANES).chain(["message"]);
         if !words().any(|known| known == word) {
             return unknown(word, &words().collect::<Vec<_>>(), spot);
         }
@@ -79,6 +86,15 @@ impl Program {
             ("apart", Expression::Constant(number @ Value::Int(0..=8)))
             | ("rows" | "need", Expression::Constant(number @ Value::Int(1..=9))) => {
                 return Ok(number.clone());
+            }
+            ("first", Expression::Constant(number @ Value::Int(0..=1))) => {
+                return Ok(number.clone());
+            }
+            ("first", _) => {
+                return problem(
+                    spot,
+                    worded!("expected a number from {0} to {1} for “{2}”", 0, 1, word),
+                );
             }
             ("apart" | "rows", _) | ("need", Expression::Constant(Value::Int(_))) => {
                 let least = u8::from(word != "apart");
@@ -229,7 +245,7 @@ impl Program {
     }
 }
 
-fn unknown<T>(word: &str, known: &[&str], spot: Spot) -> Checked<T> {
+pub(super) fn unknown<T>(word: &str, known: &[&str], spot: Spot) -> Checked<T> {
     let text =
         worded!("“show(…)” does not know “{0}”; expected one of: {1}", word, known.join(", "));
     problem(spot, perhaps(word, known.iter().copied()).after(text))

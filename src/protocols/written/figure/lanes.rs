@@ -25,7 +25,7 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
     WORDS.iter().find(|word| now.calls(word).next().is_some())?;
     let seen_before = seen.before();
     let before = seen_before.as_ref().map(|seen| Sources::new(seen, &code.program));
-    let mut phases: Vec<_> =
+    let phases: Vec<_> =
         sent.iter().map(|(from, message)| phase(now, *from, message)).collect();
     let (present, former) = (state(now), before.as_ref().map(state).unwrap_or_default());
     let in_slot = |mark: &LaneMark| {
@@ -68,28 +68,7 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
     if let Some(before) = &before {
         seen.ids().for_each(|id| receipt(before, seen, id, &mut marks));
     }
-    for cell in marks.iter_mut().map(|mark| &mut mark.cell).chain(phases.iter_mut().flatten()) {
-        (cell.text, cell.note) = (templated(&cell.text), templated(&cell.note));
-    }
     Some(LaneAdditions { marks, phases })
-}
-
-/// The same text, known to translators by a template in which its numbers are holes.
-fn templated(text: &str) -> String {
-    let (mut template, mut values) = (String::new(), Vec::<String>::new());
-    for piece in text.as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit()) {
-        let piece = String::from_utf8_lossy(piece).into_owned();
-        if piece.starts_with(|it: char| it.is_ascii_digit()) {
-            template += &format!("{{{}}}", values.len());
-            values.push(piece);
-        } else {
-            template += &piece;
-        }
-    }
-    if !(1..=9).contains(&values.len()) || text.contains('{') {
-        return text.to_owned();
-    }
-    stdx::wording::filled(&template, values)
 }
 
 /// A message's phase, from `(number, name, remark)`.

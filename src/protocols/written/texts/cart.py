@@ -37,11 +37,39 @@ def eventually_equal(nodes):
     """All copies hold the same."""
     return len({tuple(sorted(a.cart)) for a in nodes}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(table = "things")
+show(message = "Cart", label = "cart_label")
 
-def things():
-    gone = [(thing, "removed", "gone") for thing in sorted(my.removed - my.cart)]
-    kept = [(thing, "in cart", "bad" if thing in my.taken else "") for thing in sorted(my.cart)]
-    return [("n%d #%d" % (it[0] + 1, it[1]), note, state, it[0] + 1) for it, note, state in gone + kept]
+def cart_label(cart, removed):
+    if removed:
+        return ("{} in cart, {} removed", len(cart), len(removed))
+    return ("{} in cart", len(cart))
+
+# The figure.
+
+show(arrange = "rows", role = "duty", log = "things", name = "")
+show(table = "content", rows = 1)
+
+def duty():
+    return "replica"
+
+def content():
+    names = [product(thing) for thing in sorted(my.cart)]
+    return [(("{} things", len(names)) if len(names) > 3 else names or "nothing", "in cart")]
+
+def product(thing):
+    """A thing is only a unique tag. The figure gives it a name."""
+    return ["milk", "eggs", "rice", "tea", "salt", "soap", "jam"][(thing[0] + 2 * thing[1] - 2) % 7]
+
+def things(nodes):
+    """Every thing that was ever added has a column."""
+    cells = []
+    for count, node in sorted([(count + 1, a.id) for a in nodes for count in range(a.count)]):
+        thing = (node, count)
+        if thing in my.cart:
+            note, state = ("came back", "bad") if thing in my.taken else ("added", "")
+        else:
+            note, state = ("tombstone", "gone") if thing in my.removed else ("not here", "missing")
+        cells.append((product(thing), "%s · (n%d, %d)" % (note, node + 1, count), state, node + 1))
+    return cells

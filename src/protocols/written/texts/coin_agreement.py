@@ -56,7 +56,20 @@ def eventually_all_decide(nodes):
     """Every node decides."""
     return all(a.decided != None for a in nodes)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Said", label = "said_label", colour = "said_colour")
+
+def said_label(said, decided):
+    if decided != None:
+        return "decided {decided}"
+    words = "R{}: value {}" if len(said) % 2 == 1 else "R{}: propose {}"
+    return (words, said_colour(said), "?" if said[-1] == None else said[-1])
+
+def said_colour(said):
+    return (len(said) + 1) // 2
+
+# The figure.
 
 show(arrange = "lanes", phase = "phase_of", stamp = "latest")
 show(table = "decided")
@@ -65,7 +78,7 @@ def phase_of(message):
     step = len(message["said"]) - 1
     if message["decided"] != None:
         return (1000000, "decided")
-    return (step, "round %d" % (step // 2 + 1), "propose" if step % 2 == 1 else "report")
+    return (step, ("round {}", step // 2 + 1), "propose" if step % 2 == 1 else "report")
 
 def latest(nodes):
     step = len(my.said) - 1

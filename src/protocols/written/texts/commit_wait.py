@@ -61,8 +61,15 @@ def interval(message):
     if message["kind"] != "Now":
         return None
     bounds = "[%d, %d]" % (reading(message) - error, reading(message) + error)
-    return bounds if is_waiting(message) else (bounds, "commits at %d" % timestamp(message), "", me)
+    return bounds if is_waiting(message) else (bounds, ("commits at {}", timestamp(message)), "", me)
 
 def wait(message):
     if message["kind"] == "Now" and is_waiting(message):
-        return ("commit wait", "until %d is past" % timestamp(message), "open", me)
+        return ("commit wait", ("until {} is past", timestamp(message)), "open", me)
+
+show(message = "Now", label = "now_label")
+show(message = "Look", label = "{time} past?")
+show(message = "Done", label = "commit at {time}")
+
+def now_label(time):
+    return "write, time {now}" if time == None else "time {now}"

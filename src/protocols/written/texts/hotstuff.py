@@ -107,7 +107,17 @@ def always_one_decision(nodes):
     """No two nodes decide differently."""
     return len({a.decided for a in nodes if a.decided != None}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Propose", label = "propose {value}")
+show(message = "Vote", label = "vote {value}")
+show(message = "Quorum", label = "quorum_label")
+show(message = "NewView", label = "new view {view}")
+
+def quorum_label(phase):
+    return ["prepare QC {value}", "pre-commit QC {value}", "commit QC {value}"][phase - 1]
+
+# The figure.
 
 show(arrange = "lanes", phase = "phase_of", quorums = "quorums", need = "quorum")
 show(stamp = "standing", name = "state")
@@ -121,7 +131,7 @@ def phase_of(message):
     """Each phase has two halves: the leader's message, and the votes."""
     kind, view = message["kind"], message["view"]
     if kind == "NewView":
-        return (8 * view, "new view", "view %d" % view)
+        return (8 * view, "new view", ("view {}", view))
     place = 1 if kind == "Propose" else 2 * message["phase"] + (kind == "Quorum")
     name = ["prepare", "pre-commit", "commit", "decide"][(place - 1) // 2]
     return (8 * view + place, name, "proposal" if place == 1 else "votes" if kind == "Vote" else "certificate")

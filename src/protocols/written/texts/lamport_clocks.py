@@ -35,3 +35,5 @@ show(arrange = "lanes", stamp = "reading")
 def reading():
     written = [entry for entry in my.log if entry[:2] == (my.clock, me)]
     return (my.clock, "%s = %s" % written[0][2:4], "", me + 1) if written else my.clock
+
+show(message = "Write", label = "{key}={value}, time {time}")

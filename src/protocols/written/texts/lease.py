@@ -63,11 +63,11 @@ def part():
     return "lock and file" if me == 0 else "client"
 
 def grant():
-    return None if my.holder == None else ("lease %d" % my.number, "n%d" % (my.holder + 1), "", my.number)
+    return None if my.holder == None else (("lease {}", my.number), "n%d" % (my.holder + 1), "", my.number)
 
 def belief(nodes):
     if nodes[0].holder == me and nodes[0].number == my.lock:
-        return ("token %d" % my.lock, "", "", my.lock)
+        return (("token {}", my.lock), "", "", my.lock)
     return ("expired", "still believes that it holds the lock", "bad")
 
 def outcome(message):
@@ -77,5 +77,9 @@ def outcome(message):
     if my.file == [] or token > my.file[-1]:
         return ("written", "", "", token)
     if rule("newest-number"):
-        return ("refused", "token %d, seen %d" % (token, my.file[-1]), "locked")
-    return ("overwritten", "token %d, seen %d" % (token, my.file[-1]), "bad")
+        return ("refused", ("token {}, seen {}", token, my.file[-1]), "locked")
+    return ("overwritten", ("token {}, seen {}", token, my.file[-1]), "bad")
+
+show(message = "Ask", label = "lock?")
+show(message = "Lock", label = "token {number}", colour = "number")
+show(message = "Write", label = "write, token {number}", colour = "number")

@@ -132,7 +132,18 @@ def always_one_decision(nodes):
     """No two nodes decide differently."""
     return len({a.decided for a in nodes if a.decided != None}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "PrePrepare", label = "pre-prepare {value}")
+show(message = "Prepare", label = "prepare {value}")
+show(message = "Commit", label = "commit {value}")
+show(message = "ViewChange", label = "change_label")
+show(message = "NewView", label = "new view {view}: {value}")
+
+def change_label(prepared):
+    return ("view {view}? had {}", prepared[1]) if prepared else "view {view}?"
+
+# The figure.
 
 show(arrange = "lanes", phase = "phase_of", quorums = "quorums", need = "quorum")
 show(stamp = "decided", name = "decided")
@@ -157,7 +168,7 @@ def phase_of(message):
     view = message.get("view", 0)
     place = ["ViewChange", "NewView", "PrePrepare", "Prepare", "Commit"].index(message["kind"])
     name = ["view change", "new view", "pre-prepare", "prepare", "commit"][place]
-    return (5 * view + place, name, "needs %d of %d" % (quorum(), node_count()) if place > 2 else "view %d" % view)
+    return (5 * view + place, name, ("needs {} of {}", quorum(), node_count()) if place > 2 else ("view {}", view))
 
 def quorums():
     is_prepared = my.prepared[:1] == (my.view,)
