@@ -11,7 +11,8 @@ import { arrowsOf } from "../../www/stage/draw-arrows.js";
 import { crosses, endpointBox, laneBetween, pointAt } from "../../www/stage/lanes.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
-import { CLIENT_BASE } from "../../www/core/types.js";
+import { pictureOf } from "../../www/stage/space-time/picture.js";
+import { CLIENT_BASE, MESSAGE_STRIDE } from "../../www/core/types.js";
 import { coloursOf, measure, openPlayground, openText } from "../../xtask/picture.mjs";
 import { IS_QUICK, sample, scaled } from "./sample.mjs";
 
@@ -60,7 +61,7 @@ function faults(pen, scene) {
     for (const other of looked.slice(at + 1))
       if (touches(rect, other.rect, 0)) found.push(`${what} lies on ${other.what}`);
   });
-  for (const { from, to, kind } of layout.isDots ? [] : placed) {
+  for (const { from, to, kind } of layout.isDots || layout.plot ? [] : placed) {
     const lane = laneBetween(layout, from, to, kind);
     const { x, y } = pointAt(lane, 0.5);
     if (x < 0 || y < 0 || x > layout.width || y > layout.height) found.push(`the way ${from} → ${to} leaves the stage`);
@@ -126,6 +127,8 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
           if (!found.has(key)) found.set(key, `${id} @${index} ${key}`);
         }
         if (size !== LAPTOP || scene.layout.count > 9 || scene.layout.isDots) continue;
+        // Along phases, the title of its column names a message.
+        if (pictureOf(scene.layout)?.ways[0]?.isNamed) continue;
         const shared = scene.placed.reduce((sum, { text, count }) => sum + (text === "" ? 0 : count), 0);
         labelled += shared;
         bare += scene.placed.length - shared;
@@ -146,6 +149,48 @@ function at(id, index, size = LAPTOP, known = {}) {
   playground.seek(0, index);
   return draw(playground, size, known);
 }
+
+test("any run can be drawn in lanes, with every message in flight on the stage", () => {
+  for (const id of sample(ids)) {
+    const playground = openPlayground(id);
+    const known = { about: playground.about(), sheet: playground.sheet(), view: "lanes" };
+    if (known.about.nodes > 9) continue;
+    playground.seek(0, Math.ceil(playground.cursor().length * 0.8));
+    for (const size of [LAPTOP, PHONE, OTHER_SIZES[1]]) {
+      const { pen, scene } = draw(playground, size, known);
+      const where = `${id} at ${size.join("×")}`;
+      if (known.about.nodes + known.about.clients <= 8) assert.ok(scene.layout.plot, `${where} has no lanes`);
+      if (!scene.layout.plot) continue;
+      assert.deepEqual(faults(pen, scene), [], where);
+      assert.equal(scene.placed.length * MESSAGE_STRIDE, scene.frame.messages.length, where);
+    }
+    playground.free();
+  }
+});
+
+test("the figures in lanes have the words of their idea, and none of a later step", () => {
+  for (const [id, index, words, later] of [
+    ["past-and-future", 9, ["causal past", "concurrent", "causal future", "held back", "<", ">"], []],
+    ["money-counted", 3, ["records", "so far"], ["✓ as expected", "in channel: 1"]],
+    ["money-counted", 9, ["1 coin · crosses the cut", "✓ as expected", "30"], []],
+    ["pbft-three-phases", 18, ["pre-prepare", "✓ prepared", "2 of 3", "prepare milk", "Byzantine"], []],
+    ["pbft-three-phases", 4, ["prepare"], ["✓ prepared", "prepare milk", "tea"]],
+    ["late-holder", 15, ["paused", "expired", "refused"], []],
+    ["late-holder", 5, ["token 1"], ["expired", "refused"]],
+  ]) {
+    const { texts } = at(`written/${id}`, index);
+    for (const word of words) assert.ok(texts.includes(word), `${id}: “${word}” is not among ${texts.join("|")}`);
+    for (const word of later) assert.ok(!texts.includes(word), `${id} @${index} says “${word}”`);
+  }
+});
+
+test("an event keeps its place in the lanes while a recorded run plays", () => {
+  const places = [4, 6, 9].map((index) => {
+    const { ways } = pictureOf(at("written/past-and-future", index).scene.layout);
+    return JSON.stringify([ways[0].from, ways[0].to]);
+  });
+  assert.equal(new Set(places).size, 1);
+});
 
 test("a count on a label stands for messages to one receiver", () => {
   for (const id of ["written/four-generals", "written/pbft-three-phases"]) {

@@ -22,13 +22,13 @@ export function figureOf({ figure, nodes }, view) {
     const tiles = nodes.length > CARDS_MAX ? [] : nodes.map(tileOf);
     figure = { arrangement: "circle", tiers: [], tiles, parts: [], routes: [], arrows: [], byzantine: [], summary: "" };
   }
-  if (view === "lanes") return { ...figure, arrangement: view, routes: [], arrows: [], parts: [] };
-  if (view !== "circle" || figure.arrangement === "circle") return figure;
+  if (!view || view === "figure" || nodes.length > CARDS_MAX || view === figure.arrangement) return figure;
   const tiles = nodes.map((_, node) => ({
     ...figure.tiles[node],
+    tier: 0,
     parts: figure.tiles.flatMap((tile) => (tile.node === node ? tile.parts : [])),
   }));
-  return { ...figure, arrangement: "circle", tiles, routes: [], parts: [] };
+  return { ...figure, arrangement: view, tiles, routes: [], parts: [] };
 }
 
 /**

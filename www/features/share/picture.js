@@ -202,7 +202,7 @@ export function sceneOf(
     obstacles,
   };
   const node = selection?.type === "node" ? selection.node : -1;
-  const viewer = { source: { playground, frame, view }, pen, t, language, node };
+  const viewer = { source: { playground, frame, sheet, view }, pen, t, language, node };
   const { placed, moved } = (layout.place ?? placeMessages)(input, viewer);
   const scene = {
     frame,

@@ -4,7 +4,7 @@
 import { addWords } from "../../i18n/i18n.js";
 import words from "../../locale/en.lanes.js";
 import { cardHeight } from "../figure.js";
-import { drawSpaceTime } from "./draw.js";
+import { drawHeads, drawSpaceTime } from "./draw.js";
 import { placeFlights } from "./flights.js";
 
 addWords(words, () => import("../../locale/zh.lanes.js"));
@@ -59,7 +59,18 @@ function arrange({ figure, count, clients: clientCount, width, height, narrow, e
       const plot = { isDown: narrow, start, end, least, most, apart, nodes: nodesAt, clients: clientsAt };
       const box = { left: EDGE, right: width - EDGE, top: narrow ? EDGE : from, bottom: narrow ? end : to };
       const reserved = narrow ? [] : [{ x: start, y: 0, w: end - start, h: from }];
-      return { nodes, clients, box, em, lines, plot, reserved, place: placeFlights, drawBehind: drawSpaceTime };
+      return {
+        nodes,
+        clients,
+        box,
+        em,
+        lines,
+        plot,
+        reserved,
+        place: placeFlights,
+        drawBehind: drawSpaceTime,
+        drawNodes: drawHeads,
+      };
     }
   }
   return null;

@@ -1,6 +1,7 @@
 // Draws a space-time figure: the shapes that were composed, and the ways of the messages in flight.
 
 import { colourOfPeriod } from "../../lib/theme.js";
+import { drawCard } from "../draw-card.js";
 import { drawIcon, paint, roundRect, write } from "../pen.js";
 import { pillOf, touches } from "../place.js";
 import { pieceOf } from "./arrows.js";
@@ -91,4 +92,11 @@ export function drawSpaceTime(pen, { layout, colours, placed, focus }) {
   const labels = placed.filter(({ text }) => text !== "").map(pillOf);
   for (const shape of board.layers.boxes)
     if (!("yields" in shape && shape.yields && labels.some((label) => touches(label, shape.rect, 2)))) draw(shape);
+}
+
+/** The nodes' cards without their parts, which the lanes show. @type {import("../layout.js").Draw} */
+export function drawHeads(pen, scene) {
+  scene.layout.nodes.forEach((place, node) =>
+    drawCard(pen, { ...scene.figure.tiles[node], parts: [] }, place, scene, () => null),
+  );
 }

@@ -40,7 +40,7 @@ export function compose(layout, viewer, obstacles) {
   if (last?.from.every((value, place) => value === from[place])) return last.picture;
   const board = new Board(pen, layout, t, obstacles);
   addSum(board, record, now);
-  const composed = alongPhases(board, record, now, source.frame) ?? alongSteps(board, record, now, node);
+  const composed = alongPhases(board, record, now, source.frame) ?? alongSteps(board, record, now, node, source.sheet);
   const { start, end, nodes, clients } = board.plot;
   for (const v of [...nodes, ...clients]) {
     const line = (/** @type {number[]} */ ...us) => us.map((u) => board.point(u, v));

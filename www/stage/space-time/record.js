@@ -14,6 +14,7 @@ import { fetchWords } from "../../i18n/i18n.js";
  * @typedef {object} RunSource
  * @property {import("../../core/types.js").Playground} playground
  * @property {import("../../core/types.js").Frame} frame
+ * @property {import("../../core/types.js").Sheet} sheet
  * @property {import("../figure.js").View} [view]
  */
 

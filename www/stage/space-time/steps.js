@@ -1,6 +1,7 @@
 // The figure along the run's steps. Events keep their order; each gets the room that its state needs, and where time
 // passes the distance between them grows with it.
 
+import { plain } from "../../core/names.js";
 import { addArrows, toEdge } from "./arrows.js";
 import { addCone, addCut, chosenVector, sideOfCut } from "./regions.js";
 import { bar, barThickness, barWords, boxSize, isBoxed, spanLength, stamp } from "./stamps.js";
@@ -20,6 +21,7 @@ const STRETCH_MAX = 4;
 const WAITING_MAX = 4;
 /** Among more arrows than this, all are straight. */
 const BENDS_MAX = 60;
+const TIME_WEIGHTS = [1, 0.8, 0.6, 0.4, 0.2];
 /** The most of the room that one pause takes, and the shortest time that fills the room. */
 const [PAUSE_MAX, SPAN_LEAST_MS] = [0.3, 60];
 
@@ -38,22 +40,28 @@ function axis(board, { events, arrows, marks }) {
   }
   const lastMs = events.findLast(({ at, taken }) => at !== null || taken !== null)?.ms ?? 0;
   const perMs = (0.9 * room) / Math.max(SPAN_LEAST_MS, lastMs - (events[0]?.ms ?? 0));
-  /** @type {Map<number | null, number>} */
-  const free = new Map();
-  /** @type {number[]} */
-  const us = [];
-  events.forEach(({ at, taken, ms }, step) => {
-    const passed = step === 0 ? 0 : Math.max(0, Math.min(ms, lastMs) - events[step - 1].ms);
-    const arrow = arrows.get(taken ?? -1);
-    const u = Math.max(
-      step === 0 ? 0 : us[step - 1] + Math.max(LEAST.step * em, Math.min(PAUSE_MAX * room, passed * perMs)),
-      (free.get(at) ?? (step === 0 ? 0 : us[0] + halves[0] + LEAST.lane * em)) + halves[step],
-      arrow ? us[arrow.sent] + LEAST.flight * em : 0,
-      ...lengths[step].map((mark) => us[mark.step] + spanLength(board, mark)),
-    );
-    us.push(u);
-    if (at !== null) free.set(at, u + halves[step] + LEAST.lane * em);
-  });
+  const spaced = (/** @type {number} */ weight) => {
+    /** @type {Map<number | null, number>} */
+    const free = new Map();
+    /** @type {number[]} */
+    const us = [];
+    events.forEach(({ at, taken, ms }, step) => {
+      const passed = step === 0 ? 0 : Math.max(0, Math.min(ms, lastMs) - events[step - 1].ms);
+      const arrow = arrows.get(taken ?? -1);
+      const u = Math.max(
+        step === 0 ? 0 : us[step - 1] + Math.max(LEAST.step * em, Math.min(PAUSE_MAX * room, passed * perMs * weight)),
+        (free.get(at) ?? (step === 0 ? 0 : us[0] + halves[0] + LEAST.lane * em)) + halves[step],
+        arrow ? us[arrow.sent] + LEAST.flight * em : 0,
+        ...lengths[step].map((mark) => us[mark.step] + spanLength(board, mark)),
+      );
+      us.push(u);
+      if (at !== null) free.set(at, u + halves[step] + LEAST.lane * em);
+    });
+    return us;
+  };
+  // Time gives way where the events need the room.
+  const tries = TIME_WEIGHTS.map(spaced);
+  const us = tries.find((some) => some[some.length - 1] <= 1.05 * room) ?? tries[tries.length - 1];
   const isOpen = [...arrows.values()].some(({ ended }) => ended === Infinity);
   const flight = 1.6 * LEAST.flight * em;
   const lead = Math.max(em, ...halves.slice(0, 3).map((half) => half + 0.6 * em));
@@ -169,9 +177,10 @@ function addFaults(board, past, us) {
  * @param {Record} record
  * @param {number} now the place of the present step among the events
  * @param {number} focus the node whose latest vector is chosen, or -1
+ * @param {import("../../core/types.js").Sheet} sheet
  * @returns {import("./picture.js").Composed}
  */
-export function alongSteps(board, record, now, focus) {
+export function alongSteps(board, record, now, focus, sheet) {
   const { plot, em } = board;
   const { us, flight, tail } = axis(board, record);
   const past = record.events.slice(0, now + 1);
@@ -251,7 +260,8 @@ export function alongSteps(board, record, now, focus) {
   addArrows(board, ways, now);
 
   const r = Math.max(1.5, Math.min(4.5, (plot.end - plot.start) / us.length / 2));
-  past.forEach(({ at, cause }, step) => {
+  past.forEach(({ at, cause: id }, step) => {
+    const cause = plain(id, sheet);
     if (at === null || step === 0) return;
     const [box, onBar] = [boxes.get(`${step} ${at}`), barAt(at, step)];
     if (!box && !onBar) board.dot(board.point(us[step], board.lane(at)), r, { fill: "ink" });
