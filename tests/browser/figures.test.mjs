@@ -43,11 +43,11 @@ test("the choice of picture stays in the address, and presentation mode hides th
   assert.equal(await columns(page), 5);
 
   await page.keyboard.press("v");
-  await page.waitForFunction(() => document.querySelector("#time").offsetHeight > 500);
+  await page.waitForFunction(() => location.search.endsWith("&view=lanes"));
+  await idle(page);
+  assert.equal(await columns(page), 1);
   await page.keyboard.press("v");
-  await page.waitForFunction(
-    () => !location.search.includes("view") && document.querySelector("#time").offsetHeight < 80,
-  );
+  await page.waitForFunction(() => !location.search.includes("view"));
 
   await page.keyboard.press("f");
   await page.locator("#header").waitFor({ state: "hidden" });

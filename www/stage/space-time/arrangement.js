@@ -26,6 +26,8 @@ const CLIENT_SHARE = 0.62;
 /** In em: the room for titles above the lanes and for times below them, and the widths of a head. */
 const [TITLES, TIMES, HEAD] = [3.3, 1.2, { wide: 9.2, slim: 6.6, phone: 7.5, least: 2.4 }];
 const EDGE = 8;
+/** On a narrower stage heads are slim, and a client's words stand on its arrows alone. */
+const SLIM_BELOW = 900;
 
 /**
  * @param {import("../layout.js").Room} room
@@ -40,7 +42,9 @@ function arrange({ figure, count, clients: clientCount, width, height, narrow, e
       const [from, to] = narrow ? [least, most] : [least + (height < 400 ? 2.2 : TITLES) * em, most - TIMES * em];
       const apart = (to - from) / shares;
       const h = cardHeight(null, { em, lines });
-      const w = Math.round(narrow ? Math.min(HEAD.phone * em, apart - 5) : (width < 900 ? HEAD.slim : HEAD.wide) * em);
+      const w = Math.round(
+        narrow ? Math.min(HEAD.phone * em, apart - 5) : (width < SLIM_BELOW ? HEAD.slim : HEAD.wide) * em,
+      );
       const fits = narrow ? w >= (lines < 0 ? HEAD.least : HEAD.slim - 0.8) * em : apart >= h + 6;
       if (!fits || (clientCount > 0 && CLIENT_SHARE * apart < 22) || figure.tiles.length < count) continue;
       // Clients stand first, as in the papers.
@@ -52,7 +56,7 @@ function arrange({ figure, count, clients: clientCount, width, height, narrow, e
       const r = Math.min(15, (CLIENT_SHARE * apart) / 2 - 1);
       const clients = clientsAt.map((v) => {
         const [x, y] = narrow ? [v, middle] : [EDGE + r, v];
-        return { x, y, r, left: x - r, top: y - r, w: narrow ? 2 * r : w, h: 2 * r };
+        return { x, y, r, left: x - r, top: y - r, w: width < SLIM_BELOW ? 2 * r : w, h: 2 * r };
       });
       const [start, end] = [2 * middle - EDGE, (narrow ? height : width) - EDGE];
       /** @type {Plot} */
