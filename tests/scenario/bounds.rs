@@ -66,7 +66,7 @@ fn no_text_of_a_program_begins_a_line_of_the_transcript() {
                   def always_ok(nodes):\n return nodes[0].b\n";
     let lines = transcript::report(&text::parse(source).unwrap()).lines;
     for part in
-        ["VIOLATED ok: a\\u000a= all held", "| b a\\u000a= all held", "sends M a\\u000a= all held"]
+        ["VIOLATED ok: a\\u000a= all held", "| b a\\u000a= all held", "sends M: a\\u000a= all held"]
     {
         assert!(lines.iter().any(|line| line.contains(part)), "{part}: {lines:#?}");
     }

@@ -16,17 +16,24 @@ const WORDS: [&str; 3] = ["message", "label", "colour"];
 impl Program {
     /// Checks the words of a `show(…)` that names a message.
     pub(super) fn checked_label(&self, given: &[(Name, Expression)]) -> Checked<Call> {
-        let mut texts = Vec::new();
+        let (mut call, mut texts) = (Call::new(), Vec::new());
         for (name, value) in given {
             let (word, spot) = (&*name.text, name.spot);
             if !WORDS.contains(&word) {
                 return unknown(word, &WORDS, spot);
             }
-            let Expression::Constant(Value::Text(text)) = value else {
-                let text = worded!("expected a name in quotation marks for “{0}”", word);
-                return problem(spot, text);
+            let value = match value {
+                Expression::Constant(number @ Value::Int(_)) if word == "colour" => number,
+                Expression::Constant(value @ Value::Text(text)) => {
+                    texts.push((name, text));
+                    value
+                }
+                _ => {
+                    let text = worded!("expected a name in quotation marks for “{0}”", word);
+                    return problem(spot, text);
+                }
             };
-            texts.push((name, text));
+            call.push((Arc::clone(&name.text), value.clone()));
         }
         for (name, message) in texts.iter().filter(|(name, _)| *name.text == *"message") {
             let Some(kind) = self.messages.iter().find(|kind| kind.name == **message) else {
@@ -37,10 +44,7 @@ impl Program {
                 self.check_fields(kind, &name.text, text, name.spot)?;
             }
         }
-        let word = |(name, text): (&Name, &Arc<str>)| {
-            (Arc::clone(&name.text), Value::Text(Arc::clone(text)))
-        };
-        Ok(texts.into_iter().map(word).collect())
+        Ok(call)
     }
 
     /// Checks that the message has the fields that a word reads: by a function's inputs, or by their names.
@@ -60,7 +64,7 @@ impl Program {
     }
 
     /// The `label` or `colour` of a message, as the one root of a graph: the result of the function that it
-    /// names, the field that a colour names, or else the text itself. `None` if there is none, or it fails.
+    /// names, the field that a colour names, or else what is given. `None` if there is none, or it fails.
     pub fn evaluate_label<'a>(
         &'a self,
         word: &str,
@@ -68,14 +72,12 @@ impl Program {
         surroundings: Surroundings<'a>,
     ) -> Option<Graph> {
         let kind = &self.messages[usize::from(message.kind)];
-        let text_of = |call: &'a [(Arc<str>, Value)], word: &str| {
-            call.iter().find_map(|(known, value)| match value {
-                Value::Text(text) if **known == *word => Some(text),
-                _ => None,
-            })
+        let named = (Arc::from("message"), Value::Text(Arc::clone(&kind.name)));
+        let words = self.show_calls().filter(|call| call.contains(&named)).flatten();
+        let (_, given) = words.filter(|(known, _)| **known == *word).last()?;
+        let Value::Text(text) = given else {
+            return Some(Graph { roots: vec![given.clone()], objects: Vec::new() });
         };
-        let calls = self.show_calls().filter(|call| text_of(call, "message") == Some(&kind.name));
-        let text = calls.filter_map(|call| text_of(call, word)).last()?;
         let mut run = Run::new(self, surroundings);
         run.may_act = false;
         let fields = run.heap.load(&message.fields);
@@ -88,7 +90,7 @@ impl Program {
                 run.call(number as u16, inputs.collect::<Option<_>>()?).ok()?
             }
             None if word == "colour" => field(text)?,
-            None => Value::Text(Arc::clone(text)),
+            None => given.clone(),
         };
         Some(run.heap.graph(&[value]))
     }

@@ -181,6 +181,7 @@ mod tests {
             sent("Won(1, 3)", "leader, count", &rest)
         };
         assert_eq!(given("label = '{leader} won', colour = 'count'", "0"), ("n2 won".into(), 3));
+        assert_eq!(given("colour = 4", "0").1, 4);
         assert_eq!(given("colour = 'f'", "count + node_count()").1, 5);
         assert_eq!(given("label = 'f'", "('{leader}: {} of {}', count, 9)").0, "n2: 3 of 9");
         assert_eq!(given("label = 'f'", "'ab' * 99").0, format!("{}a…", "ab".repeat(12)));

@@ -104,13 +104,17 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     Some(part)
 }
 
-/// `name = value`; of a long collection, its size.
-fn row(name: &str, datum: &Datum, is_nodes: bool) -> Cell {
+/// `name = value`; of a long collection, its size. What clients have written is not offered for translation.
+fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool) -> Cell {
+    let equation = |words: &str| match is_data {
+        true => format!("{name} = {words}"),
+        false => worded!("{0} = {1}", name, words),
+    };
     let words = datum.words(is_nodes);
     if words.is_empty() {
-        return Cell::new(format!("{name} = –"), 0, CellState::Missing);
+        return Cell::new(equation("–"), 0, CellState::Missing);
     }
-    let mut text = format!("{name} = {words}");
+    let mut text = equation(&words);
     if text.chars().count() > ROW_CHARS_MAX && datum.object().is_some() && !datum.is_tuple() {
         text = worded!("{0}: {1} in all", name, datum.len());
     }
@@ -159,8 +163,11 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
             (Some(datum), None) if datum.value == Value::None => {}
             (Some(datum), _) if datum.is_dictionary() && (names.len() == 1 || field.is_none()) => {
                 rows += ROWS;
-                cells
-                    .extend(last(&datum).iter().map(|(key, it)| row(&key.words(false), it, false)));
+                cells.extend(
+                    last(&datum)
+                        .iter()
+                        .map(|(key, it)| row(&key.words(false), it, false, field.is_some())),
+                );
             }
             (Some(datum), None) if datum.object().is_some() => {
                 rows += ROWS;
@@ -173,8 +180,8 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
                 let is_lost = sources.seen.node(id).is_none()
                     && field.is_some_and(|place| !sources.program.fields[place].is_durable);
                 cells.push(match is_lost {
-                    true => Cell::new(format!("{name} = –"), 0, CellState::Missing),
-                    false => row(name, &datum, is_nodes && !datum.is_dictionary()),
+                    true => Cell::new(worded!("{0} = {1}", name, "–"), 0, CellState::Missing),
+                    false => row(name, &datum, is_nodes && !datum.is_dictionary(), false),
                 });
             }
         }

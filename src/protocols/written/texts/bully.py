@@ -60,20 +60,19 @@ def eventually_one_leader(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
-show(message = "Election", label = "election")
-show(message = "Wait", label = "answer")
+show(message = "Election", label = "election", colour = 1)
+show(message = "Wait", label = "answer", colour = 3)
 show(message = "Leader", label = "I lead")
 
 # The figure.
 
-show(role = "duty", table = "belief", rows = 1)
-
-def duty():
-    if my.role == "candidate":
-        return "asks higher ids"
-    return "waits for a leader" if my.leader == None else my.role
+show(table = "belief", rows = 1)
 
 def belief():
+    above = ["n%d" % (node + 1) for node in range(me + 1, node_count())]
+    if my.role == "candidate":
+        asked = above if len(above) < 4 else "%s–%s" % (above[0], above[-1])
+        return [(("asks {}", asked) if above else "has the highest id", "", "open", 1)]
     if my.leader == None:
         return [("knows no leader", "", "missing")]
     return [(("{} leads", "n%d" % (my.leader + 1)), "", "", my.leader + 1)]

@@ -58,15 +58,20 @@ def colour(plan):
 
 # The figure.
 
-show(table = "reports", rows = 3)
+show(role = "duty", table = "reports", rows = 2)
+
+def duty():
+    return ("decides: {}", my.plan) if me != 0 and my.plan != None else my.role
 
 def reports():
+    if me == 0 and my.plan == None:
+        return [("no command yet", "", "missing")]
     if me == 0:
-        return [(("orders {}", my.plan), "", "", colour(my.plan)) if my.plan else ("no order yet", "", "missing")]
+        return [(("commands {}", my.plan), "", "", colour(my.plan))]
     rows = []
     for plan in ["attack", "retreat"]:
         # A lieutenant keeps what the commander said in its own place.
         told = sorted([1 if node == me else node + 1 for node, it in enumerate(my.heard) if it == plan])
-        names = ["n%d" % number for number in told]
-        rows.append((("{} × {}", len(told), plan), names, "open" if told else "missing", colour(plan)))
-    return rows + [(("decides: {}", my.plan), "", "", colour(my.plan)) if my.plan else ("undecided", "", "missing")]
+        state = "" if plan == my.plan else "open" if told else "missing"
+        rows.append((("{} × {}", len(told), plan), ["n%d" % number for number in told], state, colour(plan)))
+    return rows

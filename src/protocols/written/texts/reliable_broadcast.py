@@ -87,34 +87,43 @@ def eventually_all_or_none(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
-show(message = "Say", label = "send {value}", colour = "colour")
-show(message = "Echo", label = "echo {value}", colour = "colour")
-show(message = "Ready", label = "ready {value}", colour = "colour")
+show(message = "Say", label = "send: {value}", colour = "colour")
+show(message = "Echo", label = "echo: {value}", colour = "colour")
+show(message = "Ready", label = "ready: {value}", colour = "colour")
 
 def colour(value):
     return 1 + (value == "attack")
 
 # The figure.
 
-show(table = "progress", rows = 2)
-show(tally = "echoers", need = "enough", name = "echoes")
-show(tally = "ready_nodes", need = "enough", name = "readies")
+show(role = "duty", table = "progress", rows = 1)
+show(tally = "echo_attack", need = "enough", name = "echo: attack")
+show(tally = "echo_retreat", need = "enough", name = "echo: retreat")
+show(tally = "ready_attack", need = "enough", name = "ready: attack")
+show(tally = "ready_retreat", need = "enough", name = "ready: retreat")
+
+def duty():
+    return ("was sent {}", my.said) if my.said != None else my.role
 
 def progress():
-    echoed = stage("echoed {}", my.said, "open", "no echo yet")
-    if my.taken != None:
-        return [echoed, stage("delivered {}", my.taken, "", "")]
-    return [echoed, stage("ready for {}", my.ready, "open", "not ready")]
+    for words, value in [("delivered {}", my.taken), ("ready for {}", my.ready), ("echoed {}", my.said)]:
+        if value != None:
+            return [((words, value), "", "open" if my.taken == None else "", colour(value))]
+    return [("no echo yet", "", "missing")]
 
-def stage(words, value, state, otherwise):
-    return ((words, value), "", state, colour(value)) if value != None else (otherwise, "", "missing")
+def ahead(said, value):
+    """Those who have said a value, unless more have said another."""
+    is_ahead = my.taken == None and 2 * count(said, value) >= len(said)
+    return [sender for heard, sender in said if heard == value and is_ahead]
 
-def largest(said):
-    groups = [[sender for heard, sender in said if heard == value] for value, other in said]
-    return max([(0, [])] + [(len(group), group) for group in groups])[1]
+def echo_attack():
+    return ahead(my.echoes, "attack")
 
-def echoers():
-    return largest(my.echoes)
+def echo_retreat():
+    return ahead(my.echoes, "retreat")
 
-def ready_nodes():
-    return largest(my.readies) if my.taken == None else []
+def ready_attack():
+    return ahead(my.readies, "attack")
+
+def ready_retreat():
+    return ahead(my.readies, "retreat")

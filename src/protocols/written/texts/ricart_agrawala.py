@@ -45,8 +45,8 @@ def always_one_inside(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
-show(message = "Ask", label = "request at {time}")
-show(message = "Allowed", label = "go ahead")
+show(message = "Ask", label = "request at {time}", colour = 1)
+show(message = "Allowed", label = "go ahead", colour = 3)
 
 # The figure.
 

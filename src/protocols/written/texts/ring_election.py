@@ -69,13 +69,12 @@ def colour(number):
 
 # The figure.
 
-show(table = "progress", rows = 2)
+show(table = "progress", rows = 1)
 
 def progress():
     onward = ("next: {}", "n%d" % (next_node() + 1))
-    passed = [(onward, "", "missing")]
+    if my.leader != None and my.role != "candidate":
+        return [(("{} leads", "n%d" % (my.leader + 1)), onward, "", colour(my.leader))]
     if my.passed != None:
-        passed = [(("sent {}", "n%d" % (my.passed + 1)), onward, "", colour(my.passed))]
-    if my.leader == None:
-        return passed + [("knows no leader", "", "missing")]
-    return passed + [(("{} leads", "n%d" % (my.leader + 1)), "", "", colour(my.leader))]
+        return [(("sent {}", "n%d" % (my.passed + 1)), onward, "open", colour(my.passed))]
+    return [(onward, "", "missing")]
