@@ -13,7 +13,7 @@ import { sentenceOf } from "../../www/features/share/picture.js";
 import { film, stretch } from "../../www/features/share/replay.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { escapeText, writeSvg } from "../../www/features/share/svg.js";
-import { coloursOf, goToMoment, measure, openPlayground, picture } from "../../xtask/picture.mjs";
+import { coloursOf, goToMoment, measure, openPlayground, openText, picture } from "../../xtask/picture.mjs";
 import { sample } from "./sample.mjs";
 
 const root = new URL("../../", import.meta.url);
@@ -258,4 +258,21 @@ test("the picture in the manual is what its command writes today", () => {
   rmSync(folder, { recursive: true });
   const fix = "node xtask/picture.mjs raft/figure-8 docs/figure-8.svg --at 40 --size 960x480";
   assert.equal(readFileSync(new URL("docs/figure-8.svg", root), "utf8"), now, fix);
+});
+
+test("a callout that names an index outlines that entry, and one that names none outlines nothing", async () => {
+  const text = readFileSync(new URL("scenarios/raft/figure-8.txt", root), "utf8");
+  const drawn = async (target) => {
+    const playground = openText(text.replace("@n5[2]", target));
+    goToMoment(playground, 86);
+    const svg = await picture(playground, { width: 1280, height: 585 });
+    assert.match(svg, /Why n5 can win/);
+    assert.doesNotMatch(svg, /@n5/);
+    return svg;
+  };
+  const [node, first, second] = [await drawn("@n5"), await drawn("@n5[1]"), await drawn("@n5[2]")];
+  assert.equal(await drawn("@n5[99]"), node);
+  assert.equal(new Set([node, first, second]).size, 3);
+  const count = (svg) => [...elements(svg).values()].reduce((sum, one) => sum + one);
+  assert.equal(count(second), count(node) + 2, "an outline and a line");
 });

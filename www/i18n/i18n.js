@@ -164,9 +164,9 @@ export function pick(language, words) {
   return piecesOf(language, words)[0];
 }
 
-/** A text before its callouts, such as ` @n5: It has the newest entry.`; then the node and text of each. @param {Language} language @param {Parameters<typeof pick>[1]} words */
+/** A text before its callouts, such as ` @n5: It has the newest entry.`; then the node, index and text of each. @param {Language} language @param {Parameters<typeof pick>[1]} words */
 const piecesOf = (language, words) =>
-  (words?.[language] ?? words?.en ?? words?.zh ?? "").split(/ @n([1-9]\d*)(?:: |：)/);
+  (words?.[language] ?? words?.en ?? words?.zh ?? "").split(/ @n([1-9]\d*)(?:\[(\d+)\])?(?:: |：)/);
 
 /**
  * The callouts of a note.
@@ -175,5 +175,5 @@ const piecesOf = (language, words) =>
  */
 export const calloutsOf = (language, note) =>
   piecesOf(/** @type {Language} */ (language), note).flatMap((piece, at, all) =>
-    at % 2 ? [{ node: Number(piece) - 1, text: all[at + 1] }] : [],
+    at % 3 === 1 ? [{ node: Number(piece) - 1, index: Number(all[at + 1]), text: all[at + 2] }] : [],
   );

@@ -15,8 +15,9 @@ import { rectOf, touches } from "./place.js";
  * @property {Rect} near what it speaks of
  * @property {keyof import("./pen.js").Colours} colour
  * @property {boolean} [isCallout] in a box, with a line to what it speaks of
+ * @property {number} [index] the entry of the node's log that it speaks of
  * @typedef {Label & {rect: Rect, lines: string[], bold: number}} Annotation `bold` counts the lines of the title
- * @typedef {{node: number, text: string}} Callout
+ * @typedef {{node: number, index?: number, text: string}} Callout
  */
 
 const PAD = 7;
@@ -38,11 +39,13 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
   /** @type {Label[]} */
   const labels = [
     ...(code?.groupLabels(figure, layout, inBoth) ?? []),
-    ...callouts.flatMap(({ node, text }) => {
+    ...callouts.flatMap(({ node, index, text }) => {
       // The first sentence of several is the title.
       const [, title = "", rest = text] = /^(.+?(?:[.?:] |[。？：]))(.+)$/.exec(text) ?? [];
       const colour = /** @type {const} */ ("ink");
-      return node < layout.count ? [{ title, text: rest, near: rectOf(layout, node), colour, isCallout: true }] : [];
+      return node < layout.count
+        ? [{ title, text: rest, index, near: rectOf(layout, node), colour, isCallout: true }]
+        : [];
     }),
   ];
   if (line) labels.push({ title: "", text: cutWords, near: { ...line.points[0], w: 0, h: 0 }, colour: "bad" });

@@ -9,6 +9,7 @@ import { bowed, endpointBox } from "./lanes.js";
 import { logColumns } from "./log-columns.js";
 import { font, paint, roundRect, textWidth, write } from "./pen.js";
 import { rectOf } from "./place.js";
+import { pointAtEntries } from "./point-at-entries.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -146,6 +147,7 @@ function drawRows(pen, scene, head, all) {
     write(pen, name, left + 8, all.y + 0.8 * em, { size: small, weight: 700, colour: colours.bg });
     free = left + w + 4;
   }
+  pointAtEntries(pen, scene, columns);
 }
 
 /**

@@ -41,14 +41,12 @@ export function createCaption(host, app, overlays) {
     });
   };
   const update = () => {
-    const { headline } = app.run;
-    const { note } = app.run.frame;
+    const { headline, note } = app.run;
     const { last } = app.undo;
-    // A narration that was written for another course of things does not hold after it was changed.
-    const isChanged = last !== null && (note === null || note.index < last.index);
-    const told = isChanged
-      ? `${actionWords(app, last.action)} ${app.run.frame.figure?.summary ?? ""}`.trim()
-      : noteWords(note, app) || app.words(app.run.about.about) || untold();
+    const told =
+      last && !note
+        ? `${actionWords(app, last.action)} ${app.run.frame.figure?.summary ?? ""}`.trim()
+        : noteWords(note, app) || app.words(app.run.about.about) || untold();
     const text = headline?.words ?? told;
     const className = `sentence-words ${headline?.mood ?? ""}`;
     if (words.className !== className) words.className = className;
