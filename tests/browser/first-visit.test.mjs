@@ -78,3 +78,24 @@ test("on a phone a recording's long host names keep to their lanes, and Save is 
   assert.ok(save.y + save.height <= PHONE.viewport.height);
   await page.close();
 });
+
+test("the gallery has a button in the header and an address, which it leaves when it closes", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en&scenario=quorum/stale-read", LAPTOP);
+  await page.locator("#header").getByRole("button", { name: "Gallery" }).click();
+  await page.waitForURL(/gallery=1/);
+  await page.reload();
+  await page.locator(".gallery .tile").first().waitFor();
+  await page.keyboard.press("Escape");
+  await page.waitForURL((url) => !url.searchParams.has("gallery"));
+  assert.match(page.url(), /scenario=quorum\/stale-read/);
+  calm();
+  await page.close();
+});
+
+test("on a phone the product's name is whole and on one line", async () => {
+  const { page } = await open(browser, server.address, "?lang=en", PHONE);
+  const name = page.locator("#header h1");
+  assert.ok((await name.boundingBox()).height < 24);
+  assert.ok(await name.evaluate((it) => it.scrollWidth <= it.clientWidth));
+  await page.close();
+});

@@ -191,7 +191,7 @@ test("a cycle is drawn in the reader's language, each level has its evidence, an
 
 test("no text of a cycle lies over another or sticks out, whatever its length and the window's", async () => {
   const { page, calm } = await open(browser, server.address, RUN);
-  for (const count of [2, 3, 4, 5, 6, 40]) {
+  for (const count of [2, 3, 4, 5, 6, 11, 12, 40]) {
     await drop(page, "ring.edn", ring(count));
     await headline(page, `${count} transactions form`);
     for (const width of [1280, 1070, 390]) {
@@ -206,6 +206,8 @@ test("no text of a cycle lies over another or sticks out, whatever its length an
         return parts.filter((_, at) => isWrong(boxes[at])).map((part) => part.textContent);
       });
       assert.deepEqual(faults, [], `${count} transactions at ${width} px`);
+      const hidden = await page.locator(".history-middle").evaluate((box) => box.scrollHeight - box.clientHeight);
+      if (width === 1280 && count <= 12) assert.equal(hidden, 0, `${count} transactions need no scrolling`);
     }
   }
   calm();

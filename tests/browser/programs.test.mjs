@@ -286,3 +286,14 @@ test("runs leave as Mermaid, and traces of other programs are dropped onto eithe
   calm();
   await page.close();
 });
+
+test("a long host name stays within the list of nodes", async () => {
+  const { page, calm } = await visit(`${server.address}programs.html`);
+  await page.locator("#welcome button").waitFor();
+  const host = "kafka-broker-1.eu-central-1.internal.example.com";
+  await drop(page, `${host} {"${host}":1}\nstarted\n`);
+  await page.locator("#details").getByRole("button", { name: host }).waitFor();
+  assert.ok(await page.locator("#details").evaluate((it) => it.scrollWidth <= it.clientWidth));
+  calm();
+  await page.close();
+});

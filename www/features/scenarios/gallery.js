@@ -210,6 +210,9 @@ export async function openGallery(app, onError, course) {
   });
   show();
   dialog.showModal();
+  // The address says whether it is open.
+  app.changed();
+  dialog.addEventListener("close", () => app.changed());
   // On a touch screen the keyboard would cover half of the gallery.
   if (matchMedia("(pointer: coarse)").matches) focus("header button");
 }

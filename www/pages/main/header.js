@@ -1,4 +1,4 @@
-// The header: a new run, the course, the share panel, and what is asked for rarely behind one button.
+// The header: a new run, the gallery, the course, the share panel, and what is asked for rarely behind one button.
 
 import { fill, h, icon } from "../../lib/dom.js";
 
@@ -20,8 +20,14 @@ export function createHeader(host, app, overlays, onError) {
     "aria-haspopup": "dialog",
     onclick: () => overlays.open(({ forms }) => void forms(app).then(({ openNewRun }) => openNewRun(app, onError))),
   });
-  const course = h("button", { type: "button", class: "plain", "aria-haspopup": "dialog" });
-  course.addEventListener("click", () => overlays.open(({ openCourse }) => openCourse(app, course, onError)));
+  /** @param {string} look @param {"gallery" | "openCourse" | "openOverflowMenu"} name */
+  const opener = (look, name) => {
+    const onclick = () => overlays.open((all) => all[name](app, button, onError));
+    const button = h("button", { type: "button", class: look, "aria-haspopup": "dialog", onclick });
+    return button;
+  };
+  const gallery = opener("plain wide-only", "gallery");
+  const course = opener("plain", "openCourse");
   const share = h("button", {
     type: "button",
     id: "share",
@@ -33,13 +39,13 @@ export function createHeader(host, app, overlays, onError) {
     class: "plain wide-only",
     onclick: () => app.setLanguage(app.language === "zh" ? "en" : "zh"),
   });
-  const more = h("button", { type: "button", class: "plain square", "aria-haspopup": "dialog" }, icon("more"));
-  more.addEventListener("click", () => overlays.open(({ openOverflowMenu }) => openOverflowMenu(app, more, onError)));
+  const more = opener("plain square", "openOverflowMenu");
+  fill(more, icon("more"));
   fill(
     host,
     h("h1", null, "Consensus Playground"),
     about,
-    h("nav", { class: "header-end" }, newRun, course, share, language, more),
+    h("nav", { class: "header-end" }, newRun, gallery, course, share, language, more),
   );
 
   const relabel = () => {
@@ -48,6 +54,7 @@ export function createHeader(host, app, overlays, onError) {
     newRun.setAttribute("aria-label", app.t("header.new"));
     fill(share, icon("share", 15), h("span", { class: "wide-only" }, app.t("header.share")));
     share.setAttribute("aria-label", app.t("header.share"));
+    gallery.textContent = app.t("header.gallery");
     course.textContent = app.t("header.course");
     language.textContent = app.language === "zh" ? "English" : "中文";
     language.lang = app.language === "zh" ? "en" : "zh-Hans";

@@ -33,11 +33,14 @@ export async function forms(app) {
 /**
  * The gallery, with its ways into the course.
  * @param {import("../../run/app.js").App} app
- * @param {HTMLElement} opener
+ * @param {HTMLElement | null} opener null where the address asks for it
  * @param {(error: import("../../core/types.js").CoreError) => void} onError
  */
-export const gallery = (app, opener, onError) =>
-  openGallery(app, onError, { list: () => openCourse(app, opener, onError), lesson: (id) => openLesson(app, id) });
+export function gallery(app, opener, onError) {
+  const anchor = opener ?? /** @type {HTMLElement} */ (document.querySelector(".chooser"));
+  const list = () => openCourse(app, anchor, onError);
+  return openGallery(app, onError, { list, lesson: (id) => openLesson(app, id) });
+}
 
 /** @param {import("../../run/app.js").App} app @param {File | FileSystemDirectoryEntry} dropped */
 export async function openDropped(app, dropped) {

@@ -67,6 +67,7 @@ function addressOf({ run, lesson }) {
     if (index !== run.about.openAt) query.set("at", String(index));
   } else hash = `#${run.recoveryLink.replace(/^#/, "")}`;
   if (run.view !== "figure") query.set("view", run.view);
+  if (document.querySelector(".gallery[open]")) query.set("gallery", "1");
   const text = String(query).replaceAll("%2F", "/");
   return location.pathname + (text ? `?${text}` : "") + (hash.length > 1 ? hash : "");
 }
@@ -118,6 +119,7 @@ export function followAddress(app, overlays, onError) {
     navigations++;
     await openFromAddress(app, overlays).catch((error) => (isCoreError(error) ? onError(error) : app.fail(error)));
     navigations--;
+    if (/[?&]gallery\b/.test(location.search)) overlays.open((all) => all.gallery(app, null, onError));
     // The link of a task is about its source.
     if (/\n#: (task|checksum) /.test(run.recoveryText)) app.panels.show("protocol");
   };
