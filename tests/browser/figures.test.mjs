@@ -69,3 +69,39 @@ test("without the code of its arrangement a run is drawn as a circle, and the pa
   assert.equal(await columns(page), 5);
   await page.close();
 });
+
+/** From now on keeps the words of the stage's last picture, each with its place on the screen. */
+function watchWords() {
+  const { clearRect, fillText } = CanvasRenderingContext2D.prototype;
+  CanvasRenderingContext2D.prototype.clearRect = function (...area) {
+    if (this.canvas.matches(".stage-canvas")) globalThis.drawn = [];
+    return clearRect.call(this, ...area);
+  };
+  CanvasRenderingContext2D.prototype.fillText = function (text, x, y, ...rest) {
+    const { left, top } = this.canvas.getBoundingClientRect();
+    if (this.canvas.matches(".stage-canvas")) globalThis.drawn?.push({ text, x: left + x, y: top + y });
+    return fillText.call(this, text, x, y, ...rest);
+  };
+}
+
+test("in lanes a message is dropped by a click, and the figure follows the user's branch and language", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en&scenario=written/money-counted&at=9", LAPTOP);
+  await page.evaluate(watchWords);
+  const written = (word) => page.waitForFunction((it) => globalThis.drawn?.find(({ text }) => text === it), word);
+  await page.evaluate(() => probe.seek(1));
+  const { x, y } = await (await written("1 coin")).jsonValue();
+  await page.mouse.click(x, y);
+  await page.getByRole("menuitem", { name: /^Drop/ }).click();
+  await act(page, { type: "command", node: 2, command: 1, argument: 2 });
+  await page.evaluate(() => {
+    while (probe.core.forward());
+    probe.seek(probe.core.cursor().index, probe.core.cursor().branch);
+  });
+  await written("expected 30");
+  await written("29");
+  await page.getByRole("button", { name: "中文" }).click();
+  await written("应为 30");
+  await written("切面之前");
+  calm();
+  await page.close();
+});

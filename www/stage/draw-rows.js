@@ -8,6 +8,7 @@ import { partOfKind } from "./figure.js";
 import { logColumns } from "./log-columns.js";
 import { font, paint, roundRect, textWidth, write } from "./pen.js";
 import { rectOf } from "./place.js";
+import { pointAtEntries } from "./point-at-entries.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -82,6 +83,7 @@ export function drawRows(pen, scene, rows) {
   });
   drawHeadings(pen, scene, rows, columns);
   drawMarks(pen, scene, rows, columns);
+  pointAtEntries(pen, scene, columns);
 }
 
 /**
