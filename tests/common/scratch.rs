@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-/// A path that ends with a name. No two calls give the same: tests are threads of one process, and share names.
+/// A new path that ends with a name. Tests are threads of one process, and may ask for the same name.
 pub fn unused_path(name: &str) -> PathBuf {
     static COUNT: AtomicU32 = AtomicU32::new(0);
     let name = format!("{}-{}-{name}", std::process::id(), COUNT.fetch_add(1, Ordering::Relaxed));

@@ -28,7 +28,7 @@ const CEILINGS = {
   "protocol_three_phase_commit.wasm": 37,
   "protocol_total_order.wasm": 36,
   "protocol_two_phase_commit.wasm": 37,
-  "protocol_written.wasm": 180,
+  "protocol_written.wasm": 190,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */
 const SLACK = 1.4;

@@ -1,4 +1,4 @@
-//! The few words on a message in flight: those that `show(message = …)` gives, or else its kind with its fields.
+//! The words on a message in flight: those that `show(message = …)` gives, or else its kind with its fields.
 
 use std::sync::Arc;
 
