@@ -1,6 +1,23 @@
 // The words of what opens only when it is asked for, in English.
 
 export default {
+  "inspector.all": "All nodes",
+  "inspector.allHint": "choose one to look inside",
+  "inspector.back": "All nodes",
+  "inspector.node": "node",
+  "inspector.role": "role",
+  "inspector.badges": "state",
+  "inspector.clients": "Clients",
+  "inspector.logIndex": "index",
+  "inspector.allLogs": "Every {title}, by {period}",
+  "inspector.cellCommitted": "committed, as far as this node knows",
+  "inspector.cellOpen": "not committed, as far as this node knows",
+  "inspector.waitingFor": "waits for: {text}",
+  "inspector.idle": "idle",
+  "inspector.gaveUp": "gave up waiting",
+  "inspector.justApplied": "Just applied",
+  "inspector.noRule": "No rule had to decide here.",
+  "inspector.missed": "Would have applied, but is switched off",
   "header.compare": "Compare",
   "header.compareHint": "Two protocols side by side: the same clients, the same faults",
   "header.untitled": "untitled",

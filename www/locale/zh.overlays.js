@@ -2,6 +2,23 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.overlays.js").default>} */
 export default {
+  "inspector.all": "全部节点",
+  "inspector.allHint": "选一个查看内部",
+  "inspector.back": "全部节点",
+  "inspector.node": "节点",
+  "inspector.role": "角色",
+  "inspector.badges": "状态",
+  "inspector.clients": "客户端",
+  "inspector.logIndex": "索引",
+  "inspector.allLogs": "全部 {title}（按 {period}）",
+  "inspector.cellCommitted": "据此节点所知，已提交",
+  "inspector.cellOpen": "据此节点所知，未提交",
+  "inspector.waitingFor": "正在等待：{text}",
+  "inspector.idle": "空闲",
+  "inspector.gaveUp": "已放弃等待",
+  "inspector.justApplied": "刚刚起作用的规则",
+  "inspector.noRule": "这一步不需要任何规则来决定。",
+  "inspector.missed": "本应起作用，但已关闭",
   "header.compare": "对比",
   "header.compareHint": "两种协议并排：同样的客户端，同样的故障",
   "header.untitled": "未命名",
