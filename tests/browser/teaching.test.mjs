@@ -32,7 +32,7 @@ test("a teacher hides a line, a student fails and then passes, and the student's
   await page.keyboard.type("x");
   await shows(page, ".toast", "only the marked lines");
   const answer = async (text) => {
-    await page.locator(".cm-gap").click();
+    await page.locator(".cm-task-gap").click();
     for (const key of ["End", "Shift+Home"]) await page.keyboard.press(key);
     await page.keyboard.insertText(text);
   };
@@ -62,7 +62,7 @@ test("the hint names the next step from where the learner is, and a task of the 
   await shows(page, ".lesson-step", "Steps to the goal: 7.");
   await press(page, "Course");
   await page.locator("[data-item=write-a-counter]").click();
-  await page.locator(".cm-gap").click();
+  await page.locator(".cm-task-gap").click();
   await page.keyboard.press("Enter");
   await page.keyboard.insertText("my.others[sender] = max(my.others.get(sender, 0), count)");
   await shows(page, ".task-verdict", "Passed.");
@@ -109,7 +109,7 @@ test("verdicts on a text that calls random() say that they cover one outcome", a
   const { page, calm } = await open(browser, server.address, "?lang=en&lesson=write-a-counter", LAPTOP);
   await shows(page, ".task-verdict", "Not passed");
   assert.doesNotMatch(await page.locator(".task").innerText(), /random/);
-  await page.locator(".cm-gap").click();
+  await page.locator(".cm-task-gap").click();
   await page.keyboard.press("Enter");
   await page.keyboard.insertText("my.others[sender] = max(my.others.get(sender, random(-1, 0)), count)");
   await shows(page, ".task-verdict", "Passed.");

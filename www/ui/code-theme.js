@@ -27,7 +27,7 @@ export const THEME = EditorView.theme({
   ".cm-activeLine, .cm-activeLineGutter": { backgroundColor: WASH },
   "&.cm-focused .cm-matchingBracket": { backgroundColor: "transparent", outline: "1px solid var(--soft)" },
   "&.cm-focused .cm-nonmatchingBracket": { backgroundColor: "transparent", outline: "1px solid var(--bad)" },
-  ".cm-line.cm-gap": { backgroundColor: "var(--mark)", boxShadow: "inset 3px 0 var(--client)" },
+  ".cm-line.cm-task-gap": { backgroundColor: "var(--mark)", boxShadow: "inset 3px 0 var(--client)" },
   ".cm-wrong": { textDecoration: "underline wavy var(--bad) 1.5px", textUnderlineOffset: "3px" },
   ".cm-figure": {
     display: "inline-block",

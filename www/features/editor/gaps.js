@@ -4,7 +4,7 @@
 import { Decoration, EditorState, EditorView, indentService } from "../../vendor/codemirror.js";
 
 const GAP = /^( *#: (?:answer|solution)\n)([^]*?)\n *#: end$/gm;
-const MARK = Decoration.line({ class: "cm-gap" });
+const MARK = Decoration.line({ class: "cm-task-gap" });
 
 /** @param {string} text */
 export const isTask = (text) => /^\s*#:[ \t]*((task|checksum|reach)( |$)|(solution|answer)\s*$)/m.test(text);
