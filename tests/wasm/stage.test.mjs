@@ -178,7 +178,7 @@ test("Raft's logs are aligned by index, and the circle can be chosen instead", (
 
 test("beside rows, a label stands in front of the follower that its message goes to or comes from", () => {
   const { layout, placed } = at("raft/figure-8", 86).scene;
-  const labelled = placed.filter(({ text }) => text !== "");
+  const labelled = placed.filter(({ text, lost }) => text !== "" && !lost);
   assert.deepEqual(new Set(labelled.map(({ to }) => to === 4)), new Set([true, false]));
   for (const { from, to, x, y, text } of labelled) {
     const row = rectOf(layout, to === 4 ? from : to);

@@ -20,6 +20,9 @@ const CLEARANCE = 6;
 /** A lost message is seen to have gone this far. */
 const LOST_REACH = 0.85;
 
+/** @param {import("./place.js").Rect} rect */
+const outlineOf = ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h / 2, halfW: w / 2, halfH: h / 2 });
+
 /**
  * The arrows of a scene, at most one on each way. No trace crosses a message in flight or another trace.
  * @param {import("./scene.js").Scene} scene
@@ -55,12 +58,15 @@ export function arrowsOf({ frame: { figure, clients }, layout, placed }) {
     const isNear = (/** @type {number} */ tile) =>
       crosses(lane, /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);
     if (!layout.drawNodes && layout.nodes.some((_, tile) => !own.includes(tile) && isNear(tile))) return [];
+    if (!lane.way && layout.drawNodes && layout.reserved?.some((rect) => crosses(lane, outlineOf(rect), 0))) return [];
     const line = { from, to, lane, end: partOf(lane, state === "gone" ? LOST_REACH : 1), isNews: state === "gone" };
     const isTrace = state === "settled" || state === "gone";
     /** @param {typeof line} other */
     const givesWayTo = (other) => {
       if (isClient) return other.from === from || other.to === from;
       if (other.lane === lane) return true;
+      // Straight lanes share their pieces, on which a trace would be taken for a message.
+      if (isTrace && lane.way && other.lane.way && other.isNews) return true;
       // What was asked is no news beside its answer.
       if (other.from === to && other.to === from) return state === "settled" && other.isNews;
       return isTrace && other.from < CLIENT_BASE && meet(...chord(line), ...chord(other));

@@ -1,6 +1,7 @@
 // The arrangement in a line: nodes one behind the other, joined by arrows, below those that stand apart. On a phone
 // the line runs downwards.
 
+import { CLIENT_BASE } from "../core/types.js";
 import { drawTip } from "./draw-tip.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 import { bowed, endpointBox } from "./lanes.js";
@@ -65,6 +66,27 @@ function arrange({ figure, box, narrow, ems }) {
  */
 const routeAlong = (places) => (layout, from, to) => {
   const [a, b] = [layout.nodes[from], layout.nodes[to]];
+  // Clients face the first node's side.
+  if (!layout.narrow && places.length === layout.nodes.length && (a ?? b) === places[0] && !(a && b)) {
+    const { x, y, r } = layout.clients[Math.max(from, to) - CLIENT_BASE];
+    const card = places[0];
+    const side = Math.max(-0.3 * card.h, Math.min(0.3 * card.h, y - card.y));
+    const ends = [
+      { x: x + r + 3, y },
+      { x: card.x - card.w / 2, y: card.y + side },
+    ].map((end) => ({ ...end, y: end.y + (a ? 5 : -5) }));
+    return laneAlong(a ? ends.reverse() : ends, 0);
+  }
+  // The node apart speaks from its lower edge, which leaves its side to the clients.
+  if (!layout.narrow && a && b && places.includes(a) !== places.includes(b)) {
+    const [above, card] = places.includes(a) ? [b, a] : [a, b];
+    const aside = ((card.x - above.x) / layout.width) * above.w;
+    const ends = [
+      { x: above.x + aside, y: above.y + above.h / 2, halfW: 0, halfH: 0 },
+      { x: card.x, y: card.y - card.h / 2, halfW: 0, halfH: 0 },
+    ];
+    return a === above ? bowed(ends[0], ends[1], 10) : bowed(ends[1], ends[0], 10);
+  }
   const steps = places.includes(a) && places.includes(b) ? places.indexOf(b) - places.indexOf(a) : 0;
   if (steps === 0 || (layout.narrow && Math.abs(steps) > 1)) return undefined;
   if (Math.abs(steps) > 1) {

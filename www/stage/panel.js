@@ -3,6 +3,7 @@
 
 import { circleLayout } from "./circle.js";
 import { drawCard } from "./draw-card.js";
+import { drawGroups } from "./draw-groups.js";
 import { drawMatrix } from "./draw-matrix.js";
 import { drawRing } from "./draw-ring.js";
 import { drawingCode } from "./drawing-code.js";
@@ -72,7 +73,7 @@ function aroundRing({ figure, count, box, ems }) {
           drawCard(pen, scene.figure.tiles[node], place, scene, () => drawingCode("parts")),
         );
       };
-      return { nodes, em, lines, reserved: [panel], drawNodes };
+      return { nodes, em, lines, reserved: [panel], drawBehind: drawGroups, drawNodes };
     }
   }
   return null;
