@@ -3,7 +3,7 @@
 import { drawCard, drawHead, drawOutline } from "./draw-card.js";
 import { drawCell } from "./draw-parts.js";
 import { drawArcs, drawColumn, drawResult } from "./draw-row-parts.js";
-import { drawingCode } from "./drawing-code.js";
+import parts from "./parts.js";
 import { partOfKind } from "./figure.js";
 import { logColumns } from "./log-columns.js";
 import { font, paint, roundRect, textWidth, write } from "./pen.js";
@@ -51,8 +51,7 @@ export function drawRows(pen, scene, rows) {
       most: (hasResults ? 8.5 : 12) * em,
     },
   );
-  if (rows.apart >= 0)
-    drawCard(pen, figure.tiles[rows.apart], layout.nodes[rows.apart], scene, () => drawingCode("parts"));
+  if (rows.apart >= 0) drawCard(pen, figure.tiles[rows.apart], layout.nodes[rows.apart], scene, () => parts);
   for (const tile of tiles) drawOutline(pen, tile, rectOf(layout, tile.node), scene);
   drawBands(pen, scene, rows, columns);
   tiles.forEach((tile, row) => {

@@ -3,11 +3,10 @@
 
 import { circleLayout } from "./circle.js";
 import { drawCard } from "./draw-card.js";
-import { drawGroups } from "./draw-groups.js";
 import { drawMatrix } from "./draw-matrix.js";
 import { drawRing } from "./draw-ring.js";
-import { drawingCode } from "./drawing-code.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
+import parts from "./parts.js";
 
 /** The least sizes, in px: of a ring, and of a matrix's column and row. */
 const LEAST = { ring: 220, column: 58, row: 24 };
@@ -69,11 +68,9 @@ function aroundRing({ figure, count, box, ems }) {
       /** Messages pass behind the ring. @type {import("./layout.js").Draw} */
       const drawNodes = (pen, scene) => {
         drawRing(pen, panel, scene);
-        nodes.forEach((place, node) =>
-          drawCard(pen, scene.figure.tiles[node], place, scene, () => drawingCode("parts")),
-        );
+        nodes.forEach((place, node) => drawCard(pen, scene.figure.tiles[node], place, scene, () => parts));
       };
-      return { nodes, em, lines, reserved: [panel], drawBehind: drawGroups, drawNodes };
+      return { nodes, em, lines, reserved: [panel], drawBehind: parts.drawGroups, drawNodes };
     }
   }
   return null;
