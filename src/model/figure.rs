@@ -109,7 +109,7 @@ pub(crate) enum PartKind {
     Race,
     /// The nodes of a line in their order, or those of a ring, each at the tick `to`.
     Order,
-    /// The ticks of a ring. A second one has the ticks that have changed their owner, in the former's colour.
+    /// The ticks of a ring. A second one has those that changed their owner, in the former's colour.
     Ring,
     /// The keys on a ring, each just before the tick `at`.
     Keys,

@@ -97,20 +97,25 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
   }
   const { name = "", note = "" } = partOfKind(figure, "keys") ?? {};
   const large = radius > 9 * em ? 1.8 * em : small;
-  // The words in the middle give way to the keys: first the note, then the count.
+  // The words in the middle give way to the keys: first the note, then the count, which moves into a corner.
+  const [x, y] = point(0, 0);
+  let isCounted = false;
   for (const lines of [wrap(pen, note, font(small), Math.max(9 * small, radius * 0.68), 9), []]) {
     const widths = [textWidth(pen, name, font(large, 700)), ...lines.map((line) => textWidth(pen, line, font(small)))];
     const [w, above] = [Math.max(...widths), name ? 1.3 * large : 0];
     const h = above + lines.length * 1.3 * small;
-    const [x, y] = point(0, 0);
     const rect = { x: x - w / 2, y: y - h / 2, w, h };
     if (Math.hypot(w, h) / 2 > radius - knob - 12 || taken.some((other) => touches(rect, other, 2))) continue;
     write(pen, name, x, rect.y + above / 2, { ...style, size: large, weight: 700 });
     lines.forEach((line, at) =>
       write(pen, line, x, rect.y + above + (at + 0.5) * 1.3 * small, { ...style, colour: colours.soft }),
     );
+    isCounted = true;
     break;
   }
+  const corner = { x: box.x, y: box.y + box.h - 1.4 * small, w: textWidth(pen, name, font(small, 700)) };
+  if (!isCounted && corner.x + corner.w < x && Math.hypot(x - corner.x - corner.w, corner.y - y) > radius + band + 10)
+    write(pen, name, corner.x, corner.y + 0.7 * small, { ...style, align: "left", weight: 700 });
   for (const label of taken) {
     const colour = drawCell(pen, label.key, label, colours);
     write(pen, label.key.text, label.x + label.w / 2, label.y + label.h / 2, { ...style, colour, weight: 700 });

@@ -115,14 +115,17 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
 }
 
 /** @param {Context} pen @param {Scene} scene @param {Rows} rows @param {Column[]} columns */
-function drawHeadings(pen, { figure, layout: { small, em }, colours }, rows, columns) {
+function drawHeadings(pen, { figure, layout: { small, em, narrow }, colours }, rows, columns) {
   const log = figure.tiles.map((tile) => partOfKind(tile, "log")).find(Boolean);
   if (!log?.name) return;
   const { name, size: lower } = log;
   const fits = (/** @type {Column} */ { at, to, w }) =>
     at === to && textWidth(pen, `${name} ${to}`, font(small)) + 8 <= w;
   const hasWords = columns.every(fits);
-  const [y, style] = [rows.y - 0.55 * em - Math.min(8, rows.gap / 2), { size: small, colour: colours.soft }];
+  const [y, style] = [
+    rows.y - 0.55 * em - Math.min(narrow ? 4 : 8, rows.gap / 2),
+    { size: small, colour: colours.soft },
+  ];
   if (!hasWords) write(pen, name, rows.x + rows.head - 4, y, { ...style, align: "right" });
   for (const { at, to, x, w } of columns) {
     const numbers = at === to ? String(to - lower) : `${at - lower}–${to - lower}`;

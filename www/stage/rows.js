@@ -18,8 +18,8 @@ import { laneAlong } from "./ways.js";
 /** Heights in em: of a row, of one with arcs, and of the marks and headings above the rows. */
 const HIGH = { least: 1.9, good: 3.5, most: 5.4, arcs: 9.5, headings: 3.3 };
 const GAP = { least: 7, most: 20 };
-/** On the right, for the names of groups and for callouts. */
-const MARGIN = 236;
+/** On the right, for the names of groups and for callouts: so many em and px. */
+const MARGIN = { em: 12.6, px: 26 };
 /** The most width of two rows that face each other, in em. */
 const FACING = 58;
 
@@ -35,7 +35,7 @@ function arrange({ figure, count, box, narrow, ems }) {
   const hasResults = listed.some((tile) => partOfKind(tile, "table"));
   // Two replicas face each other, and their messages go straight across.
   const isFacing = hasResults && count === 2 && !apart && box.left < 40;
-  const margin = wide >= 1000 && !hasResults ? MARGIN : 0;
+  const margin = wide >= 1000 && !hasResults ? Math.round(MARGIN.em * ems[0]) + MARGIN.px : 0;
   const below = margin || hasResults || high < 400 ? 0 : 50;
   const gutter = isFacing ? 0 : narrow ? 92 : Math.max(130, Math.min(260, wide * 0.23));
   const isNamed = listed.some((tile) => partOfKind(tile, "log")?.name);

@@ -57,7 +57,7 @@ pub fn marks(
     let ids = seen.ids().filter(|id| leader.is_none_or(|leader| leader == *id));
     let now = ids.filter_map(|id| Some(sources.value(source, id)?.number()?.min(length(id))));
     let now = now.max().unwrap_or(0);
-    let mut mark = Part::new(PartKind::Mark, &format!("{name} {now}"), now, Vec::new());
+    let mut mark = Part::new(PartKind::Mark, &worded!("{0} {1}", name, now), now, Vec::new());
     if view::committed_field(sources.program) == Some(source) {
         mark.note.push_str("dashed: not known to be committed");
     }

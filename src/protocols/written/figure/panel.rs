@@ -112,7 +112,7 @@ pub fn chips(panel: &[Part], tiles: &mut [Tile]) {
             [matrix] if !matrix.name.is_empty() => {
                 let own = matrix.cells.iter().find(|it| (it.at, it.to) == (node + 1, node + 1));
                 let own = own.filter(|it| !it.note.is_empty());
-                own.map(|it| (format!("{} {}", matrix.name, it.note), it.colour))
+                own.map(|it| (worded!("{0} {1}", matrix.name, it.note), it.colour))
             }
             _ => None,
         };

@@ -47,7 +47,7 @@ fn entry(datum: &Datum, periods: Option<&str>) -> Cell {
         rest.map(|it| it.words_within(false, 1)).filter(|it| !it.is_empty()).collect();
     let colour = period.unwrap_or(0).min(u32::MAX.into());
     // Period 0 has no colour that could tell it.
-    let note = periods.filter(|_| period == Some(0)).map(|name| format!("{name} 0"));
+    let note = periods.filter(|_| period == Some(0)).map(|name| worded!("{0} {1}", name, 0));
     Cell {
         note: note.unwrap_or_default(),
         ..Cell::new(words.join(" · "), colour, CellState::Settled)
