@@ -3,7 +3,7 @@
 import { drawCard, drawHead, drawOutline } from "./draw-card.js";
 import { drawCell } from "./draw-parts.js";
 import { drawArcs, drawColumn, drawResult } from "./draw-row-parts.js";
-import { drawingCode } from "./drawing-code.js";
+import parts from "./parts.js";
 import { partOfKind } from "./figure.js";
 import { logColumns } from "./log-columns.js";
 import { font, paint, roundRect, textWidth, write } from "./pen.js";
@@ -52,8 +52,7 @@ export function drawRows(pen, scene, rows) {
       most: (hasResults ? 8.5 : 12) * em,
     },
   );
-  if (rows.apart >= 0)
-    drawCard(pen, figure.tiles[rows.apart], layout.nodes[rows.apart], scene, () => drawingCode("parts"));
+  if (rows.apart >= 0) drawCard(pen, figure.tiles[rows.apart], layout.nodes[rows.apart], scene, () => parts);
   for (const tile of tiles) drawOutline(pen, tile, rectOf(layout, tile.node), scene);
   drawBands(pen, scene, rows, columns);
   tiles.forEach((tile, row) => {
@@ -118,14 +117,17 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
 }
 
 /** @param {Context} pen @param {Scene} scene @param {Rows} rows @param {Column[]} columns */
-function drawHeadings(pen, { figure, layout: { small, em }, colours }, rows, columns) {
+function drawHeadings(pen, { figure, layout: { small, em, narrow }, colours }, rows, columns) {
   const log = figure.tiles.map((tile) => partOfKind(tile, "log")).find(Boolean);
   if (!log?.name) return;
   const { name, size: lower } = log;
   const fits = (/** @type {Column} */ { at, to, w }) =>
     at === to && textWidth(pen, `${name} ${to}`, font(small)) + 8 <= w;
   const hasWords = columns.every(fits);
-  const [y, style] = [rows.y - 0.55 * em - Math.min(8, rows.gap / 2), { size: small, colour: colours.soft }];
+  const [y, style] = [
+    rows.y - 0.55 * em - Math.min(narrow ? 4 : 8, rows.gap / 2),
+    { size: small, colour: colours.soft },
+  ];
   if (!hasWords) write(pen, name, rows.x + rows.head - 4, y, { ...style, align: "right" });
   for (const { at, to, x, w } of columns) {
     const numbers = at === to ? String(to - lower) : `${at - lower}–${to - lower}`;
