@@ -21,8 +21,8 @@ pub struct Figure {
     /// For each kind of message, the tiers of its sender and its receiver, where nodes stand in several;
     /// then the number of its step, where the steps are numbered.
     pub(crate) routes: Vec<Vec<u16>>,
-    /// Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of message.
-    /// One from a client to itself is a remark on its last answer.
+    /// Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of
+    /// message. One from a client to itself is a remark on its last answer.
     pub(crate) arrows: Vec<Cell>,
     /// The Byzantine nodes.
     pub(crate) byzantine: Vec<u16>,
@@ -56,7 +56,8 @@ pub(crate) struct Tile {
     pub node: u16,
     /// Its tier.
     pub tier: u16,
-    /// The words below its name; `None` for the activity on the node's card.
+    /// The words below its name; `None` for the activity on the node's card. If they are empty and the
+    /// node stands in another tier too, the tile is drawn small.
     pub status: Option<String>,
     /// The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
     pub chip: Option<String>,

@@ -52,6 +52,11 @@ impl<'a, P: Protocol> Observation<'a, P> {
         Self::new(RecentSteps { steps: self.recent.steps.split_last()?.1, ..self.recent })
     }
 
+    /// The number of steps from one of those before to this one.
+    pub(crate) fn steps_since(&self, earlier: &Self) -> usize {
+        self.recent.steps.len() - earlier.recent.steps.len()
+    }
+
     /// This step and those before it, the latest first.
     pub(crate) fn backwards(&self) -> impl Iterator<Item = Self> + use<'a, P> {
         std::iter::successors(Self::new(self.recent), Self::before)

@@ -217,6 +217,8 @@ test("labels say the accepted value, the number of a step, and that an answer is
   assert.ok(at("paxos/chosen-but-nobody-knows", 11).texts.includes("promise 13, accepted 11: tea"));
   const labels = at("primary_backup/five-steps", 32).scene.placed.map(({ text }) => text);
   assert.deepEqual(labels, ["❹ x=5"]);
+  const ofRead = at("primary_backup/five-steps", 38).scene.placed.map(({ text }) => text);
+  assert.ok(ofRead.includes("still?"), "a read notifies nobody");
   assert.ok(at("gossip/one-write-spreads", 18).texts.includes("→ absent, stale"));
 });
 

@@ -8,7 +8,8 @@ import { touches } from "./place.js";
 
 /**
  * @typedef {{x: number, y: number}} Point
- * @typedef {{kind: "line", points: Point[], sides: number[][], caption: import("./place.js").Rect | null}
+ * @typedef {{kind: "line", points: Point[], sides: number[][], caption: import("./place.js").Rect | null,
+ *     stop: (lane: import("./lanes.js").Lane) => number | null}
  *   | {kind: "link", from: number, to: number, both: boolean}} CutShape
  * @typedef {import("./layout.js").Layout} Layout
  */
@@ -29,7 +30,7 @@ export function cutShapes(cuts, layout, { tiles }) {
   const clean = sides.length > 1 && allBlockedBetween(blocked, side);
   const tileSides = layout.nodes.map((_, tile) => side[tiles[tile]?.node ?? tile]);
   for (const points of clean ? partitionLines(tileSides, layout) : [])
-    shapes.push({ kind: "line", points, sides, caption: null });
+    shapes.push({ kind: "line", points, sides, caption: null, stop: (lane) => stopOn(lane, shapes) });
   for (let from = 0; from < cuts.length; from++) {
     for (const to of cuts[from]) {
       if (clean && side[from] !== side[to]) continue;
@@ -206,7 +207,7 @@ function distanceToSegment(point, a, b) {
  * @param {import("./lanes.js").Lane} lane
  * @param {CutShape[]} cuts
  */
-export function stopOn(lane, cuts) {
+function stopOn(lane, cuts) {
   const STEPS = 32;
   let before = pointAt(lane, lane.start);
   for (let step = 1; step <= STEPS; step++) {

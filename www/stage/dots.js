@@ -200,3 +200,17 @@ function drawKey(context, nodes, layout, colours, look) {
     x += w + KEY_GAP;
   }
 }
+
+/**
+ * Thousands of messages at once: one path for all.
+ * @param {Context} context
+ * @param {import("./place.js").Placed[]} placed
+ * @param {Colours} colours
+ */
+export function drawPoints(context, placed, colours) {
+  const size = placed.length > 1000 ? 3 : 4;
+  context.beginPath();
+  for (const { x, y } of placed) context.rect(x - size / 2, y - size / 2, size, size);
+  context.fillStyle = colours.soft;
+  context.fill();
+}

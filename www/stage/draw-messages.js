@@ -43,10 +43,11 @@ export const pillFont = (layout) => font(layout.small, 600);
  * @param {Layout} layout
  * @param {Colours} colours
  * @param {{hovered: number, selected: number, node: number}} focus
+ * @param {() => typeof import("./parts.js").default | null | undefined} partsCode asked for only if it is needed
  */
-export function drawMessages(context, placed, layout, colours, focus) {
+export function drawMessages(context, placed, layout, colours, focus, partsCode) {
   if (placed.length > POINTS_FROM) {
-    drawPoints(context, placed, colours);
+    partsCode()?.drawPoints(context, placed, colours);
     placed = placed.filter(({ text }) => text !== "");
   }
   // Dots first: a label must not be dotted over.
@@ -166,20 +167,6 @@ function drawLossMark(context, x, y, colours) {
   context.fillStyle = colours.bg;
   context.fill();
   drawIcon(context, "cross", x, y, 13, colours.bad, 2.2);
-}
-
-/**
- * Thousands at once: one path for all.
- * @param {Context} context
- * @param {Placed[]} placed
- * @param {Colours} colours
- */
-function drawPoints(context, placed, colours) {
-  const size = placed.length > 1000 ? 3 : 4;
-  context.beginPath();
-  for (const { x, y } of placed) context.rect(x - size / 2, y - size / 2, size, size);
-  context.fillStyle = colours.soft;
-  context.fill();
 }
 
 /**

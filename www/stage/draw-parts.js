@@ -1,7 +1,7 @@
 // Draws the parts that are made of cells: tables, tracks, and the end of a log. Cells look alike in all of them.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
+import { drawIcon, font, paint, roundRect, STEP_SIGNS, textWidth, write } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -80,7 +80,8 @@ export function drawTable(pen, { cells, size }, { x, y, w, h }, { layout: { smal
       const wide = textWidth(pen, cell.text, font(small, weight));
       const hasNote = note > 0 && wide * 0.87 + note * 0.87 + 6 <= right - left;
       const squeeze = hasNote ? Math.min(1, (right - left - 6) / (wide + note)) : 1;
-      write(pen, cell.text, left, middle, {
+      const isCrowded = wide + 0.5 * small > right - left && STEP_SIGNS.includes(cell.text[0]);
+      write(pen, cell.text.slice(isCrowded ? 2 : 0), left, middle, {
         size: small,
         weight,
         colour,

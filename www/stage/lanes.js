@@ -126,7 +126,7 @@ function freeLane(layout, a, b, from, to) {
   const angle = Math.atan2(b.y - a.y, b.x - a.x);
   const aside = (/** @type {Outline} */ box) => ({
     ...box,
-    x: box.x - APART * box.halfW * Math.sin(angle),
+    x: box.x - APART * Math.min(box.halfW, layout.width / 8) * Math.sin(angle),
     y: box.y + APART * box.halfH * Math.cos(angle),
   });
   const lanes = free(

@@ -1,7 +1,7 @@
 // The drawing code that any arrangement may need, but the first picture does not.
 
-import { cutAt, cutShapes, drawCuts, healActions, stopOn } from "./cuts.js";
-import { dotLayout } from "./dots.js";
+import { cutAt, cutShapes, drawCuts, healActions } from "./cuts.js";
+import { dotLayout, drawPoints } from "./dots.js";
 import { drawArrows } from "./draw-arrows.js";
 import { drawClients } from "./draw-clients.js";
 import { drawGroups, groupLabels } from "./draw-groups.js";
@@ -13,10 +13,10 @@ export default {
   cutShapes,
   drawCuts,
   healActions,
-  stopOn,
   drawArrows,
   drawClients,
   dotLayout,
+  drawPoints,
   drawGroups,
   groupLabels,
   drawLog,

@@ -81,9 +81,9 @@ export function write(context, text, x, y, { size, colour, weight, align = "left
   const step = STEP_SIGNS.indexOf(text[0]) + 1;
   if (step > 0) {
     // The signs of fonts are too small to be read.
-    const [rest, sign] = [text.slice(2), 1.5 * size];
-    const left = x - (align === "center" ? Math.min(room, sign + textWidth(context, rest, style)) / 2 + 2 : 0);
-    circle(context, left + 0.6 * size, y, 0.62 * size);
+    const [rest, sign] = [text.slice(2), 1.4 * size];
+    const left = x - (align === "center" ? Math.min(room, sign + textWidth(context, rest, style)) / 2 + 1 : 0);
+    circle(context, left + 0.6 * size, y, 0.58 * size);
     paint(context, null, colour, 1.4);
     write(context, String(step), left + 0.6 * size, y, { size, colour, weight: 700, align: "center" });
     return sign + write(context, rest, left + sign, y, { size, colour, weight, room: room - sign + 6 });

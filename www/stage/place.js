@@ -2,7 +2,6 @@
 // node or on a client. One that has no room moves a little along its way; copies from one sender to one receiver
 // share a label; what is left is a dot.
 
-import { drawingCode } from "./drawing-code.js";
 import { endpointBox, laneBetween, partOf, pointAt, spanFor } from "./lanes.js";
 import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
@@ -29,7 +28,7 @@ const LOST_REACH = 0.62;
 export const NEAR = steps(0.16),
   FAR = steps(0.48).slice(NEAR.length);
 /** The last resort. */
-const ANYWHERE = steps(1);
+const ANYWHERE = steps(0.5).map((offset) => 2 * offset);
 /** How far a label may stand aside, in parts of its size: its way still runs through it. */
 const ASIDE = 0.42;
 /** Between labels: a new one needs more room than one that is there, so that none flickers. */
@@ -76,7 +75,7 @@ export function placeMessages(input) {
     const to = messages[at + MESSAGE.to];
     const lane = laneBetween(layout, from, to, messages[at + MESSAGE.kind]);
     if (!lane) continue;
-    if (lost) done = Math.min(done, (cuts.length > 0 && drawingCode("parts")?.stopOn(lane, cuts)) || LOST_REACH);
+    if (lost) done = Math.min(done, cuts.find((cut) => cut.kind === "line")?.stop(lane) ?? LOST_REACH);
     const id = messages[at + MESSAGE.id];
     const part = partOf(lane, done);
     placed.push({

@@ -54,7 +54,7 @@ export function drawScene(pen, scene) {
   labelArrows?.();
   if (quorums) partsCode()?.drawQuorums(pen, quorums, layout, colours);
   drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
-  drawMessages(pen, placed, layout, colours, focus);
+  drawMessages(pen, placed, layout, colours, focus, partsCode);
   drawAnnotations(pen, scene);
 }
 

@@ -18,7 +18,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let sizes = Sizes::of(seen.node_count(), seen.settings());
     let has_learners = seen.node_count() > sizes.acceptors.max(sizes.proposers);
     let top = if has_learners { "Proposers, learners" } else { "Proposers" };
-    let mut figure = parts::tiers(&[top, "Acceptors"], &[DOWN, UP, DOWN, UP, UP, [PROPOSERS; 2]]);
+    let mut figure = parts::tiers(&[top, "Acceptors"], &[DOWN, UP, DOWN, UP, UP, DOWN]);
     for id in seen.ids() {
         figure.tiles.push(if id.0 < sizes.proposers {
             proposer(seen, id, sizes)
@@ -29,9 +29,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         });
     }
     for id in sizes.acceptors().take(sizes.proposers.into()) {
-        // A node that has never proposed is drawn small among the proposers, so it learns here.
-        let learner = seen.node(id).filter(|_| seen.disk(id).attempted == Ballot::NONE);
-        figure.tiles.push(acceptor(seen, id, &learned(learner, "acceptor")));
+        figure.tiles.push(acceptor(seen, id, &learned(seen.node(id), "acceptor")));
     }
     add_quorums(&mut figure, seen, sizes);
     figure
@@ -45,6 +43,7 @@ fn learned(node: Option<&Node>, otherwise: &str) -> String {
 fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     let (node, ballot) = (seen.node(id), seen.disk(id).attempted);
     let status = match node.map(|node| &node.attempt) {
+        // Without a status it is drawn small: this node is at work as an acceptor only.
         None | Some(Attempt::Idle) if ballot == Ballot::NONE && sizes.is_acceptor(id) => {
             String::new()
         }

@@ -30,9 +30,15 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let latest = primaries.max_by_key(|id| seen.disk(*id).view.number);
     figure.tiles.push(service(seen.disk(VIEW_SERVICE)));
     figure.tiles.extend(seen.ids().skip(1).map(|id| server(seen, id, latest)));
-    figure.parts.push(steps(seen, latest.and_then(|id| seen.node(id))));
-    // Servers stand in one tier only, so any will do in a route.
-    figure.routes = NUMBERS.iter().map(|number| vec![0, 0, *number]).collect();
+    let steps = steps(seen, latest.and_then(|id| seen.node(id)));
+    for number in NUMBERS {
+        // The same kinds of message serve reads and initialisations, which do not take these steps.
+        let is_taken =
+            number > 0 && steps.cells[usize::from(number) - 1].state != CellState::Missing;
+        // Servers stand in one tier only, so any will do in a route.
+        figure.routes.push(vec![0, 0, if is_taken { number } else { 0 }]);
+    }
+    figure.parts.push(steps);
     for id in seen.ids() {
         for waiting in seen.node(id).and_then(primary_of).map_or(&[][..], |it| &it.waiting) {
             let text = format!("❷ {}", waiting.request.operation);

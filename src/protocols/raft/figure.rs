@@ -73,16 +73,18 @@ fn majority(seen: &Seen<'_>, id: NodeId) -> u64 {
 /// The votes that a node has counted. A leader has forgotten them, but the steps before tell.
 fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
     let (mut name, mut voters) = ("votes", NodeSet::default());
+    // The votes leave traces during the election and a little longer.
+    let mut has_traces = false;
     match seen.node(id).map(|node| &node.role) {
         Some(Role::PreCandidate { granted }) => (name, voters) = ("pre-votes", *granted),
-        Some(Role::Candidate { granted }) => voters = *granted,
+        Some(Role::Candidate { granted }) => (has_traces, voters) = (true, *granted),
         Some(Role::Leader(_)) => {
             let counted = |past: &Seen<'_>| match past.node(id)?.role {
                 Role::Candidate { granted } => Some(granted),
                 _ => None,
             };
             if let Some((granted, Some(won))) = seen.latest(counted) {
-                voters = granted;
+                (has_traces, voters) = (seen.steps_since(&won) < GONE_STEPS, granted);
                 if let Some((last, _)) = won.received(id) {
                     voters.insert(last);
                 }
@@ -92,12 +94,8 @@ fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
     }
     let needed = if voters.is_empty() { 0 } else { majority(seen, id) };
     let mut tally = Part::of_nodes(PartKind::Tally, name, needed, voters);
-    // The votes leave traces during the election and a little longer.
-    for past in seen.backwards().take(GONE_STEPS) {
-        if past.node(id).is_some_and(|node| matches!(node.role, Role::Candidate { .. })) {
-            tally.note.push_str(if name == "votes" { "vote yes" } else { "" });
-            break;
-        }
+    if has_traces {
+        tally.note = "vote yes".to_owned();
     }
     tally
 }
