@@ -629,8 +629,8 @@ parts: Array<Part>,
  */
 routes: Array<Array<number>>,
 /**
- * Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of message.
- * One from a client to itself is a remark on its last answer.
+ * Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of
+ * message. One from a client to itself is a remark on its last answer.
  */
 arrows: Array<Cell>,
 /**
@@ -1969,7 +1969,8 @@ node: number,
  */
 tier: number,
 /**
- * The words below its name; `None` for the activity on the node's card.
+ * The words below its name; `None` for the activity on the node's card. If they are empty and the
+ * node stands in another tier too, the tile is drawn small.
  */
 status: string | null,
 /**
