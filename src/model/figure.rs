@@ -96,7 +96,7 @@ pub(crate) enum PartKind {
     Log,
     /// One row for each cell; `size` rows are reserved.
     Table,
-    /// The nodes that have answered, of `size` that are needed. With a note, an arrow from each has that label.
+    /// The nodes that have answered, of `size` that are needed. A note labels an arrow from each.
     Tally,
     /// Steps, of which one is the present one.
     Track,
