@@ -6,7 +6,7 @@
 // The same sources give the same bytes in every folder.
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, posix } from "node:path";
 import { build } from "esbuild";
 import { EMBEDDED, LAZY_STYLES, glue, licensed, replacing, root, shared } from "./replace.mjs";
 
@@ -16,7 +16,7 @@ const isEmbed = what === "embed";
 const isPrograms = what === "programs";
 const isPage = what === "page";
 /** The scripts of a frame, and the way to the root, as its first script has them. */
-const AHEAD = ["frame.js", "player.js"],
+const AHEAD = ["frame.js", "player.js", "../stage/parts.js"],
   UP = "../";
 
 const replace = replacing({
@@ -149,9 +149,9 @@ function keepingStageWhole(inputs) {
   };
 }
 
-/** A frame fetches ahead all that its two scripts are made of, in its bundle as in the sources; the root is farther. */
+/** A frame fetches ahead all that its scripts are made of, in its bundle as in the sources; the root is farther. */
 function nameAhead() {
-  const of = (name) => Object.keys(outputs).find((path) => outputs[path].entryPoint === `www/embed/${name}`);
+  const of = (name) => Object.keys(outputs).find((path) => outputs[path].entryPoint === posix.join("www/embed", name));
   const paths = AHEAD.flatMap((name) => [of(name), ...needs(outputs, of(name))]);
   const first = basename(of("first.js"));
   for (const [written, bundled] of [

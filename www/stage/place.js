@@ -28,7 +28,7 @@ const LOST_REACH = 0.62;
 export const NEAR = steps(0.16),
   FAR = steps(0.48).slice(NEAR.length);
 /** The last resort. */
-const ANYWHERE = steps(0.5).map((offset) => 2 * offset);
+const ANYWHERE = steps(1);
 /** How far a label may stand aside, in parts of its size: its way still runs through it. */
 const ASIDE = 0.42;
 /** Between labels: a new one needs more room than one that is there, so that none flickers. */
