@@ -35,13 +35,17 @@ export function makers(app) {
     language: app.language,
   });
   const moment = () =>
-    momentOf(app.run.playground, app.run.frame, {
-      view: app.run.view,
-      about: app.run.about,
-      sheet: app.run.sheet,
-      nowMs: app.playback.viewMs,
-      selection: app.run.selection,
-    });
+    momentOf(
+      app.run.playground,
+      { ...app.run.frame, note: app.run.note },
+      {
+        view: app.run.view,
+        about: app.run.about,
+        sheet: app.run.sheet,
+        nowMs: app.playback.viewMs,
+        selection: app.run.selection,
+      },
+    );
   const title = () => titleOf(app.run, words);
   const description = () => {
     const present = moment();
