@@ -89,7 +89,41 @@ export type After = {
 /**
  * The placement of a figure's tiles.
  */
-export type Arrangement = "circle" | "rows" | "tiers" | "line" | "panel";
+export type Arrangement = "circle" | "rows" | "tiers" | "line" | "panel" | "lanes";
+
+/**
+ * A message.
+ */
+export type Arrow = {
+    /**
+     * Its id.
+     */
+    id: number,
+    /**
+     * The sender.
+     */
+    from: number,
+    /**
+     * The receiver.
+     */
+    to: number,
+    /**
+     * Its label.
+     */
+    text: string,
+    /**
+     * The period whose colour it has.
+     */
+    period: number,
+    /**
+     * True if a Byzantine node sent it.
+     */
+    isForged: boolean,
+    /**
+     * Its phase: a name, a remark, and at `at` the number that sorts the phases.
+     */
+    phase: Cell | null,
+};
 
 /**
  * A task, with the teacher's solution or a student's answer in its gaps.
@@ -626,9 +660,15 @@ export type Figure = {
      */
     parts: Array<Part>,
     /**
-     * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several.
+     * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several;
+     * then the number of its step, where the steps are numbered.
      */
     routes: Array<Array<number>>,
+    /**
+     * Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of
+     * message. One from a client to itself is a remark on its last answer.
+     */
+    arrows: Array<Cell>,
     /**
      * The Byzantine nodes.
      */
@@ -818,6 +858,105 @@ export type LabelView = {
      * The term, ballot, view or version that it is about; zero where it is about none.
      */
     period: number,
+};
+
+/**
+ * One step.
+ */
+export type LaneEvent = {
+    /**
+     * Its time, in milliseconds.
+     */
+    ms: number,
+    /**
+     * The node or client at which it happens.
+     */
+    at: number | null,
+    /**
+     * The name of its timer or command.
+     */
+    cause: string,
+    /**
+     * The message that ends here.
+     */
+    taken: number | null,
+    /**
+     * True if that message is lost.
+     */
+    isLost: boolean,
+    /**
+     * The message of which this step makes a copy.
+     */
+    copied: number | null,
+    /**
+     * True if an invariant became false.
+     */
+    isViolation: boolean,
+    /**
+     * True if a link is cut afterwards.
+     */
+    isCut: boolean,
+    /**
+     * The messages that are sent.
+     */
+    sent: Array<Arrow>,
+    /**
+     * The changes on the lanes.
+     */
+    marks: Array<LaneMark>,
+};
+
+/**
+ * A change on one lane.
+ */
+export type LaneMark = {
+    /**
+     * How it is drawn.
+     */
+    kind: LaneMarkKind,
+    /**
+     * The node.
+     */
+    node: number,
+    /**
+     * Tells the marks of one kind at a node apart: a mark replaces the one before it in its slot.
+     */
+    slot: number,
+    /**
+     * The name of the slot.
+     */
+    name: string,
+    /**
+     * Its words. A span that is `Missing` has ended.
+     */
+    cell: Cell,
+    /**
+     * The numbers that its kind needs.
+     */
+    numbers: Array<number>,
+};
+
+/**
+ * The kinds of mark.
+ */
+export type LaneMarkKind = "stamp" | "vector" | "span" | "fault" | "cut" | "quorum" | "heap" | "sum";
+
+/**
+ * The steps of a run that a diagram shows together.
+ */
+export type Lanes = {
+    /**
+     * The first of the steps.
+     */
+    first: number,
+    /**
+     * The number of steps from there on that the caller has already.
+     */
+    known: number,
+    /**
+     * The steps after those. The first step of all holds the messages in flight and the state at that step.
+     */
+    events: Array<LaneEvent>,
 };
 
 /**
@@ -1323,7 +1462,7 @@ export type Part = {
 /**
  * The kinds of part.
  */
-export type PartKind = "log" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
+export type PartKind = "log" | "arcs" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
 
 /**
  * A sentence or word, or something that is written the same in every language.
@@ -1961,11 +2100,12 @@ export type Tile = {
      */
     node: number,
     /**
-     * Its tier.
+     * Its tier. Between rows, 1 marks a hub: a node that talks to all others, as a leader does.
      */
     tier: number,
     /**
-     * The words below its name; `None` for the activity on the node's card.
+     * The words below its name; `None` for the activity on the node's card. If they are empty and the
+     * node stands in another tier too, the tile is drawn small.
      */
     status: string | null,
     /**
@@ -2765,6 +2905,10 @@ export class Playground {
      */
     label(id: number): LabelView | null;
     /**
+     * At most `most` steps around the present one, without the `known` ones from `first` on.
+     */
+    lanes(most: number, first: number, known: number): Lanes;
+    /**
      * The last action and its effects.
      */
     last(): LastView;
@@ -3209,6 +3353,7 @@ export interface InitOutput {
     readonly playground_jsonActions: (a: number, b: number) => [number, number, number];
     readonly playground_knownCounterexamples: (a: number) => [number, number, number];
     readonly playground_label: (a: number, b: number) => [number, number, number];
+    readonly playground_lanes: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_last: (a: number) => [number, number, number];
     readonly playground_leaderSpans: (a: number, b: number) => [number, number, number];
     readonly playground_lies: (a: number, b: number) => [number, number, number, number];

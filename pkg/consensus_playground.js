@@ -1123,6 +1123,25 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * At most `most` steps around the present one, without the `known` ones from `first` on.
+     * @param {number} most
+     * @param {number} first
+     * @param {number} known
+     * @returns {Lanes}
+     */
+    lanes(most, first, known) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_lanes(this.__wbg_ptr, most, first, known);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The last action and its effects.
      * @returns {LastView}
      */

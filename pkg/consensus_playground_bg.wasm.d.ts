@@ -71,6 +71,7 @@ export const playground_json: (a: number, b: number, c: number) => [number, numb
 export const playground_jsonActions: (a: number, b: number) => [number, number, number];
 export const playground_knownCounterexamples: (a: number) => [number, number, number];
 export const playground_label: (a: number, b: number) => [number, number, number];
+export const playground_lanes: (a: number, b: number, c: number, d: number) => [number, number, number];
 export const playground_last: (a: number) => [number, number, number];
 export const playground_leaderSpans: (a: number, b: number) => [number, number, number];
 export const playground_lies: (a: number, b: number) => [number, number, number, number];

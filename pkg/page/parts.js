@@ -1,1 +1,1 @@
-import{a}from"./shared-parts-share.js";import"./shared-panel-parts-rows-share.js";import"./shared.js";export{a as default};
+import{b as a}from"./shared-panel-parts-rows-share.js";import"./shared.js";export{a as default};

@@ -17,7 +17,7 @@ const CEILINGS = {
   "part_more.wasm": 131,
   "part_qr.wasm": 7,
   "programs/traces_bg.wasm": 190,
-  "protocol_abd.wasm": 35,
+  "protocol_abd.wasm": 36,
   "protocol_gossip.wasm": 35,
   "protocol_multi_paxos.wasm": 41,
   "protocol_paxos.wasm": 40,

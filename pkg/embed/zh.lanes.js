@@ -1,0 +1,1 @@
+var e={"lanes.past":"因果过去","lanes.concurrent":"并发","lanes.future":"因果未来","lanes.before":"切面之前","lanes.after":"切面之后","lanes.crossing":"穿过切面","lanes.orphan":"在切面之前收到，之后才发出","lanes.records":"记录","lanes.partition":"分区","lanes.violation":"违反","lanes.count":"{count}/{of}","lanes.ms":"{ms} 毫秒"};export{e as default};
