@@ -12,6 +12,7 @@ const CEILINGS = {
   "part_bands.wasm": 58,
   "part_course.wasm": 46,
   "part_judge.wasm": 268,
+  "part_lanes.wasm": 8,
   "part_explore.wasm": 117,
   "part_more.wasm": 131,
   "part_qr.wasm": 7,
@@ -28,7 +29,7 @@ const CEILINGS = {
   "protocol_three_phase_commit.wasm": 39,
   "protocol_total_order.wasm": 37,
   "protocol_two_phase_commit.wasm": 39,
-  "protocol_written.wasm": 180,
+  "protocol_written.wasm": 205,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */
 const SLACK = 1.4;

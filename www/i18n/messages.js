@@ -23,6 +23,7 @@ const VIEW = [
   "logs.title",
   "logs.cells.text",
 ];
+const CELL = ["text", "note"];
 const PART = ["name", "note", "cells.text", "cells.note"];
 const within = (/** @type {string} */ name, /** @type {string[]} */ paths) => paths.map((path) => `${name}.${path}`);
 
@@ -60,6 +61,13 @@ export const FOR_PEOPLE = {
     ...within("tiles.parts", PART),
     ...within("parts", PART),
   ],
+  lanes: within("events", [
+    "cause",
+    "sent.text",
+    ...within("sent.phase", CELL),
+    "marks.name",
+    ...within("marks.cell", CELL),
+  ]),
   inspect: [...within("now", VIEW), ...within("before", VIEW)],
   label: ["short", "fields.name", "fields.value"],
   last: ["text"],

@@ -1,12 +1,18 @@
 // The arrangement in a line: nodes one behind the other, joined by arrows, below those that stand apart. On a phone
 // the line runs downwards.
 
+import { CLIENT_BASE } from "../core/types.js";
+import { drawTip } from "./draw-tip.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
-import { paint } from "./pen.js";
+import { bowed, endpointBox } from "./lanes.js";
+import { font, paint, textWidth, write } from "./pen.js";
+import { laneAlong } from "./ways.js";
 
 /** The widths of a card, and the least room between two cards along the line and across it; in em. */
 const WIDTH = { most: 16, least: 11.5 };
 const BETWEEN = { along: 4, down: 2.4, across: 4 };
+/** The height of the words below the ends, in em. */
+const ENDS = 3.4;
 
 /**
  * @param {import("./layout.js").Room} room
@@ -16,38 +22,126 @@ function arrange({ figure, box, narrow, ems }) {
   const { tiles } = figure;
   const chain = tiles.filter(({ tier }) => tier > 0);
   const apart = tiles.find(({ tier }) => tier === 0);
-  const [wide, high] = [box.right - box.left, box.bottom - box.top];
+  // Without a node apart the first node faces the clients, and their messages need room.
+  const inset = !apart && !narrow && box.left > 40 && box.right - box.left > 900 ? 100 : 0;
+  const [wide, whole] = [box.right - box.left - inset, box.bottom - box.top];
+  const below = narrow || whole < 340 ? 0 : ENDS * ems[0];
+  const high = whole - below;
   for (let lines = linesWanted(tiles); lines >= 0 && chain.length > 0; lines--) {
     for (const em of ems) {
       const h = cardHeight(null, { em, lines });
       const between = (narrow ? BETWEEN.down : BETWEEN.along) * em;
-      const fitting = narrow ? wide / 2 - 4 : (wide + between) / chain.length - 2 * between;
+      const fitting = narrow ? wide / 2 - 4 : (wide + 2.6 * between) / chain.length - 2.6 * between;
       const w = Math.round(Math.max(WIDTH.least * em, Math.min(WIDTH.most * em, fitting)));
       const [length, size] = narrow ? [high, h] : [wide, w];
       const step = Math.min(size + 14 * em, (length - size) / Math.max(1, chain.length - 1));
       const across = !apart ? 0 : narrow ? wide - w : Math.min(high - h - 2 * em, h + 11 * em);
       if (chain.length > 1 && step < size + between) continue;
       if (h > high || w > wide || (apart && across < (narrow ? w + 6 : h + BETWEEN.across * em))) continue;
-      const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
+      const [x, y] = [box.right - wide / 2, box.top + high / 2];
       const nodes = tiles.map((tile) => {
         const along = tile === apart ? 0 : (chain.indexOf(tile) - (chain.length - 1) / 2) * step;
         const aside = ((tile === apart ? -1 : 1) * across) / 2;
         const [dx, dy] = narrow ? [aside, along] : [along, aside];
         return { x: Math.round(x + dx), y: Math.round(y + dy), w, h: cardHeight(tile, { em, lines }) };
       });
-      return { nodes, em, lines, drawBehind: drawArrows };
+      const places = chain.map(({ node }) => nodes[node]);
+      // Any node may become an end.
+      const reserved = below ? places.map((at) => ({ x: at.x - w / 2, y: at.y + h / 2, w, h: below })) : [];
+      /** @type {import("./layout.js").Draw} */
+      const drawBehind = (pen, scene) => {
+        drawArrows(pen, scene);
+        if (below) drawEnds(pen, scene, places[0].y + h / 2);
+      };
+      return { nodes, em, lines, reserved, route: routeAlong(places), drawBehind };
     }
   }
   return null;
 }
 
-/** An arrow from each node to its successor. It passes behind nodes that have left. @type {import("./layout.js").Draw} */
+/**
+ * A message to the next node travels on the arrow; one to the node before passes beside it.
+ * @param {import("./layout.js").Place[]} places of the line, in order
+ * @returns {NonNullable<import("./layout.js").Arranged["route"]>}
+ */
+const routeAlong = (places) => (layout, from, to) => {
+  const [a, b] = [layout.nodes[from], layout.nodes[to]];
+  // Clients face the first node's side.
+  if (!layout.narrow && places.length === layout.nodes.length && (a ?? b) === places[0] && !(a && b)) {
+    const { x, y, r } = layout.clients[Math.max(from, to) - CLIENT_BASE];
+    const card = places[0];
+    const side = Math.max(-0.3 * card.h, Math.min(0.3 * card.h, y - card.y));
+    const ends = [
+      { x: x + r + 3, y },
+      { x: card.x - card.w / 2, y: card.y + side },
+    ].map((end) => ({ ...end, y: end.y + (a ? 5 : -5) }));
+    return laneAlong(a ? ends.reverse() : ends, 0);
+  }
+  // The node apart speaks from its lower edge, which leaves its side to the clients.
+  if (!layout.narrow && a && b && places.includes(a) !== places.includes(b)) {
+    const [above, card] = places.includes(a) ? [b, a] : [a, b];
+    const aside = ((card.x - above.x) / layout.width) * above.w;
+    const ends = [
+      { x: above.x + aside, y: above.y + above.h / 2, halfW: 0, halfH: 0 },
+      { x: card.x, y: card.y - card.h / 2, halfW: 0, halfH: 0 },
+    ];
+    return a === above ? bowed(ends[0], ends[1], 10) : bowed(ends[1], ends[0], 10);
+  }
+  const steps = places.includes(a) && places.includes(b) ? places.indexOf(b) - places.indexOf(a) : 0;
+  if (steps === 0 || (layout.narrow && Math.abs(steps) > 1)) return undefined;
+  if (Math.abs(steps) > 1) {
+    // Over the nodes in between, if the node apart is not there.
+    const [one, other] = [from, to].map(
+      (end) => /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, end)),
+    );
+    const rise = Math.min(a.y - layout.em, one.halfH + (steps > 0 ? 5 : 2.6) * layout.em);
+    const hasRoom = places.length === layout.nodes.length && rise > one.halfH + 2 * layout.em;
+    return hasRoom ? { ...bowed(one, other, 0), qy: a.y - 2 * rise } : undefined;
+  }
+  const aside = steps > 0 ? 0 : (layout.narrow ? 4.2 : -2.3) * layout.em;
+  const end = (/** @type {typeof a} */ { x, y, w, h }, /** @type {number} */ side) =>
+    layout.narrow ? { x: x + aside, y: y + (side * h) / 2 } : { x: x + (side * w) / 2, y: y + aside };
+  return laneAlong([end(a, steps), end(b, -steps)], 0);
+};
+
+/**
+ * The words of the first and the last node, below them.
+ * @param {import("./pen.js").Context} pen
+ * @param {import("./scene.js").Scene} scene
+ * @param {number} top
+ */
+function drawEnds(pen, { figure, layout: { nodes, em, small }, colours }, top) {
+  for (const { at, text, note } of partOfKind(figure, "order")?.cells ?? []) {
+    const { x, w } = nodes[at];
+    const style = { colour: colours.append, room: w, align: /** @type {const} */ ("center") };
+    write(pen, text, x, top + 1.3 * em, { ...style, size: 1.3 * em, weight: 700 });
+    if (textWidth(pen, note, font(small)) <= w) write(pen, note, x, top + 2.7 * em, { ...style, size: small });
+  }
+}
+
+/** An arrow from each node to its successor. It goes round nodes that have left. @type {import("./layout.js").Draw} */
 function drawArrows(pen, { figure, layout: { nodes, narrow, em }, colours }) {
   const order = partOfKind(figure, "order")?.cells.map(({ at }) => nodes[at]) ?? [];
   const [along, size] = narrow ? /** @type {const} */ (["y", "h"]) : /** @type {const} */ (["x", "w"]);
+  const across = narrow ? "x" : "y";
   order.slice(1).forEach((to, place) => {
     const from = order[place];
     const sign = Math.sign(to[along] - from[along]);
+    const isBetween = (/** @type {typeof to} */ other) =>
+      other[across] === to[across] && (other[along] - from[along]) * (other[along] - to[along]) < 0;
+    if (nodes.some(isBetween)) {
+      // Below the line, and on a phone on its left.
+      const [side, depth] = narrow ? [-1, to.w / 2] : [1, to.h / 2];
+      const at = (/** @type {typeof to} */ card, /** @type {number} */ inwards, /** @type {number} */ away) => {
+        const [a, b] = [card[along] + inwards * sign * (card[size] / 2 - em), to[across] + side * (depth + away)];
+        return /** @type {[number, number]} */ (narrow ? [b, a] : [a, b]);
+      };
+      pen.beginPath();
+      pen.moveTo(...at(from, 1, 0));
+      for (const corner of [at(from, 1, 1.3 * em), at(to, -1, 1.3 * em), at(to, -1, 8)]) pen.lineTo(...corner);
+      paint(pen, null, colours.append, 4);
+      return drawTip(pen, ...at(to, -1, 0), narrow ? 0 : -Math.PI / 2, colours.append, 16);
+    }
     const [start, tip] = [from[along] + (sign * from[size]) / 2, to[along] - sign * (to[size] / 2 + 2)];
     const neck = tip - sign * 1.3 * em;
     const half = [
@@ -62,7 +156,7 @@ function drawArrows(pen, { figure, layout: { nodes, narrow, em }, colours }) {
       else pen.lineTo(x, y);
     });
     pen.closePath();
-    pen.globalAlpha = 0.4;
+    pen.globalAlpha = 0.6;
     paint(pen, colours.append);
     pen.globalAlpha = 1;
   });

@@ -45,15 +45,15 @@ export function drawScene(pen, scene) {
   const isWanted =
     layout.clients.length || figure.arrows.length || (scene.look.touchedNode >= 0 && scene.frame.cursor.index > 1);
   const code = isWanted ? partsCode() : loadedCode.parts;
-  const labelArrows = code?.drawArrows(pen, scene);
-  drawWays(pen, placed, layout, colours, focus);
+  const labelArrows = layout.place ? undefined : code?.drawArrows(pen, scene);
+  if (!layout.place) drawWays(pen, placed, layout, colours, focus);
   if (layout.drawNodes) layout.drawNodes(pen, scene);
   else moving.forEach((place, tile) => drawCard(pen, figure.tiles[tile], place, scene, partsCode));
   if (cuts.length > 0) partsCode()?.drawCuts(pen, scene);
   code?.drawClients(pen, scene);
   labelArrows?.();
   if (quorums) partsCode()?.drawQuorums(pen, quorums, layout, colours);
-  drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
+  if (!layout.place) drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
   drawMessages(pen, placed, layout, colours, focus, partsCode);
   drawAnnotations(pen, scene);
 }

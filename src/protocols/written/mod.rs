@@ -23,6 +23,7 @@ use crate::model::card::Card;
 use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{OPERATION_KINDS, Outcome, Text};
 use crate::model::view::{MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
@@ -111,12 +112,13 @@ fn happen(context: &mut Context<'_, Written>, node: &mut Node, event: &Event<'_>
         *node = Node::new(Arc::clone(&code), Arc::clone(&node.setup), done.node);
     }
     for effect in done.effects {
-        carry_out(context, &code, effect);
+        carry_out(context, node, effect);
     }
 }
 
-fn carry_out(context: &mut Context<'_, Written>, code: &Arc<Code>, effect: Effect) {
-    let of = |held| Message { code: Arc::clone(code), held };
+fn carry_out(context: &mut Context<'_, Written>, node: &Node, effect: Effect) {
+    let Node { code, setup, .. } = node;
+    let of = |held| Message { code: Arc::clone(code), setup: Arc::clone(setup), held };
     match effect {
         Effect::Send { to, message } => context.send(NodeId(to), of(message)),
         Effect::Broadcast { message } => context.broadcast(&of(message)),
@@ -334,6 +336,14 @@ impl Protocol for Written {
         super::arrows::with_all(figure::figure(seen), seen)
     }
 
+    fn lane_additions(
+        &self,
+        seen: &Observation<'_, Self>,
+        sent: &mut dyn Iterator<Item = (NodeId, &Message)>,
+    ) -> Option<LaneAdditions> {
+        figure::lanes::additions(seen, &sent.collect::<Vec<_>>())
+    }
+
     fn disk_view(&self, disk: &Disk) -> NodeView {
         view::disk_view(disk)
     }
@@ -347,7 +357,7 @@ impl Protocol for Written {
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        view::period_of(message)
+        figure::label::colour(message).unwrap_or_else(|| view::period_of(message))
     }
 
     fn message_kind(&self, message: &Message) -> u8 {

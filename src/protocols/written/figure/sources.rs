@@ -68,6 +68,16 @@ impl<'a> Sources<'a> {
 
     /// A field, a function's result or a constant at a node; `None` if the function fails.
     pub fn value(&self, name: &str, id: NodeId) -> Option<Datum> {
+        self.value_for(name, id, None)
+    }
+
+    /// The same of a function that may ask for a message, which comes with its sender.
+    pub fn value_for(
+        &self,
+        name: &str,
+        id: NodeId,
+        message: Option<(NodeId, &language::Message)>,
+    ) -> Option<Datum> {
         let state = self.states.get(usize::from(id.0))?;
         if let Some(place) = self.field(name) {
             return Datum::root(Arc::clone(state), place + 1);
@@ -76,15 +86,25 @@ impl<'a> Sources<'a> {
         let rules = self.seen.rules(id).0;
         let surroundings = Surroundings { rules, ..self.setup.surroundings(&mut random) };
         let nodes: Vec<&Graph> = self.states.iter().map(|state| &**state).collect();
-        Datum::root(Arc::new(self.program.evaluate_shown(name, state, &nodes, surroundings)?), 0)
+        let graph = match message.filter(|_| self.program.takes_message(name)) {
+            Some((from, message)) => {
+                self.program.evaluate_for(name, state, from.0, message, surroundings)
+            }
+            None => self.program.evaluate_shown(name, state, &nodes, surroundings),
+        };
+        Datum::root(Arc::new(graph?), 0)
+    }
+
+    /// True if a node's role says that it leads.
+    pub fn leads(&self, id: NodeId) -> bool {
+        let role = view::role_field(self.program).and_then(|role| self.value(role, id));
+        role.is_some_and(|role| view::LEADS.contains(&&*role.words(false)))
     }
 
     /// The node that leads in the latest period.
     pub fn leader(&self) -> Option<NodeId> {
-        let (role, period) = (view::role_field(self.program)?, view::period_field(self.program));
-        let leads = |id: &NodeId| {
-            self.value(role, *id).is_some_and(|role| view::LEADS.contains(&&*role.words(false)))
-        };
+        let period = view::period_field(self.program);
+        let leads = |id: &NodeId| self.leads(*id);
         self.seen.ids().filter(leads).max_by_key(|id| self.value(period?, *id)?.number())
     }
 }

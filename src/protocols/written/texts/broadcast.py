@@ -37,9 +37,18 @@ def always_in_order(nodes):
                 return False
     return True
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
+show(message = "Say", label = "#{number}")
+
+# The figure.
+
+show(arrange = "lanes", stamp = "newest")
+show(span = "early", name = "held back")
 show(table = ["said"], log = "delivered")
+
+def newest():
+    return delivered()[-1] if my.log else None
 
 def delivered():
     return [("n%d #%d" % (node + 1, number), "", "", node + 1) for node, number in my.log]

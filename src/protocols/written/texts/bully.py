@@ -58,6 +58,21 @@ def eventually_one_leader(nodes):
     leaders = {a.leader for a in nodes}
     return len(leaders) == 1 and None not in leaders
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(table = ["leader"])
+show(message = "Election", label = "election", colour = 1)
+show(message = "Wait", label = "answer", colour = 3)
+show(message = "Leader", label = "I lead")
+
+# The figure.
+
+show(table = "belief", rows = 1)
+
+def belief():
+    above = ["n%d" % (node + 1) for node in range(me + 1, node_count())]
+    if my.role == "candidate":
+        asked = above if len(above) < 4 else "%s–%s" % (above[0], above[-1])
+        return [(("asks {}", asked) if above else "has the highest id", "", "open", 1)]
+    if my.leader == None:
+        return [("knows no leader", "", "missing")]
+    return [(("{} leads", "n%d" % (my.leader + 1)), "", "", my.leader + 1)]

@@ -56,6 +56,36 @@ def eventually_all_decide(nodes):
     """Every node decides."""
     return all(a.decided != None for a in nodes)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
+show(message = "Said", label = "said_label", colour = "said_colour")
+
+def said_label(said, decided):
+    if decided != None:
+        return "decided {decided}"
+    words = "R{}: value {}" if len(said) % 2 == 1 else "R{}: propose {}"
+    return (words, said_colour(said), "?" if said[-1] == None else said[-1])
+
+def said_colour(said):
+    return (len(said) + 1) // 2
+
+# The figure.
+
+show(arrange = "lanes", phase = "phase_of", stamp = "latest")
 show(table = "decided")
+
+def phase_of(message):
+    step = len(message["said"]) - 1
+    if message["decided"] != None:
+        return (1000000, "decided")
+    return (step, ("round {}", step // 2 + 1), "propose" if step % 2 == 1 else "report")
+
+def latest(nodes):
+    step = len(my.said) - 1
+    value = my.said[step]
+    if my.decided != None:
+        return (my.decided, "decided", "", my.decided + 1)
+    if value == None:
+        return ("?", "no majority", "open")
+    is_tossed = step > 0 and rule("toss-a-coin") and all(a.said[step - 1:step] in [[], [None]] for a in nodes)
+    return (value, "proposal" if step % 2 == 1 else "coin" if is_tossed else "estimate", "", value + 1)

@@ -48,10 +48,30 @@ def always_one_plan(nodes):
     """All honest generals follow the same plan."""
     return len({a.plan for a in nodes if a.plan != None}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(arrange = "tiers", apart = 0, log = "reports")
+show(message = "Order", label = "{plan}", colour = "colour")
+show(message = "Heard", label = "heard {plan}", colour = "colour")
+
+def colour(plan):
+    return 1 + (plan == "attack")
+
+# The figure.
+
+show(role = "duty", table = "reports", rows = 2)
+
+def duty():
+    return ("decides: {}", my.plan) if me != 0 and my.plan != None else my.role
 
 def reports():
-    known = [(node, plan) for node, plan in enumerate(my.heard) if plan != None]
-    return [("n%d: %s" % (node + 1, plan), "", "", 1 + (plan == "attack")) for node, plan in known]
+    if me == 0 and my.plan == None:
+        return [("no command yet", "", "missing")]
+    if me == 0:
+        return [(("commands {}", my.plan), "", "", colour(my.plan))]
+    rows = []
+    for plan in ["attack", "retreat"]:
+        # A lieutenant keeps what the commander said in its own place.
+        told = sorted([1 if node == me else node + 1 for node, it in enumerate(my.heard) if it == plan])
+        state = "" if plan == my.plan else "open" if told else "missing"
+        rows.append((("{} × {}", len(told), plan), ["n%d" % number for number in told], state, colour(plan)))
+    return rows

@@ -101,8 +101,24 @@ def always_records_are_kept(nodes):
     older = [(a, b) for a in nodes for b in leaders if a.epoch <= b.epoch]
     return all(a.log[:a.committed] == b.log[:a.committed] for a, b in older)
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(arrange = "rows", apart = 0)
+show(message = "Record", label = "append {value}")
+show(message = "Copy", label = "copy_label")
+show(message = "Has", label = "has {count}")
+show(message = "InSync", label = "ISR {in_sync}?")
+show(message = "Lead", label = "lead epoch {epoch}")
+
+def copy_label(log):
+    return ("log: {}" if len(log) == 1 else "log: …, {}", log[-1][1]) if log else "empty log"
+
+# The figure.
+
+show(arrange = "rows", apart = 0, log = "log", name = "offset", first = 0)
 show(mark = "committed", name = "high watermark")
-show(group = "in_sync", name = "ISR")
+show(group = "in_sync", name = "ISR: in-sync replicas")
+show(table = "decided", rows = 2)
+
+def decided():
+    in_sync = " ".join(["n%d" % (node + 1) for node in my.in_sync])
+    return [("leader", "n%d" % (my.leader + 1)), ("ISR", in_sync)] if me == 0 else None

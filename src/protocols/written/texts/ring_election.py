@@ -57,3 +57,24 @@ def on_Leader(sender, leader):
 def always_one_leader(nodes):
     """No two nodes lead at the same time."""
     return len([a for a in nodes if a.role == "leader"]) <= 1
+
+# The labels of messages. Nothing from here on changes a run.
+
+show(message = "Number", label = "elect {number}", colour = "colour")
+show(message = "Got", label = "ack")
+show(message = "Leader", label = "{leader} leads")
+
+def colour(number):
+    return number + 1
+
+# The figure.
+
+show(table = "progress", rows = 1)
+
+def progress():
+    onward = ("next: {}", "n%d" % (next_node() + 1))
+    if my.leader != None and my.role != "candidate":
+        return [(("{} leads", "n%d" % (my.leader + 1)), onward, "", colour(my.leader))]
+    if my.passed != None:
+        return [(("sent {}", "n%d" % (my.passed + 1)), onward, "open", colour(my.passed))]
+    return [(onward, "", "missing")]

@@ -67,13 +67,44 @@ def eventually_equal(nodes):
     """All copies hold the same."""
     return len({a.text for a in nodes}) <= 1
 
-# The figure. Nothing from here on changes a run.
+# The labels of messages. Nothing from here on changes a run.
 
-show(arrange = "rows", role = "reading", log = "cells", name = "position")
+show(message = "Edits", label = "edit_label", colour = "edit_colour")
+
+def edit_label(edits):
+    """Of all the edits in a message, the label has room for the latest."""
+    if edits == []:
+        return "no edits"
+    id, target, letter = edits[-1]
+    if target == ():
+        return ("insert {} first", letter)
+    where = "(%d, n%d)" % (target[0], target[1] + 1)
+    return ("insert {} after {}", letter, where) if letter else ("delete {}", where)
+
+def edit_colour(edits):
+    return edits[-1][0][1] + 1 if edits else 0
+
+# The figure.
+
+show(arrange = "rows", role = "duty", log = "cells", name = "")
+show(arcs = "targets", name = "inserted after")
+show(table = "reading", rows = 1)
+
+def duty():
+    return "replica"
 
 def reading():
-    return "“%s”" % my.text[-8:]
+    return [(my.text if len(my.text) <= 24 else "…" + my.text[-23:], "reads")]
 
 def cells():
     typed = {id: letter for id, target, letter in my.edits}
-    return [(typed[id], "%d, n%d" % (id[0], id[1] + 1), "" if it else "gone", id[1] + 1) for id, it in my.letters]
+    found = []
+    for id, shown in my.letters:
+        note = "(%d, n%d)" % (id[0], id[1] + 1)
+        found.append((typed[id], note if shown else "tombstone · " + note, "" if shown else "gone", id[1] + 1))
+    return found
+
+def targets():
+    places = {my.letters[place][0]: place for place in range(len(my.letters))}
+    behind = {id: target for id, target, letter in my.edits}
+    return [places.get(behind[id]) for id, shown in my.letters]

@@ -1,0 +1,97 @@
+//! `show(message = …)`: the words and the colour that a text gives to a kind of message.
+
+use std::sync::Arc;
+
+use super::show::{Call, unknown};
+use super::{MessageKind, Program};
+use crate::event::{Message, Surroundings};
+use crate::problem::{Checked, Spot, problem};
+use crate::run::Run;
+use crate::tree::{Expression, Name};
+use crate::value::{Graph, Value};
+use stdx::worded;
+
+const WORDS: [&str; 3] = ["message", "label", "colour"];
+
+impl Program {
+    /// Checks the words of a `show(…)` that names a message.
+    pub(super) fn checked_label(&self, given: &[(Name, Expression)]) -> Checked<Call> {
+        let (mut call, mut texts) = (Call::new(), Vec::new());
+        for (name, value) in given {
+            let (word, spot) = (&*name.text, name.spot);
+            if !WORDS.contains(&word) {
+                return unknown(word, &WORDS, spot);
+            }
+            let value = match value {
+                Expression::Constant(number @ Value::Int(_)) if word == "colour" => number,
+                Expression::Constant(value @ Value::Text(text)) => {
+                    texts.push((name, text));
+                    value
+                }
+                _ => {
+                    let text = worded!("expected a name in quotation marks for “{0}”", word);
+                    return problem(spot, text);
+                }
+            };
+            call.push((Arc::clone(&name.text), value.clone()));
+        }
+        for (name, message) in texts.iter().filter(|(name, _)| *name.text == *"message") {
+            let Some(kind) = self.messages.iter().find(|kind| kind.name == **message) else {
+                let kinds: Vec<&str> = self.messages.iter().map(|kind| &*kind.name).collect();
+                return unknown(message, &kinds, name.spot);
+            };
+            for (name, text) in &texts {
+                self.check_fields(kind, &name.text, text, name.spot)?;
+            }
+        }
+        Ok(call)
+    }
+
+    /// Checks that the message has the fields that a word reads: by a function's inputs, or by their names.
+    fn check_fields(&self, kind: &MessageKind, word: &str, text: &str, spot: Spot) -> Checked<()> {
+        let function = self.functions.iter().find(|function| *function.name == *text);
+        let read: Vec<&str> = match (word, function) {
+            ("message", _) => Vec::new(),
+            (_, Some(function)) => function.inputs.iter().map(|input| &*input.text).collect(),
+            ("colour", None) => vec![text],
+            _ => text.split('{').skip(1).filter_map(|it| Some(it.split_once('}')?.0)).collect(),
+        };
+        let fields: Vec<&str> = kind.fields.iter().map(|field| &**field).collect();
+        let stranger = read.iter().find(|name| !fields.contains(name));
+        stranger.map_or(Ok(()), |name| {
+            problem(spot, worded!("the message “{0}” has no field “{1}”", kind.name, name))
+        })
+    }
+
+    /// The `label` or `colour` of a message, as the one root of a graph: the result of the function that it
+    /// names, the field that a colour names, or else what is given. `None` if there is none, or it fails.
+    pub fn evaluate_label<'a>(
+        &'a self,
+        word: &str,
+        message: &Message,
+        surroundings: Surroundings<'a>,
+    ) -> Option<Graph> {
+        let kind = &self.messages[usize::from(message.kind)];
+        let named = (Arc::from("message"), Value::Text(Arc::clone(&kind.name)));
+        let words = self.show_calls().filter(|call| call.contains(&named)).flatten();
+        let (_, given) = words.filter(|(known, _)| **known == *word).last()?;
+        let Value::Text(text) = given else {
+            return Some(Graph { roots: vec![given.clone()], objects: Vec::new() });
+        };
+        let mut run = Run::new(self, surroundings);
+        run.may_act = false;
+        let fields = run.heap.load(&message.fields);
+        let field = |name: &Arc<str>| {
+            Some(fields[kind.fields.iter().position(|field| field == name)?].clone())
+        };
+        let value = match self.functions.iter().position(|function| function.name == *text) {
+            Some(number) => {
+                let inputs = self.functions[number].inputs.iter().map(|input| field(&input.text));
+                run.call(number as u16, inputs.collect::<Option<_>>()?).ok()?
+            }
+            None if word == "colour" => field(text)?,
+            None => given.clone(),
+        };
+        Some(run.heap.graph(&[value]))
+    }
+}
