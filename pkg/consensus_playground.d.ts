@@ -939,7 +939,7 @@ export type LaneMark = {
 /**
  * The kinds of mark.
  */
-export type LaneMarkKind = "stamp" | "vector" | "span" | "fault" | "cut" | "quorum" | "heap" | "sum";
+export type LaneMarkKind = "stamp" | "vector" | "span" | "fault" | "cut" | "tally" | "heap" | "sum";
 
 /**
  * The steps of a run that a diagram shows together.

@@ -101,7 +101,7 @@ pub(crate) enum LaneMarkKind {
     Cut,
     /// The nodes, in `numbers`, that have answered in the phase `slot`, of `cell.to` that are needed. With a
     /// text, the phase is over.
-    Quorum,
+    Tally,
     /// Row `slot` of a sum beside the lanes, with its amount in `numbers` once that is known.
     Heap,
     /// That sum.

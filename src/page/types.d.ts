@@ -937,7 +937,7 @@ numbers: Array<number>,
 /**
  * The kinds of mark.
  */
-export type LaneMarkKind = "stamp" | "vector" | "span" | "fault" | "cut" | "quorum" | "heap" | "sum";
+export type LaneMarkKind = "stamp" | "vector" | "span" | "fault" | "cut" | "tally" | "heap" | "sum";
 
 /**
  * The steps of a run that a diagram shows together.

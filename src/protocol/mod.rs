@@ -258,8 +258,8 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         Figure::default()
     }
 
-    /// What the last of the steps adds to a space-time diagram, given the messages that it sent; `None` for the
-    /// usual marks.
+    /// What the last of the steps adds to a space-time diagram, given the messages that it sent; `None`
+    /// for the usual marks.
     #[doc(hidden)] // For the built-in protocols alone.
     fn lane_additions(
         &self,

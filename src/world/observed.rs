@@ -16,7 +16,8 @@ impl World {
         self.machine.figure(recent)
     }
 
-    /// What the protocol adds to a space-time diagram in the step that led here, with a phase for each of `sent`.
+    /// What the protocol adds to a space-time diagram in the step that led here, with a phase for each of
+    /// `sent`.
     pub(crate) fn lane_additions(
         &self,
         before: Option<&World>,

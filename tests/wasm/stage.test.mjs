@@ -175,8 +175,8 @@ test("the figures in lanes have the words of their idea, and none of a later ste
     ["money-counted", 9, ["1 coin · crosses the cut", "✓ as expected", "30"], []],
     ["pbft-three-phases", 18, ["pre-prepare", "✓ prepared", "2 of 3", "prepare milk", "Byzantine"], []],
     ["pbft-three-phases", 4, ["prepare"], ["✓ prepared", "prepare milk", "tea"]],
-    ["late-holder", 15, ["paused", "expired", "refused"], []],
-    ["late-holder", 5, ["token 1"], ["expired", "refused"]],
+    ["late-holder", 15, ["paused", "expired", "✕ refused"], []],
+    ["late-holder", 5, ["token 1"], ["expired", "✕ refused"]],
   ]) {
     const { texts } = at(`written/${id}`, index);
     for (const word of words) assert.ok(texts.includes(word), `${id}: “${word}” is not among ${texts.join("|")}`);

@@ -4,6 +4,7 @@ export default {
   "lanes.past": "causal past",
   "lanes.concurrent": "concurrent",
   "lanes.future": "causal future",
+  "lanes.legend": "< = > compare with the highlighted vector",
   "lanes.before": "before the cut",
   "lanes.after": "after the cut",
   "lanes.crossing": "crosses the cut",

@@ -5,6 +5,7 @@ export default {
   "lanes.past": "因果过去",
   "lanes.concurrent": "并发",
   "lanes.future": "因果未来",
+  "lanes.legend": "< = > 是与高亮向量的比较",
   "lanes.before": "切面之前",
   "lanes.after": "切面之后",
   "lanes.crossing": "穿过切面",

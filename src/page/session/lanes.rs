@@ -22,7 +22,8 @@ const TENURES: [&str; 4] = ["term", "ballot", "view", "epoch"];
 const ARROWS_MAX: usize = 200;
 
 impl Session {
-    /// At most `most` steps, of which the present one is one: all of a run that is short enough. Longer runs are
+    /// At most `most` steps, of which the present one is one: all of a run that is short enough. Longer
+    /// runs are
     /// shown in pages that overlap by half. The caller has `known` steps from `known_first` on already.
     pub(crate) fn lanes(&self, most: u64, known_first: u64, known: u64) -> Lanes {
         let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
@@ -154,7 +155,8 @@ fn span(kind: LaneMarkKind, id: NodeId, text: String, colour: u64) -> LaneMark {
     LaneMark::new(kind, id.0, 0, Cell::new(text, colour, state))
 }
 
-/// The marks of a protocol that has none of its own: a node's role in its period, and what it has newly stored.
+/// The marks of a protocol that has none of its own: a node's role in its period, and what it has newly
+/// stored.
 fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Vec<LaneMark>) {
     let seen = |world: &World| (fault(world, id).is_empty(), world.node_view(id));
     let ((is_sound, now), earlier) = (seen(world), before.map(seen));

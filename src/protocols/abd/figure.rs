@@ -1,8 +1,8 @@
-//! ABD's figure: the two rounds of the latest operation, the registers with their tags, and the quorums.
+//! ABD's figure: lanes with the two rounds of each operation, and cards with the registers and their tags.
 
 use super::rules::{self, Quorum};
 use super::{Abd, Phase};
-use crate::model::figure::{Cell, CellState, Figure, Part};
+use crate::model::figure::{Arrangement, Cell, CellState, Figure};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind};
 use crate::model::operation::Text;
@@ -17,14 +17,34 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let size = seen.keys().max(1);
     let mut on_disks = seen.ids().flat_map(|id| seen.disk(id).registers.keys());
     let keys = copies::shown_keys(seen.history(), &mut on_disks, size);
-    let (rounds, mut figure) = (rounds(seen), Figure::default());
+    let (rounds, mut figure) =
+        (rounds(seen), Figure { arrangement: Arrangement::Lanes, ..Figure::default() });
     for id in seen.ids() {
         let rows = keys.iter().map(|key| copy(seen, id, key)).collect();
         figure.tiles.push(copies::replica(id, "replica", parts::table(size, rows), &rounds));
     }
-    figure.parts.push(steps(seen, rounds.first()));
-    copies::add_quorums(&mut figure, &rounds, seen.node_count().into());
+    figure.summary = match keys.iter().find(|key| highest(seen, key) > 0) {
+        Some(key) => {
+            worded!(
+                "{0} of {1} replicas hold the latest {2}.",
+                highest(seen, key),
+                seen.node_count(),
+                key
+            )
+        }
+        None => "No replica holds a value.".to_owned(),
+    };
     figure
+}
+
+/// The number of replicas that hold a key with its highest tag.
+fn highest(seen: &Seen<'_>, key: &Text) -> usize {
+    let tags = || {
+        seen.ids()
+            .filter_map(|id| Some(seen.disk(id).registers.get(key)?.tag.compared(seen.rules(id))))
+    };
+    let most = tags().max();
+    tags().filter(|tag| Some(tag) == most.as_ref()).count()
 }
 
 /// On a node's lane: the round that it coordinates, and each value that it stores.
@@ -133,36 +153,4 @@ fn rounds<'a>(seen: &Seen<'a>) -> Vec<Round<'a>> {
         }
     }
     rounds
-}
-
-/// How far the operation of the latest round has come.
-fn steps(seen: &Seen<'_>, round: Option<&Round<'_>>) -> Part {
-    let is_read = round.is_some_and(|round| round.operation.is_read());
-    let steps = [
-        ("round 1: query", "find the highest tag"),
-        if is_read {
-            ("round 2: write back", "store what was found")
-        } else {
-            ("round 2: store", "with a higher tag")
-        },
-        ("answer", "tell the client"),
-    ];
-    let Some(round) = round else { return parts::banner(&steps, 0, CellState::Missing) };
-    let id = round.coordinator;
-    let answered = seen.latest(|past| past.node(id)).and_then(|(node, _)| node.answered.as_ref());
-    let is_answered = !round.reads || answered.is_some_and(|answer| answer.number == round.number);
-    let mut banner = match (round.is_open, is_answered) {
-        (true, _) => parts::banner(&steps, (!round.reads).into(), CellState::Now),
-        (false, true) => parts::banner(&steps, steps.len(), CellState::Now),
-        (false, false) => parts::banner(&steps, 1, CellState::Bad),
-    };
-    let has_one_writer = seen.settings()[usize::from(rules::WRITERS)] == rules::WRITERS_SINGLE;
-    let queries =
-        is_read || (!has_one_writer && seen.rules(id).contains(rules::WRITE_QUERIES_FIRST));
-    let is_skipped = [!queries && !round.reads, !round.is_open && round.reads && is_answered];
-    for (cell, _) in banner.cells.iter_mut().zip(is_skipped).filter(|(_, is_skipped)| *is_skipped) {
-        (cell.note, cell.state) = ("skipped".to_owned(), CellState::Missing);
-    }
-    banner.name = format!("{id}: {}", round.operation);
-    banner
 }

@@ -103,14 +103,8 @@ export function drawPicture(pen, moment, style) {
   const title = titleOf(moment, words);
   const beside = title === sheet.title ? 0 : textWidth(pen, sheet.title, FONT.text) + MARGIN;
   const room = width - 2 * MARGIN - beside;
-  write(
-    fitText(pen, title, FONT.name, room >= width / 2 ? room : width - 2 * MARGIN),
-    MARGIN,
-    HEAD / 2 + 2,
-    FONT.name,
-    colours.ink,
-  );
-  if (beside > 0 && room >= width / 2)
+  write(fitText(pen, title, FONT.name, width - 2 * MARGIN), MARGIN, HEAD / 2 + 2, FONT.name, colours.ink);
+  if (beside > 0 && room >= textWidth(pen, title, FONT.name))
     write(sheet.title, width - MARGIN, HEAD / 2 + 2, FONT.text, colours.soft, "right");
 
   const where = momentWords(moment, t, style.language);

@@ -14,6 +14,8 @@ import { between } from "./board.js";
  * @property {boolean} [isNamed] true if its phase's title says what it is
  * @property {boolean} [isFaint]
  * @property {boolean} [isOrphan] true if it crosses a cut backwards
+ * @property {boolean} [isMarker] true if its sender recorded its state as it sent it
+ * @property {boolean} [isUncounted] true if its receiver's tally leaves it out
  * @property {boolean} [isStub] true if it only points towards the receiver
  * @property {string} [remark] makes it stand out
  */
@@ -24,6 +26,8 @@ export const LOST_REACH = 0.6;
 const FEW = 36;
 /** Among so many, only the latest ones get a label. */
 const CROWD_LABELS = 8;
+/** Up to so many arrows, each gets a label. */
+const ALL_LABELLED = 6;
 const LABEL_PLACES = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82];
 const CURVE_PIECES = 14;
 const ZIGZAG = { along: 7, aside: 3.5 };
@@ -75,7 +79,7 @@ function zigzag(from, to) {
  */
 export function addArrows(board, ways, now) {
   const ended = ways.filter(({ arrow }) => arrow.ended <= now);
-  const isCrowd = ended.length > FEW && !ended[0].isNamed;
+  const isCrowd = ended.length > (ended[0]?.isNamed ? 2 : 1) * FEW;
   for (const way of ended) {
     const { arrow, from, colour, isFaint, remark } = way;
     const reach = arrow.isLost ? LOST_REACH : 1;
@@ -86,18 +90,23 @@ export function addArrows(board, ways, now) {
       stroke: arrow.isLost || arrow.isForged || way.isOrphan ? "bad" : remark ? "client" : colour,
       width: isBold ? 2.6 : isCrowd ? 1 : 1.5,
       alpha: isFaint ? 0.35 : isCrowd && !isBold ? 0.5 : 1,
-      hasTip: !arrow.isLost,
+      dash: way.isMarker ? [7, 5] : [],
+      hasTip: !arrow.isLost && !way.isUncounted,
     });
-    if (arrow.isLost) board.dot(end, isCrowd ? 5 : 8, { icon: "cross", stroke: "bad" });
+    if (arrow.isLost || way.isUncounted) board.dot(end, isCrowd ? 5 : 9, { icon: "cross", stroke: "bad" });
   }
-  /** One label names all that a node sent in one step. @type {Set<string>} */
+  /** Among many, one label names all that a node sent in one step. @type {Set<string>} */
   const named = new Set();
   const rank = (/** @type {Way} */ { arrow, remark }) => (remark || arrow.isForged ? 0 : 1);
   for (const way of ended.slice(isCrowd ? -CROWD_LABELS : 0).sort((a, b) => rank(a) - rank(b))) {
     const { arrow, isNamed, remark } = way;
-    const key = `${arrow.sent} ${arrow.text}`;
+    const key = `${arrow.sent} ${arrow.text} ${ended.length > ALL_LABELLED || arrow.to}`;
     if (named.has(key) || (isNamed && !arrow.isForged)) continue;
-    const points = LABEL_PLACES.map((part) => pointOn(way, part * (arrow.isLost ? LOST_REACH * 0.8 : 1)));
+    const all = (remark ? LABEL_PLACES.toReversed() : LABEL_PLACES).map((part) =>
+      pointOn(way, part * (arrow.isLost ? LOST_REACH * 0.8 : 1)),
+    );
+    // On a lane, a label would seem to be that node's.
+    const points = [...all.filter((at) => !board.isOnLane(at)), ...all];
     /** @type {Parameters<Board["say"]>[2]} */
     const style =
       arrow.isForged || way.isOrphan

@@ -84,6 +84,9 @@ export class Board {
   /** @param {string} text @param {number} [weight] @param {number} [size] */
   width = (text, weight = 400, size = this.small) => textWidth(this.#pen, text, font(size, weight));
 
+  /** @param {Point} point */
+  isOnLane = ({ x, y }) => this.plot.nodes.some((v) => Math.abs((this.plot.isDown ? x : y) - v) < 1.2 * this.small);
+
   /** @param {Rect} rect */
   isFree(rect) {
     const { x, y, w, h } = rect;

@@ -40,7 +40,7 @@ function columnsOf(board, { arrows, marks }, end) {
   const title = plot.isDown ? 1.5 * small : 0;
   for (const isNamed of [true, false]) {
     const tallies = sorted.map(({ at }) => {
-      const needs = marks.filter(({ kind, slot }) => kind === "quorum" && slot === at).map(({ cell }) => cell.to);
+      const needs = marks.filter(({ kind, slot }) => kind === "tally" && slot === at).map(({ cell }) => cell.to);
       if (needs.length === 0) return 0;
       return plot.isDown ? 2 * small : isNamed ? Math.max(...needs) * chipSize(board) + em : 3.2 * small;
     });
@@ -170,13 +170,13 @@ export function alongPhases(board, record, now, frame) {
     const below = { x: (column.from + column.to) / 2, y: plot.least + 2.5 * small };
     const right = { x: plot.most - board.width(note) / 2 - 4, y: column.from + 0.8 * small };
     if (plot.isDown || board.width(note) < column.to - column.from)
-      board.say(note, [plot.isDown ? right : below], { colour: column.colour });
+      board.say(note, [plot.isDown ? right : below], { colour: column.colour, fill: plot.isDown ? "bg" : undefined });
   });
   const end = columns[columns.length - 1].to;
   if (last > 0) addBand(board, { from: end, to: end + last, colour: "ok" }, outcomes[0].name);
 
   const names = frame.nodes.map(({ name }) => name);
-  for (const mark of standing(record, "quorum", now)) {
+  for (const mark of standing(record, "tally", now)) {
     const column = columnOf(mark.slot);
     if (column?.tally) addQuorum(board, mark, column, names);
   }
@@ -206,6 +206,10 @@ export function alongPhases(board, record, now, frame) {
       const to = board.point(column.to - column.tally - 0.2 * em, board.lane(arrow.to));
       const box = boxes.get(`${startOf(column)} ${arrow.from}`);
       if (!box) board.dot(from, 4, { fill: arrow.isForged ? "bad" : column.colour });
+      const counted = standing(record, "tally", now).find(
+        ({ node, slot }) => node === arrow.to && slot === column.phase.at,
+      );
+      const isUncounted = arrow.isForged && counted !== undefined && !counted.numbers.includes(arrow.from);
       const isFaint = frame.figure?.byzantine.includes(arrow.to);
       return {
         arrow,
@@ -213,6 +217,7 @@ export function alongPhases(board, record, now, frame) {
         to: toEdge(from, to, undefined),
         colour: column.colour,
         isNamed: true,
+        isUncounted,
         isFaint,
       };
     });

@@ -9,7 +9,8 @@ import { fetchWords } from "../../i18n/i18n.js";
  * @typedef {import("../../../src/page/types.js").Arrow & {sent: number, ended: number, isLost: boolean}} Arrow
  *   `sent` and `ended` are places among the events
  * @typedef {LaneMark & {step: number, until: number}} Mark `until` is the place of the next mark in its slot
- * @typedef {{first: number, events: LaneEvent[], arrows: Map<number, Arrow>, marks: Mark[]}} Record
+ * @typedef {{first: number, events: LaneEvent[], arrows: Map<number, Arrow>, marks: Mark[],
+ *   slots: Map<string, Mark>}} Record `slots` has the last mark in each
  *
  * @typedef {object} RunSource
  * @property {import("../../core/types.js").Playground} playground
@@ -21,8 +22,9 @@ import { fetchWords } from "../../i18n/i18n.js";
 /** The most steps that are shown together: in a protocol's own figure, in one with phases, and when asked for. */
 const STEPS = { figure: 64, phases: 256, lanes: 512 };
 
-/** @type {Record} */
-const EMPTY = { first: 0, events: [], arrows: new Map(), marks: [] };
+/** @param {number} first @returns {Record} */
+const empty = (first) => ({ first, events: [], arrows: new Map(), marks: [], slots: new Map() });
+const EMPTY = empty(0);
 /** @type {WeakMap<object, {key: string, moment: string, hasPhases: boolean, record: Record}>} */
 const kept = new WeakMap();
 /** Those who wait for the core's code. @type {Set<unknown>} */
@@ -53,7 +55,7 @@ export function recordOf(viewer) {
     return EMPTY;
   }
   const isSame = lanes.known > 0 && lanes.events.length === 0;
-  const record = isSame ? old : followed(lanes.first, [...old.events.slice(0, lanes.known), ...lanes.events]);
+  const record = isSame ? old : followed(lanes.known > 0 ? old : empty(lanes.first), lanes.events);
   const hasPhases = former?.hasPhases || [...record.arrows.values()].some(({ phase }) => phase);
   kept.set(playground, { key, moment, hasPhases, record });
   return hasPhases && most === STEPS.figure ? recordOf(viewer) : record;
@@ -75,30 +77,31 @@ function fetchCode({ language, onCode }) {
 }
 
 /**
- * @param {number} first
+ * A record with further events. It takes over the former one's parts.
+ * @param {Record} former
  * @param {LaneEvent[]} events
  * @returns {Record}
  */
-function followed(first, events) {
-  /** @type {Record} */
-  const record = { first, events, arrows: new Map(), marks: [] };
-  /** @type {Map<string, Mark>} */
-  const slots = new Map();
-  events.forEach(({ sent, taken, isLost, copied, marks }, step) => {
+function followed(former, events) {
+  const record = { ...former };
+  const { slots } = record;
+  events.forEach((event) => {
+    const { sent, taken, isLost, copied, marks } = event;
+    const step = record.events.push(event) - 1;
     const [ending, original] = [record.arrows.get(taken ?? -1), record.arrows.get(copied ?? -1)];
     if (ending) Object.assign(ending, { ended: step, isLost });
     for (const arrow of sent)
       record.arrows.set(arrow.id, { ...arrow, sent: original?.sent ?? step, ended: Infinity, isLost: false });
     for (const given of marks) {
       const [mark, slot] = [{ ...given, step, until: Infinity }, `${given.kind} ${given.node} ${given.slot}`];
-      const former = slots.get(slot);
-      const goesOn = mark.kind === "span" && JSON.stringify(former?.cell) === JSON.stringify(mark.cell);
+      const last = slots.get(slot);
+      const goesOn = mark.kind === "span" && JSON.stringify(last?.cell) === JSON.stringify(mark.cell);
       if (goesOn) continue;
-      if (former) former.until = step;
+      if (last) last.until = step;
       slots.set(slot, mark);
       const isEnd = mark.cell.state === "missing" && mark.kind !== "heap";
       // A vector gets a box where its node counts an event of its own.
-      const isOwn = mark.kind === "vector" && mark.numbers[mark.node] > (former?.numbers[mark.node] ?? Infinity);
+      const isOwn = mark.kind === "vector" && mark.numbers[mark.node] > (last?.numbers[mark.node] ?? Infinity);
       if (!isEnd) record.marks.push(Object.assign(mark, isOwn ? { name: OWN_EVENT } : {}));
     }
   });

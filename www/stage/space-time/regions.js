@@ -95,6 +95,13 @@ export function addCone(board, marks, chosen, us, horizon) {
     board.layers.ground.push({ points, fill, alpha: 0.45 });
     name(board, board.t(key), edges[place], edges[place + 1]);
   });
+  const [legend, { least, most, isDown }] = [board.t("lanes.legend"), board.plot];
+  const half = board.width(legend) / 2 + 8;
+  const corners = isDown
+    ? [{ x: (least + most) / 2, y: board.plot.end - board.small }]
+    : [board.point(start + half, most - board.small)];
+  if (vectors.filter((it) => it.name === OWN_EVENT).length > 1)
+    board.say(legend, corners, { colour: "soft", yields: true });
 }
 
 /** The step at which a node recorded its state. @param {Mark[]} marks @param {number} node */
@@ -123,13 +130,14 @@ export function addCut(board, marks, us, horizon) {
   const { nodes, start } = board.plot;
   const steps = nodes.map((_, node) => cutOf(marks, node));
   if (steps.every((step) => step === undefined)) return;
-  const cut = steps.map((step) => (step === undefined ? horizon : us[step]));
+  // A node records before it sends its markers, and before the marker that it takes counts as received.
+  const cut = steps.map((step) => (step === undefined ? horizon : us[step] - (board.plot.isDown ? 1.5 : 2) * board.em));
   const [line, first] = [boundary(board, cut), nodes.map(() => start)];
   board.layers.ground.push({ points: [...boundary(board, first), ...[...line].reverse()], fill: "t2", alpha: 0.45 });
   const isComplete = !steps.includes(undefined);
   board.layers.ground.push({
     points: line,
-    stroke: "vote",
+    stroke: "ink",
     width: isComplete ? 4 : 1.5,
     dash: isComplete ? [] : [5, 5],
   });

@@ -68,7 +68,7 @@ export function stamp(board, mark, u, { away = 0, side, chosen } = {}) {
     ...look,
     texts: [{ text: mark.cell.text, ...middle, size: letters, weight: 700, colour: ink }],
   };
-  if (mark.kind === "cut") Object.assign(box, { radius: size.h, width: 2.8, stroke: "vote" });
+  if (mark.kind === "cut") Object.assign(box, { radius: size.h, width: 2.8 });
   if (mark.kind === "vector") Object.assign(box, vectorLook(board, mark.numbers, rect, chosen));
   board.layers.boxes.push(box);
   const isOnLane = Math.hypot(middle.x - on.x, middle.y - on.y) < 1;

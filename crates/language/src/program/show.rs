@@ -216,7 +216,8 @@ impl Program {
         })
     }
 
-    /// The value of such a function at a node. The message is a dictionary of its kind, its sender and its fields.
+    /// The value of such a function at a node. The message is a dictionary of its kind, its sender and its
+    /// fields.
     pub fn evaluate_for<'a>(
         &'a self,
         name: &str,

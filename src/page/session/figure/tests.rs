@@ -277,8 +277,6 @@ fn abd_shows_its_round_and_the_stale_registers() {
         &[
             "n1 | coordinates the write | [x = new tag 2.n1] | acks[n1] of 2",
             "n2 | replica | [x = old stale (Bad)]",
-            "n1: put x new[round 1: query find the highest tag, round 2: store with a higher tag \
-             (Now), answer tell the client (Missing)]",
         ],
     );
 }

@@ -1,3 +1,5 @@
+//! The events and marks of built-in runs.
+
 use super::*;
 use crate::timeline::BranchId;
 use LaneMarkKind as Kind;
@@ -44,7 +46,8 @@ fn a_snapshot_is_compared_with_the_expected_sum_only_when_it_is_complete() {
 
 #[test]
 fn a_snapshot_that_misses_a_coin_is_marked() {
-    let text = "protocol written snapshot\npace by-hand\nwithout count-the-way\ncommand n1 pay n2\ncommand n2 count n2\nsettle";
+    let text = "protocol written snapshot\npace by-hand\nwithout count-the-way\n\
+                command n1 pay n2\ncommand n2 count n2\nsettle";
     let events = Session::from_text(text).unwrap().lanes(64, 0, 0).events;
     let sum = marks(&events, Kind::Sum, 0).pop().unwrap();
     assert_eq!(
@@ -59,13 +62,13 @@ fn a_quorum_keeps_the_voters_that_its_node_forgets_and_never_counts_a_lie() {
     for node in 0..3 {
         for (phase, outcome) in [(3, "prepared"), (4, "decided")] {
             let last =
-                *marks(&events, Kind::Quorum, node).iter().rfind(|it| it.slot == phase).unwrap();
+                *marks(&events, Kind::Tally, node).iter().rfind(|it| it.slot == phase).unwrap();
             let mut voters = last.numbers.clone();
             voters.sort_unstable();
             assert_eq!((&*last.cell.text, voters, last.cell.to), (outcome, vec![0, 1, 2], 3));
         }
     }
-    assert!(marks(&events, Kind::Quorum, 3).is_empty());
+    assert!(marks(&events, Kind::Tally, 3).is_empty());
     let forged: Vec<_> = events.iter().flat_map(|it| &it.sent).filter(|it| it.is_forged).collect();
     assert_eq!(forged.len(), 1);
     assert_eq!(forged[0].phase.as_ref().unwrap().text, "prepare");
@@ -77,7 +80,7 @@ fn a_paused_holder_believes_in_its_lease_after_it_has_expired() {
     assert_eq!(texts(&events, Kind::Span, 1), ["token 1", "expired", ""]);
     assert_eq!(texts(&events, Kind::Fault, 1), ["paused", ""]);
     assert_eq!(texts(&events, Kind::Span, 0), ["lease 1", "lease 2", ""]);
-    assert_eq!(texts(&events, Kind::Stamp, 0), ["written", "refused"]);
+    assert_eq!(texts(&events, Kind::Stamp, 0), ["✓ written", "✕ refused"]);
 }
 
 #[test]

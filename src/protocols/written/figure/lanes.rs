@@ -25,8 +25,7 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
     WORDS.iter().find(|word| now.calls(word).next().is_some())?;
     let seen_before = seen.before();
     let before = seen_before.as_ref().map(|seen| Sources::new(seen, &code.program));
-    let phases: Vec<_> =
-        sent.iter().map(|(from, message)| phase(now, *from, message)).collect();
+    let phases: Vec<_> = sent.iter().map(|(from, message)| phase(now, *from, message)).collect();
     let (present, former) = (state(now), before.as_ref().map(state).unwrap_or_default());
     let in_slot = |mark: &LaneMark| {
         former.iter().find(|it| (it.kind, it.node, it.slot) == (mark.kind, mark.node, mark.slot))
@@ -36,10 +35,10 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
         let former = in_slot(mark);
         let is_new = match (mark.kind, former) {
             // A node forgets its votes once it has enough; the diagram keeps them.
-            (Kind::Quorum, Some(former)) if !mark.cell.text.is_empty() => {
+            (Kind::Tally, Some(former)) if !mark.cell.text.is_empty() => {
                 former.cell.text.is_empty()
             }
-            (Kind::Quorum, _) if mark.numbers.is_empty() && mark.cell.text.is_empty() => false,
+            (Kind::Tally, _) if mark.numbers.is_empty() && mark.cell.text.is_empty() => false,
             (Kind::Stamp | Kind::Span | Kind::Cut, None) => mark.cell.state != CellState::Missing,
             (Kind::Stamp, _) if mark.cell.state == CellState::Missing => false,
             _ => former != Some(mark),
@@ -48,7 +47,7 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
             continue;
         }
         let mut mark = mark.clone();
-        if mark.kind == Kind::Quorum && !mark.cell.text.is_empty() {
+        if mark.kind == Kind::Tally && !mark.cell.text.is_empty() {
             let (id, is_of_phase) = (NodeId(mark.node), |it: &Cell| it.at == mark.slot);
             let last = seen.received(id).filter(|(from, message)| {
                 phase(now, *from, message).as_ref().is_some_and(is_of_phase)
@@ -179,11 +178,11 @@ fn quorum(sources: &Sources<'_>, id: NodeId, row: &Datum, need: u64) -> Option<L
     let text = parts.get(2).map(|outcome| outcome.words(false)).unwrap_or_default();
     let cell = Cell { to: need.min(sources.count() as u64), text, ..Cell::default() };
     let numbers = parts.get(1)?.nodes(sources.count()).iter().map(|id| id.0.into()).collect();
-    Some(LaneMark { numbers, ..LaneMark::new(Kind::Quorum, id.0, parts.first()?.number()?, cell) })
+    Some(LaneMark { numbers, ..LaneMark::new(Kind::Tally, id.0, parts.first()?.number()?, cell) })
 }
 
-/// The heaps, each from `(name, amount, state, colour)`, and their sum. That is compared with the expected one
-/// when every amount is known and none is open.
+/// The heaps, each from `(name, amount, state, colour)`, and their sum. That is compared with the expected
+/// one when every amount is known and none is open.
 fn sum(sources: &Sources<'_>, marks: &mut Vec<LaneMark>) {
     let Some((call, source)) = sources.calls("coins").next() else { return };
     let rows =

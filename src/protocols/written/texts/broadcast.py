@@ -43,12 +43,23 @@ show(message = "Say", label = "#{number}")
 
 # The figure.
 
-show(arrange = "lanes", stamp = "newest")
+show(arrange = "lanes", stamp = "own")
+show(stamp = "delivery")
 show(span = "early", name = "held back")
 show(table = ["said"], log = "delivered")
 
-def newest():
-    return delivered()[-1] if my.log else None
+def own():
+    return ("#%d" % my.said, "", "", me + 1) if my.said > 0 else None
+
+def delivery(message):
+    """The message, and those that have waited for it."""
+    who, number = message["sender"], message["number"]
+    if (who, number) in my.log + my.early or (rule("in-turn") and not is_next((who, number))):
+        return None
+    last = number
+    for said in sorted(my.early):
+        last += said == (who, last + 1)
+    return (" ".join(["#%d" % it for it in range(number, last + 1)]), "delivers", "", who + 1)
 
 def delivered():
     return [("n%d #%d" % (node + 1, number), "", "", node + 1) for node, number in my.log]

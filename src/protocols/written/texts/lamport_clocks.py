@@ -30,10 +30,19 @@ def always_later_is_greater(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(arrange = "lanes", stamp = "reading")
-
-def reading():
-    written = [entry for entry in my.log if entry[:2] == (my.clock, me)]
-    return (my.clock, "%s = %s" % written[0][2:4], "", me + 1) if written else my.clock
-
+show(arrange = "lanes", stamp = "start")
+show(stamp = "written")
+show(stamp = "received")
 show(message = "Write", label = "{key}={value}, time {time}")
+
+def start():
+    return my.clock if my.log == [] else None
+
+def written():
+    own = [entry for entry in my.log if entry[1] == me]
+    return (own[-1][0], "%s = %s" % own[-1][2:4], "", me + 1) if own else None
+
+def received(message):
+    if rule("clock-follows-messages"):
+        return (max(my.clock, message["time"]), "max(%d, %d)" % (my.clock, message["time"]))
+    return my.clock

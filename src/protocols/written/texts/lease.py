@@ -75,10 +75,10 @@ def outcome(message):
         return None
     token = message["number"]
     if my.file == [] or token > my.file[-1]:
-        return ("written", "", "", token)
+        return ("✓ written", "", "", token)
     if rule("newest-number"):
-        return ("refused", ("token {}, seen {}", token, my.file[-1]), "locked")
-    return ("overwritten", ("token {}, seen {}", token, my.file[-1]), "bad")
+        return ("✕ refused", ("token {}, but {} was seen", token, my.file[-1]), "locked")
+    return ("overwritten", ("token {}, but {} was seen", token, my.file[-1]), "bad")
 
 show(message = "Ask", label = "lock?")
 show(message = "Lock", label = "token {number}", colour = "number")

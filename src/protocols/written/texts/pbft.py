@@ -168,7 +168,8 @@ def phase_of(message):
     view = message.get("view", 0)
     place = ["ViewChange", "NewView", "PrePrepare", "Prepare", "Commit"].index(message["kind"])
     name = ["view change", "new view", "pre-prepare", "prepare", "commit"][place]
-    return (5 * view + place, name, ("needs {} of {}", quorum(), node_count()) if place > 2 else ("view {}", view))
+    needs = "needs {}, proposal included" if place == 3 else "needs {}"
+    return (5 * view + place, name, (needs, quorum()) if place > 2 else ("view {}", view))
 
 def quorums():
     is_prepared = my.prepared[:1] == (my.view,)

@@ -63,10 +63,14 @@ show(message = "Marker", label = "marker", colour = 4)
 
 # The figure.
 
-show(arrange = "lanes", stamp = "in_channel", role = "purse")
+show(arrange = "lanes", order = "lanes", stamp = "in_channel", role = "purse")
 show(span = "early", name = "held back")
 show(coins = "heaps", need = "at_start", name = "snapshot")
 show(table = ["money", "saved", "way"])
+
+def lanes():
+    """The last node starts the count of the built-in run, so it stands between the others."""
+    return [0] + list(range(2, node_count())) + [1]
 
 def purse():
     return ("{} coins", my.money)
