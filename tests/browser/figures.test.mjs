@@ -105,3 +105,14 @@ test("in lanes a message is dropped by a click, and the figure follows the user'
   calm();
   await page.close();
 });
+
+test("a new run keeps a built-in subject, and the end of a manual run offers to replay it", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en&scenario=written/money-counted&at=5", LAPTOP);
+  await page.getByRole("button", { name: "Play from here" }).waitFor();
+  await act(page, { type: "crash", node: 0 });
+  await page.getByRole("button", { name: "Replay", exact: true }).waitFor();
+  await page.getByRole("button", { name: "New run" }).click();
+  await page.getByRole("radio", { name: /Chandy/, checked: true }).waitFor();
+  calm();
+  await page.close();
+});

@@ -46,6 +46,7 @@ export default {
   "bar.back": "One step back (←)",
   "bar.forward": "One step forward (→)",
   "bar.play": "Play",
+  "bar.replay": "Replay",
   "bar.playSent": "Play from here",
   "bar.pause": "Pause",
   "bar.playHint": "Space",
@@ -138,7 +139,7 @@ export default {
   "tabs.off": "{count} off",
 
   "toast.close": "Close",
-  "toast.end": "Nothing is left to happen. Send a request, or restart a node.",
+  "toast.end": "Nothing is left to happen. Send a request, or click a node to act on it.",
   "toast.endByHand": "Nothing more is recorded. Deliver a message or fire a timer yourself.",
   "toast.nothingRecorded": "Nothing is recorded here. Send a request, deliver a message or fire a timer yourself.",
   "toast.violated": "Violated: {what}. The run stands still.",

@@ -43,6 +43,7 @@ export default {
   "bar.back": "后退一步（←）",
   "bar.forward": "前进一步（→）",
   "bar.play": "播放",
+  "bar.replay": "重放",
   "bar.playSent": "从这里播放",
   "bar.pause": "暂停",
   "bar.playHint": "空格键",
@@ -135,7 +136,7 @@ export default {
   "tabs.off": "关闭 {count} 条",
 
   "toast.close": "关闭",
-  "toast.end": "没有待发生的事了。可以发出客户端请求，或重启一个节点。",
+  "toast.end": "没有待发生的事了。发送一个请求，或点击节点来操作它。",
   "toast.endByHand": "记录到此为止。请自己送达消息或触发定时器。",
   "toast.nothingRecorded": "这里没有已记录的步骤。请自己以客户端身份发出请求、送达消息或触发定时器。",
   "toast.violated": "被违反：{what}。运行已停住。",

@@ -156,7 +156,7 @@ fn span(kind: LaneMarkKind, id: NodeId, text: String, colour: u64) -> LaneMark {
 }
 
 /// The marks of a protocol that has none of its own: a node's role in its period, and what it has newly
-/// stored.
+/// stored or else what it does now.
 fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Vec<LaneMark>) {
     let seen = |world: &World| (fault(world, id).is_empty(), world.node_view(id));
     let ((is_sound, now), earlier) = (seen(world), before.map(seen));
@@ -188,12 +188,12 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
         newest(&now).filter(|it| Some(it) != newest(&earlier).as_ref())
     {
         marks.push(stamp(text, colour));
-    } else if present.is_none() && now.role != earlier.role {
-        marks.push(stamp(now.role.to_owned(), 0));
-    } else if let Some(badge) =
-        now.badges.iter().find(|it| present.is_none() && !earlier.badges.contains(it))
-    {
-        marks.push(stamp(badge.clone(), 0));
+    } else if let Some(before) = before.filter(|_| present.is_none()) {
+        let [was, is] = [before, world].map(|it| it.node_card(id).activity);
+        if was != is && !is.is_empty() {
+            let cell = Cell::new(is, 0, CellState::Open);
+            marks.push(LaneMark::new(LaneMarkKind::Stamp, id.0, 0, cell));
+        }
     }
 }
 

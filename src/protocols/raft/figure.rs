@@ -171,12 +171,13 @@ fn copies(seen: &Seen<'_>, leader: NodeId, commit: u64) -> Option<Part> {
     (index > commit && !holders.is_empty()).then_some(group)
 }
 
-/// The election timers: as they stood when one last ran out, or else as they run now.
+/// The election timers: as they stood when the latest term began, or else as they run now.
 fn race(seen: &Seen<'_>) -> Part {
     let mut winner = None;
     for (before, after, id) in seen.changes() {
         let disk = after.disk(id);
-        if disk.term > before.disk(id).term
+        // Of several candidates in one term, only the first has won the race.
+        if before.ids().all(|other| before.disk(other).term < disk.term)
             && disk.voted_for == Some(id)
             && before.timer(id, ELECTION).is_some_and(|(_, due)| due == after.now_ms())
         {

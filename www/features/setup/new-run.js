@@ -210,7 +210,9 @@ export async function openNewRun(app, onError) {
       </footer>
     </form>`;
 
-  await choose(families.flatMap(({ subjects }) => subjects).find(({ id }) => id === draft.protocol) ?? null);
+  // A built-in source that nobody has edited is named in the scenario's first line.
+  const named = /^protocol \S+ (\S+)$/m.exec(app.run.hasSource ? app.run.playground.text() : "")?.[1] ?? draft.protocol;
+  await choose(families.flatMap(({ subjects }) => subjects).find(({ id }) => id === named) ?? null);
   dialog.showModal();
   /** @type {HTMLElement | null} */ (dialog.querySelector(".new-kinds :checked"))?.focus();
 }

@@ -83,12 +83,12 @@ export function createTransport(host, app, overlays, controls) {
   };
   const showPlaying = () => {
     fill(playIcon, icon(app.playback.playing ? "pause" : "play", 15));
-    playWords.textContent = app.t(app.playback.playing ? "bar.pause" : "bar.play");
+    // At the end of the recording, playing starts again.
+    const isOver = app.run.byHand && app.run.frame?.cursor.index > 0 && !app.run.frame.next;
+    const idle = isOver ? "bar.replay" : app.playback.isInvited ? "bar.playSent" : "bar.play";
+    playWords.textContent = app.t(app.playback.playing ? "bar.pause" : idle);
     play.classList.toggle("playing", app.playback.playing);
     play.classList.toggle("invites", app.playback.isInvited);
-    // At the end of the recording, playing starts again.
-    if (app.playback.isInvited && (!app.run.byHand || app.run.frame.cursor.index < app.run.frame.cursor.length))
-      playWords.textContent = app.t("bar.playSent");
     play.setAttribute("aria-label", playWords.textContent);
     play.title = app.t("bar.playHint");
     const key = PACE_KEYS[app.run.about?.pace];
@@ -109,6 +109,7 @@ export function createTransport(host, app, overlays, controls) {
     if (key === told || (app.playback.playing && performance.now() - toldAt < TOLD_EVERY_MS)) return;
     told = key;
     toldAt = performance.now();
+    if (!app.playback.playing) showPlaying();
     const ahead = wordsAhead(app);
     fill(next, ahead ? [app.t("bar.next"), h("b", null, ahead)] : []);
   };

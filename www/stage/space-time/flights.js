@@ -54,18 +54,18 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
   }
   /** @type {import("../place.js").Rect[]} */
   const taken = [...board.firm];
-  const labelled = flights.filter(
-    ({ way, isWanted }) => isWanted || (!way.isNamed && !way.isStub && flights.length <= LABELS_MAX),
-  );
-  for (const { way, message } of labelled.sort((a, b) => Number(b.isWanted) - Number(a.isWanted))) {
-    const w = pillWidth(measure(way.arrow.text), layout);
+  const labelled = flights.filter(({ way, isWanted }) => isWanted || (!way.isNamed && flights.length <= LABELS_MAX));
+  for (const { way, message, isWanted } of labelled.sort((a, b) => Number(b.isWanted) - Number(a.isWanted))) {
+    const name = viewer.source.frame.nodes[way.arrow.to]?.name ?? "";
+    const text = way.isStub && name && !isWanted ? `→ ${name}` : way.arrow.text;
+    const w = pillWidth(measure(text), layout);
     const tries = OFFSETS.map((offset) => message.part + offset).filter((part) => part > 0.1 && part < 0.9);
     for (const part of tries) {
       const spot = { ...pointOn(way, part), w, h: message.h };
       const rect = pillOf(spot);
       const isInside = rect.x > 1 && rect.y > 1 && rect.x + w < layout.width - 1 && rect.y + rect.h < layout.height - 1;
       if (!isInside || taken.some((other) => touches(rect, other, 3))) continue;
-      Object.assign(message, spot, { part, text: way.arrow.text });
+      Object.assign(message, spot, { part, text });
       taken.push(rect);
       break;
     }

@@ -55,10 +55,12 @@ export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
     .filter(({ sent }) => sent <= now)
     .map((arrow) => {
       const { sent, ended } = arrow;
-      const isStub = ended === Infinity && waiting.length > WAITING_MAX && sent < now;
-      const open = isStub ? us[sent] + flight / 2 : us[us.length - 1] + flight * (0.55 + 0.15 * (arrow.id % 4));
-      const end = us[ended] ?? Math.min(plot.end - 4, open);
       const [a, b] = [board.lane(arrow.from), board.lane(arrow.to)];
+      const isStub = ended === Infinity && waiting.length > WAITING_MAX && sent < now;
+      const open = isStub
+        ? us[sent] + flight * (Math.abs(b - a) > 1.5 * plot.apart ? 0.25 : 1.1)
+        : us[us.length - 1] + flight * (0.55 + 0.15 * (arrow.id % 4));
+      const end = us[ended] ?? Math.min(plot.end - 4, open);
       // A stub leans more steeply towards a receiver that is further away.
       const across = isStub
         ? a + Math.sign(b - a) * plot.apart * Math.min(0.7, 0.25 + (0.2 * Math.abs(b - a)) / plot.apart)

@@ -144,6 +144,20 @@ fn shows(scenario: &str, step: u64, expected: &[&str]) {
 }
 
 #[test]
+fn of_two_candidates_in_one_term_the_first_has_won_the_race() {
+    let text = "protocol raft\nnodes 9\nclients 0\nwithout pre-vote\nnetwork delay 60..60\nrun 230";
+    let mut session = Session::from_text(text).unwrap();
+    let race =
+        |figure: Figure| figure.parts.into_iter().find(|it| it.kind == PartKind::Race).unwrap();
+    let first = race(figure_at(&mut session, 1));
+    assert!(first.name.starts_with("Why"), "{first:?}");
+    let later = race(figure_at(&mut session, 8));
+    let candidates = session.nodes().iter().filter(|it| it.view.role == "candidate").count();
+    assert!(candidates > 1, "{candidates} candidates");
+    assert_eq!(later, first);
+}
+
+#[test]
 fn raft_shows_votes_conflicts_and_a_majority_that_does_not_commit() {
     shows(
         "raft/figure-8",

@@ -124,3 +124,10 @@ fn a_read_of_abd_queries_and_then_writes_back() {
     assert_eq!(texts(&events, Kind::Span, 2), ["query", "write back", ""]);
     assert_eq!(texts(&events, Kind::Stamp, 1), ["x = 5"]);
 }
+
+#[test]
+fn a_coordinator_s_lane_shows_its_decision() {
+    let events = events("two_phase_commit/commit");
+    let said = texts(&events, Kind::Stamp, 0);
+    assert!(said.iter().any(|text| *text == "decides"), "{said:?}");
+}
