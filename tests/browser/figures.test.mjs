@@ -94,8 +94,7 @@ test("in lanes a message is dropped by a click, and the figure follows the user'
   await page.getByRole("menuitem", { name: /^Drop/ }).click();
   await act(page, { type: "command", node: 2, command: 1, argument: 2 });
   await page.evaluate(() => {
-    while (probe.core.forward());
-    probe.seek(probe.core.cursor().index, probe.core.cursor().branch);
+    while (probe.frame.messages.length > 0) probe.act({ type: "deliver", message: probe.frame.messages[0] });
   });
   await written("expected 30");
   await written("29");

@@ -210,8 +210,8 @@ export async function openNewRun(app, onError) {
       </footer>
     </form>`;
 
-  // A built-in source that nobody has edited is named in the scenario's first line.
-  const named = /^protocol \S+ (\S+)$/m.exec(app.run.hasSource ? app.run.playground.text() : "")?.[1] ?? draft.protocol;
+  // A built-in scenario names its source; an edit of that source ends the run's tie to the scenario.
+  const named = /^protocol \S+ (\S+)$/m.exec(app.run.scenarioId ? app.run.scenarioText : "")?.[1] ?? draft.protocol;
   await choose(families.flatMap(({ subjects }) => subjects).find(({ id }) => id === named) ?? null);
   dialog.showModal();
   /** @type {HTMLElement | null} */ (dialog.querySelector(".new-kinds :checked"))?.focus();

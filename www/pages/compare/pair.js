@@ -25,7 +25,10 @@ export async function makePair(page, { make, check, right, settings, whole }) {
     if (left.about().pace === "at-random") throw refused("no-common-clock", page.t("compare.random"));
     /** @type {unknown} */
     let problem = null;
-    for (const id of right ? [right] : orderedPartners(left.about().protocol)) {
+    const { protocol } = left.about();
+    // The commands of a source are its own, so at last it is compared with itself.
+    const partners = [...orderedPartners(protocol), ...(left.program() === undefined ? [] : [protocol])];
+    for (const id of right ? [right] : partners) {
       try {
         return { left, ...(await transfer(page, left, id, settings)), problem: null };
       } catch (error) {

@@ -17,7 +17,7 @@ export function offered() {
 
 /**
  * The protocols that a run of `left` is best compared with: those it is compared with already, then
- * all others. Last comes itself, for a run whose steps no other protocol has.
+ * all others.
  * @param {string} left
  */
 export function orderedPartners(left) {
@@ -25,7 +25,7 @@ export function orderedPartners(left) {
     ready.left === left ? ready.right : ready.right === left ? ready.left : [],
   );
   const all = [...known, ...protocols().map(({ id }) => id)];
-  return [...[...new Set(all)].filter((id) => id !== left), left];
+  return [...new Set(all)].filter((id) => id !== left);
 }
 
 /**
