@@ -23,7 +23,7 @@ const CEILINGS = {
   "protocol_paxos.wasm": 40,
   "protocol_paxos_commit.wasm": 44,
   "protocol_primary_backup.wasm": 50,
-  "protocol_quorum.wasm": 60,
+  "protocol_quorum.wasm": 61,
   "protocol_raft.wasm": 56,
   "protocol_shared_memory.wasm": 36,
   "protocol_three_phase_commit.wasm": 39,

@@ -204,6 +204,25 @@ test("a count on a label stands for messages to one receiver", () => {
   }
 });
 
+test("a figure says what its idea turns on, and no more than a node knows", () => {
+  for (const [id, index, said, unsaid = /undefined/] of [
+    ["paxos_commit/commit", 8, /n2: yes accepted|accepted n2: yes/, /chosen/],
+    ["three_phase_commit/commit", 7, /commit quorum/],
+    ["two_phase_commit/coordinator-crash-blocks", 18, /commit logged/],
+    ["quorum/quorums-overlap", 12, /in both R \+ W > N/, /kept/],
+    ["shared_memory/with-a-lock", 10, /x is half written/],
+    ["shared_memory/with-a-lock", 12, /memory/, /half written/],
+    ["written/all-stand-for-election", 4, /stops n1/, /stops n4/],
+    ["written/counter", 58, /1\+2\+0 = 3/],
+    ["written/one-inside", 13, /\(1, n1\) < \(1, n2\)/, /defers n1/],
+    ["written/one-liar-of-four", 31, /f \+ 1 = 2 are ready/],
+  ]) {
+    const texts = at(id, index, LAPTOP).texts.join(" ");
+    assert.match(texts, said, id);
+    assert.doesNotMatch(texts, unsaid, id);
+  }
+});
+
 test("the landing run says why a node asked first and what a term is, on a phone too", () => {
   for (const size of [LAPTOP, PHONE]) {
     const texts = at("raft/who-leads", 1, size).texts.join(" ");

@@ -5,7 +5,7 @@ import { CLIENT_BASE } from "../core/types.js";
 import { meet } from "./cuts.js";
 import { drawTip, pillFont } from "./draw-messages.js";
 import { crosses, endpointBox, laneBetween, partOf, pointAt, traceLane } from "./lanes.js";
-import { drawIcon, paint, roundRect, textWidth, write } from "./pen.js";
+import { drawIcon, paint, roundRect, STEP_SIGNS, textWidth, write } from "./pen.js";
 import { endRects, FAR, NEAR, pillHeight, pillOf, pillWidth, spotOn } from "./place.js";
 
 /**
@@ -112,7 +112,9 @@ export function drawArrows(pen, scene) {
       taken.push(pillOf({ ...spot, w, h }));
       roundRect(pen, spot.x - w / 2, spot.y - h / 2, w, h, h / 2);
       paint(pen, colours.bg, colour);
-      write(pen, words, spot.x, spot.y, { size: layout.small, colour, align: "center", room: w - 6 });
+      // A numbered step is what its figure is about, so it does not fade.
+      const ink = STEP_SIGNS.includes(words[0]) && colour === colours.soft ? colours.ink : colour;
+      write(pen, words, spot.x, spot.y, { size: layout.small, colour: ink, align: "center", room: w - 6 });
     };
   });
   return () => labels.forEach((draw) => draw());

@@ -29,7 +29,8 @@ function groupsOf({ parts, tiles }, layout) {
 }
 
 /**
- * The groups' names, each beside a member that no other group has; and a mark beside a node that two groups share.
+ * The groups' names, each beside a member that no other group has; and a mark beside a node that two groups share,
+ * with the note of the second group's members.
  * @param {Figure} figure
  * @param {Layout} layout
  * @param {string} inBoth
@@ -42,7 +43,7 @@ export function groupLabels(figure, layout, inBoth) {
   /** @type {import("./annotations.js").Label[]} */
   const overlap =
     shared.length === 1
-      ? [{ title: inBoth, text: "", near: rectOf(layout, shared[0]), colour: "ink", isCallout: true }]
+      ? [{ title: inBoth, text: other.group.cells[0].note, near: rectOf(layout, shared[0]), colour: "ink", isCallout: true }]
       : [];
   const names = groups.map(({ group, members, colour }) => {
     const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));

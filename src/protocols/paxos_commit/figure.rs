@@ -100,7 +100,8 @@ fn participant(seen: &Seen<'_>, id: NodeId) -> Tile {
     Tile { leads: Some(leads.is_some()), ..bank::tile(id, tx, status, parts) }
 }
 
-/// What an acceptor holds in one instance. It is chosen once a majority has held it in one ballot.
+/// What an acceptor holds in one instance. It is drawn solid once a majority has held it in one ballot,
+/// which the acceptor itself does not know.
 fn accepted<'a>(
     seen: &Seen<'a>,
     acceptors: NodeSet,
@@ -115,9 +116,8 @@ fn accepted<'a>(
         let all = || acceptors.iter().filter_map(|id| held(&step, id)).filter(|(_, it)| it == vote);
         all().any(|one| all().filter(|other| *other == one).count() as u32 > acceptors.len() / 2)
     });
-    let (note, state) =
-        if is_chosen { ("chosen", CellState::Settled) } else { ("not chosen", CellState::Open) };
-    row(&vote_of(instance, Some(vote.is_ok())), note, tx.0.into(), state)
+    let state = if is_chosen { CellState::Settled } else { CellState::Open };
+    row(&vote_of(instance, Some(vote.is_ok())), "accepted", tx.0.into(), state)
 }
 
 /// A participant's vote, as far as it is known.

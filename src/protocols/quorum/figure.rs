@@ -7,6 +7,7 @@ use crate::model::figure::{Cell, CellState, Figure, Part};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Text;
 use crate::protocol::observation::Observation;
+use crate::protocols::arrows;
 use crate::protocols::copies::{self, Round};
 use crate::protocols::parts::{self, row};
 use stdx::worded;
@@ -36,6 +37,25 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     copies::add_quorums(&mut figure, &rounds, sizes.n);
     if let Some(read) = rounds.first().filter(|round| round.is_open && round.reads) {
         add_replier(&mut figure, seen, read);
+    }
+    // The member that the two quorums share is told why there must be one.
+    if let [_, read] = &mut figure.parts[..]
+        && sizes.r + sizes.w > sizes.n
+    {
+        for member in &mut read.cells {
+            "R + W > N".clone_into(&mut member.note);
+        }
+    }
+    // While a read is open, the write quorum's outline says all that the write's messages would.
+    let is_reading =
+        rounds.first().is_some_and(|it| it.is_open && it.operation.is_read() && it.reads);
+    let mut figure = arrows::with_all(figure, seen);
+    if is_reading && let Some(write) = figure.parts.iter().find(|part| part.name == "write quorum")
+    {
+        let has = |node: u64| {
+            node != u64::from(rounds[0].coordinator.0) && write.cells.iter().any(|it| it.at == node)
+        };
+        figure.arrows.retain(|it| !(it.state == CellState::Settled && has(it.at) && has(it.to)));
     }
     figure
 }

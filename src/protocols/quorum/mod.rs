@@ -289,7 +289,7 @@ impl Protocol for Quorum {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        super::arrows::with_all(figure::figure(seen), seen)
+        figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -40,20 +40,23 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         (false, _, None) => (row("lock", "free", 0, Settled), "The lock is free.".to_owned()),
     };
     let mut rows = vec![guard];
+    let mut status = "memory".to_owned();
     for key in keys {
+        let word = |place: usize| memory.registers.get(key)?.get(place)?.as_ref();
+        let write = |place| word(place).map(|word| word.write);
+        let is_whole = (1..words as usize).all(|place| write(place) == write(0));
+        if !is_whole {
+            status = worded!("{0} is half written", key);
+        }
+        let state = if is_whole { Settled } else { Bad };
         for place in 0..words as usize {
-            rows.push(match memory.registers.get(key).and_then(|all| all.get(place)?.as_ref()) {
-                Some(word) => row(&format!("{key}[{place}]"), &word.value, word.write, Settled),
+            rows.push(match word(place) {
+                Some(word) => row(&format!("{key}[{place}]"), &word.value, word.write, state),
                 None => row(&format!("{key}[{place}]"), "no value", 0, Missing),
             });
         }
     }
-    figure.tiles.push(parts::tile(
-        MEMORY,
-        0,
-        "memory",
-        vec![parts::table(1 + count * words, rows)],
-    ));
+    figure.tiles.push(parts::tile(MEMORY, 0, &status, vec![parts::table(1 + count * words, rows)]));
     figure.tiles.extend(seen.ids().skip(1).map(|id| thread(seen, id, has_counter, words)));
     let threads = || seen.ids().skip(1).filter_map(|id| Some((id, seen.node(id)?)));
     let holders: NodeSet =

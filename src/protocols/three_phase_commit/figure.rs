@@ -91,8 +91,8 @@ fn heard(seen: &Seen<'_>, id: NodeId, tx: Tx, record: &Record) -> Option<Part> {
     }
     let quorums = Quorums::of(sites(record.participants).len());
     let (name, needed) = match own {
-        State::PreCommitted => ("to commit", quorums.commit),
-        State::PreAborted => ("to abort", quorums.abort),
+        State::PreCommitted => ("commit quorum", quorums.commit),
+        State::PreAborted => ("abort quorum", quorums.abort),
         _ => ("states", quorums.sites),
     };
     let counts = |state: State| state == own || matches!(own, State::Begun | State::Prepared);

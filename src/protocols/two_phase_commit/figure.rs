@@ -62,8 +62,10 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     }
     let mut record = row("log", "no record", 0, Missing);
     if let Some(tx) = tx.filter(|tx| commits.contains_key(tx)) {
-        let waits = if seen.node(COORDINATOR).is_some() { Now } else { Bad };
-        steps = [("votes", Settled), ("commit", Settled), ("acks", waits)];
+        steps = match seen.node(COORDINATOR) {
+            Some(_) => [("votes", Settled), ("commit", Settled), ("acks", Now)],
+            None => [("votes", Settled), ("commit logged", Bad), ("acks", Missing)],
+        };
         record = row("log", &worded!("commit {0}", tx), tx.0.into(), Settled);
     } else if let Some(other) = commits.keys().next() {
         record = row("log", &worded!("commit {0}", other), other.0.into(), Settled);

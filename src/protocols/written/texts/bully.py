@@ -66,7 +66,14 @@ show(message = "Leader", label = "I lead")
 
 # The figure.
 
+show(arrange = "lanes", order = "by_id", span = "office")
 show(table = "belief", rows = 1)
+
+def by_id():
+    return [node_count() - 1 - node for node in range(node_count())]
+
+def office():
+    return {"candidate": ("candidate", "", "open", 1), "leader": ("leader", "", "", 2)}.get(my.role)
 
 def belief():
     above = ["n%d" % (node + 1) for node in range(me + 1, node_count())]

@@ -45,9 +45,15 @@ show(message = "Count", label = "count {count}")
 # The figure.
 
 show(arrange = "rows", role = "reading", log = "counts", name = "node")
+show(table = "addition", rows = 1)
 
 def reading():
     return ("total {}", my.own + sum(my.others.values()))
+
+def addition():
+    terms = [my.own if node == me else my.others.get(node, 0) for node in range(node_count())]
+    written = "+".join([str(term) for term in terms])
+    return [(("{} = {}", written, sum(terms)) if len(written) < 10 else sum(terms), "sum")]
 
 def counts(nodes):
     cells = []

@@ -58,10 +58,26 @@ def colour(plan):
 
 # The figure.
 
-show(role = "duty", table = "reports", rows = 2)
+show(arrange = "lanes", phase = "round_of")
+show(stamp = "instruction")
+show(stamp = "decision", name = "decision")
+show(table = "reports", rows = 2)
 
-def duty():
-    return ("decides: {}", my.plan) if me != 0 and my.plan != None else my.role
+def round_of(message):
+    if message["kind"] == "Order":
+        return (1, "round 1", "n1 is the commander")
+    return (2, "round 2", "lieutenants relay")
+
+def instruction():
+    plan = my.plan if me == 0 else my.heard[me]
+    return None if plan == None else (plan, "", "", colour(plan))
+
+def decision():
+    if my.plan == None:
+        return None
+    votes = my.heard.count(my.plan)
+    count = ("{} against {}", votes, node_count() - 1 - votes) if me != 0 and rule("compare-notes") else ""
+    return (my.plan, count, "", colour(my.plan))
 
 def reports():
     if me == 0 and my.plan == None:

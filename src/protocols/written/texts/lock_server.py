@@ -60,7 +60,19 @@ def letter(who):
 
 # The figure.
 
-show(arrange = "tiers", apart = 0, role = "duty", table = "locks", rows = 2)
+show(arrange = "lanes", order = "lanes", span = "tenure")
+show(role = "duty", table = "locks", rows = 2)
+
+def lanes():
+    return list(range(1, node_count())) + [0]
+
+def tenure():
+    """The first lock that is held."""
+    for file, holders in my.holders.items():
+        if holders:
+            words = ("held by {}", [letter(who) for who in holders])
+            return (words, file, "bad" if len(holders) > 1 else "", holders[0] + 1)
+    return None
 
 def duty():
     return "lock server" if me == 0 else "proxy"

@@ -96,14 +96,14 @@ def colour(value):
 
 # The figure.
 
-show(role = "duty", table = "progress", rows = 1)
+show(arrange = "lanes", phase = "phase_of", quorums = "quorums", need = "enough")
+show(stamp = "cause")
+show(stamp = "delivery", name = "delivers")
+show(table = "progress", rows = 1)
 show(tally = "echo_attack", need = "enough", name = "echo: attack")
 show(tally = "echo_retreat", need = "enough", name = "echo: retreat")
 show(tally = "ready_attack", need = "enough", name = "ready: attack")
 show(tally = "ready_retreat", need = "enough", name = "ready: retreat")
-
-def duty():
-    return ("was sent {}", my.said) if my.said != None else my.role
 
 def progress():
     for words, value in [("delivered {}", my.taken), ("ready for {}", my.ready), ("echoed {}", my.said)]:
@@ -127,3 +127,32 @@ def ready_attack():
 
 def ready_retreat():
     return ahead(my.readies, "retreat")
+
+def phase_of(message):
+    place = ["Say", "Echo", "Ready"].index(message["kind"])
+    remark = ("needs {} of {}", enough(), node_count()) if place > 0 else ""
+    return (place, ["send", "echo", "ready"][place], remark)
+
+def leading(said):
+    """Those who have said what most have said; nobody in a tie."""
+    return [sender for heard, sender in said if 2 * count(said, heard) > len(said)]
+
+def quorums():
+    # A node that joins f + 1 ready ones has not had its quorum of echoes.
+    others = [sender for heard, sender in my.readies if heard == my.ready and sender != me]
+    by_echoes = my.ready != None and my.taken == None and len(others) <= liars()
+    found = [(1, leading(my.echoes), "ready" if by_echoes else "")]
+    return found + [(2, leading(my.readies), "") if my.taken == None else (2, [], "delivered")]
+
+def cause(message):
+    """The value that a message makes this node pass on, and why."""
+    kind, value = message["kind"], message["value"]
+    if kind == "Say":
+        return (value, "", "", colour(value)) if message["sender"] == 0 and my.said == None else None
+    said, needed = (my.echoes, enough()) if kind == "Echo" else (my.readies, liars() + 1)
+    if my.ready != None or not is_first(said, message["sender"]) or count(said, value) + 1 < needed:
+        return None
+    return (value, ("f + 1 = {} are ready", needed) if kind == "Ready" else "", "", colour(value))
+
+def delivery():
+    return None if my.taken == None else (my.taken, "", "", colour(my.taken))

@@ -50,6 +50,7 @@ show(message = "Allowed", label = "go ahead", colour = 3)
 
 # The figure.
 
+show(arrange = "lanes", span = "stay_of", stamp = "deferral")
 show(table = "progress", rows = 2)
 show(tally = "granted", need = "others", name = "replies")
 
@@ -68,3 +69,20 @@ def granted():
 
 def others():
     return node_count() - 1
+
+def ticket(time, node):
+    return "(%d, n%d)" % (time, node + 1)
+
+def stay_of():
+    if my.role == "waiting":
+        return ("waiting", ticket(my.asked, me), "open", 1)
+    return ("critical section", "", "", 3) if my.role == "inside" else None
+
+def deferral(message):
+    if message["kind"] != "Ask" or my.asked == None or not rule("first-come"):
+        return None
+    time, sender = message["time"], message["sender"]
+    words = ("defers {}", "n%d" % (sender + 1))
+    if (my.asked, me) < (time, sender):
+        return (words, ("{} < {}", ticket(my.asked, me), ticket(time, sender)), "", 2)
+    return (words, "", "", 2) if my.role == "inside" else None

@@ -69,9 +69,26 @@ def colour(number):
 
 # The figure.
 
-show(table = "progress", rows = 1)
+show(table = "progress", rows = 2)
 
-def progress():
+def progress(nodes):
+    return sent() + fate(nodes)
+
+def fate(nodes):
+    """What this node does with the number that the one before it has sent last."""
+    before = [a.passed for a in nodes if a.id != me and (a.id + 1 + len(a.skipped)) % node_count() == me]
+    if before == [] or before[0] == None:
+        return []
+    number = before[0]
+    name, own = "n%d" % (number + 1), "n%d" % (me + 1)
+    if number == me:
+        return [(("{} comes round", name), "", "", colour(number))]
+    reason = ("{} > {}" if number > me else "{} < {}", name, own)
+    if number > me or not rule("smaller-stops"):
+        return [(("passes {} on", name), reason, "", colour(number))]
+    return [(("stops {}", name), reason, "bad")]
+
+def sent():
     onward = ("next: {}", "n%d" % (next_node() + 1))
     if my.leader != None and my.role != "candidate":
         return [(("{} leads", "n%d" % (my.leader + 1)), onward, "", colour(my.leader))]
