@@ -10,6 +10,8 @@ import { coloursOf, goToMoment, openPlayground, picture, readChapter } from "./p
 const SIZE = { width: 800, height: 500 };
 /** A thinner line would vanish in a tile. */
 const LINE_MIN = 4;
+/** What most shapes have. They inherit it, which keeps the file small. */
+const USUAL = [' fill="none"', ` stroke-width="${LINE_MIN}"`, ' stroke-linejoin="round"'];
 const COLOUR = /(?<= (?:fill|stroke)=")(?!none")[^"]+/g;
 const GEOMETRY = /(?<= (?:d|[cr]?[xy][12]?|r|width|height)=")[^"]+/g;
 
@@ -34,6 +36,7 @@ function themed(light, dark) {
 function coarse(element) {
   if (element.includes(" transform=")) return element;
   return element
+    .replace(' stroke-linecap="round"', "")
     .replace(GEOMETRY, (numbers) => numbers.replace(/\d+\.\d+/g, (number) => String(Math.round(Number(number)))))
     .replace(/(?<= stroke-width=")[^"]+/, (width) => String(Math.max(LINE_MIN, Math.round(Number(width)))));
 }
@@ -44,7 +47,8 @@ async function thumbnail({ scenario, at }) {
   const nowMs = goToMoment(playground, at);
   const light = shapesOf(await picture(playground, { ...SIZE, nowMs, theme: "light" }));
   const darkColours = shapesOf(await picture(playground, { ...SIZE, nowMs, theme: "dark" })).match(COLOUR);
-  return light.replace(COLOUR, (colour) => themed(colour, darkColours.shift())).replace(/<[^>]*>/g, coarse);
+  const shapes = light.replace(COLOUR, (colour) => themed(colour, darkColours.shift())).replace(/<[^>]*>/g, coarse);
+  return `<g${USUAL.join("")}>${USUAL.reduce((rest, usual) => rest.replaceAll(usual, ""), shapes)}</g>`;
 }
 
 const thumbnails = {};

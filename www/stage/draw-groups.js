@@ -43,7 +43,15 @@ export function groupLabels(figure, layout, inBoth) {
   /** @type {import("./annotations.js").Label[]} */
   const overlap =
     shared.length === 1
-      ? [{ title: inBoth, text: other.group.cells[0].note, near: rectOf(layout, shared[0]), colour: "ink", isCallout: true }]
+      ? [
+          {
+            title: inBoth,
+            text: other.group.cells[0].note,
+            near: rectOf(layout, shared[0]),
+            colour: "ink",
+            isCallout: true,
+          },
+        ]
       : [];
   const names = groups.map(({ group, members, colour }) => {
     const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));
