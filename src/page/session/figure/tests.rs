@@ -186,8 +186,8 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/coordinator-crash-blocks",
         18,
         &[
-            "n1 | T1 | transfer a b 30 | yes votes[n2, n3] of 2 | [votes, commit, acks (Bad)] | \
-             [log commit T1]",
+            "n1 | T1 | transfer a b 30 | yes votes[n2, n3] of 2 | [votes, commit logged (Bad), \
+             acks (Missing)] | [log commit T1]",
             "n2 | T1 | a read is blocked | [voted yes, in doubt (Bad), outcome (Missing)] | [a = \
              100 locked by T1 (Locked)]",
         ],
@@ -225,12 +225,12 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
     shows(
         "paxos_commit/leader-crash",
         5,
-        &["n3 | T1 | acceptor | [n2: yes chosen, n3: yes not chosen (Open)]"],
+        &["n3 | T1 | acceptor | [n2: yes accepted, n3: yes accepted (Open)]"],
     );
     shows(
         "paxos_commit/leader-crash",
         10,
-        &["n2 | T1 | promised ballot 1.n2 | [n2: yes chosen, n3: yes chosen]"],
+        &["n2 | T1 | promised ballot 1.n2 | [n2: yes accepted, n3: yes accepted]"],
     );
 }
 
@@ -327,7 +327,7 @@ fn memory_shows_half_a_write_and_a_torn_read() {
     shows(
         "shared_memory/no-check-after",
         13,
-        &["n1 | memory | [counter 1, odd (Locked), x[0] new, x[1] old]"],
+        &["n1 | x is half written | [counter 1, odd (Locked), x[0] new (Bad), x[1] old (Bad)]"],
     );
     shows(
         "shared_memory/early-release",
