@@ -96,10 +96,11 @@ test("in lanes a message is dropped by a click, and the figure follows the user'
   await page.evaluate(() => {
     while (probe.frame.messages.length > 0) probe.act({ type: "deliver", message: probe.frame.messages[0] });
   });
-  await written("expected 30");
-  await written("29");
+  // The marker behind the lost coin waits for ever, so the snapshot is never complete.
+  await written("held back");
+  await written("so far");
   await page.getByRole("button", { name: "中文" }).click();
-  await written("应为 30");
+  await written("暂缓交付");
   await written("切面之前");
   calm();
   await page.close();
