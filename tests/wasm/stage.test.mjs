@@ -231,11 +231,33 @@ test("beside rows, a label stands in front of the follower that its message goes
   }
 });
 
+test("beside rows, lost messages share one label, and each has a place of its own to be clicked", () => {
+  for (const [size, labels] of [
+    [LAPTOP, ["decided 2 (+5)"]],
+    [PHONE, []],
+  ]) {
+    const lost = at("multi_paxos/holes-are-filled", 28, size).scene.placed.filter(({ lost }) => lost);
+    assert.deepEqual(lost.map(({ text }) => text).filter(Boolean), labels);
+    assert.equal(lost.length, 6);
+    for (const one of lost)
+      assert.ok(lost.every((other) => other === one || Math.hypot(one.x - other.x, one.y - other.y) >= 13));
+  }
+});
+
+test("rows show a filled hole, a value that lost its slot, and the orders of arrival", () => {
+  const { texts } = at("multi_paxos/holes-are-filled", 28);
+  assert.ok(texts.includes("hole") && texts.includes("superseded"), texts.join("|"));
+  const orders = at("total_order/messages-overtake", 17).texts.filter((text) => text.startsWith("received"));
+  assert.deepEqual(orders, ["received 2, 1", "received 1, 2"]);
+});
+
 test("the figures of Kafka, the chain, the ring and the text have the words of their idea", () => {
   for (const [id, index, words] of [
     ["replicas-in-sync", 33, ["offset 0", "offset 1", "high watermark 1", "ISR: in-sync replicas", "n2 n4"]],
+    ["lagging-replica", 42, ["high watermark 2", "n2 n3"]],
+    ["next-in-turn", 11, ["commit number 0 at n2", "1 at n1", "start view 1"]],
     ["chain", 6, ["HEAD", "TAIL", "clean", "dirty"]],
-    ["only-a-neighbour-gives", 23, ["1 of 3 keys", "(y, j]"]],
+    ["only-a-neighbour-gives", 23, ["1 of 3 keys", "(y, j]", "was n2’s"]],
     ["typing-together", 8, ["inserted after", "tombstone", "aX", "aXbY"]],
   ]) {
     const { texts } = at(`written/${id}`, index);

@@ -23,6 +23,12 @@ const LOST_REACH = 0.85;
 /** @param {import("./place.js").Rect} rect */
 const outlineOf = ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h / 2, halfW: w / 2, halfH: h / 2 });
 
+/** Points of a lane, so close that no label fits between them. @param {import("./lanes.js").Lane} lane */
+function dotsAlong(lane) {
+  const count = Math.ceil(lane.length / 20);
+  return Array.from({ length: count }, (_, at) => ({ ...pointAt(lane, partOf(lane, at / count)), w: 0, h: 0 }));
+}
+
 /**
  * The arrows of a scene, at most one on each way. No trace crosses a message in flight or another trace.
  * @param {import("./scene.js").Scene} scene
@@ -107,7 +113,11 @@ export function drawArrows(pen, scene) {
       const words = layout.numbered(kind, text);
       const [w, h] = [pillWidth(textWidth(pen, words, pillFont(layout)), layout) - 4, pillHeight(layout) - 2];
       const tries = [...NEAR, ...FAR].map((offset) => 0.5 + offset).filter((part) => !isLost || part < LOST_REACH);
-      const spot = spotOn(layout, lane, w, h, tries, taken, 3) ?? spotOn(layout, lane, w, h, tries, taken, 3, true);
+      const among = (/** @type {typeof taken} */ rects) =>
+        spotOn(layout, lane, w, h, tries, rects, 3) ?? spotOn(layout, lane, w, h, tries, rects, 3, true);
+      // A label on two arrows could belong to either. Straight lanes have a piece of their own for it.
+      const lines = arrows.flatMap((other) => (other.lane === lane || lane.way ? [] : dotsAlong(other.lane)));
+      const spot = among([...taken, ...lines]) ?? among(taken);
       if (!spot) return;
       taken.push(pillOf({ ...spot, w, h }));
       roundRect(pen, spot.x - w / 2, spot.y - h / 2, w, h, h / 2);

@@ -6,7 +6,7 @@ import { drawCell } from "./draw-parts.js";
 import { drawTip } from "./draw-tip.js";
 import { partOfKind } from "./figure.js";
 import { circle, font, paint, textWidth, wrap, write } from "./pen.js";
-import { touches } from "./place.js";
+import { pillOf, touches } from "./place.js";
 
 /** The straight pieces of a tick's arc. */
 const PIECES = 4;
@@ -97,21 +97,42 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
   }
   const { name = "", note = "" } = partOfKind(figure, "keys") ?? {};
   const large = radius > 9 * em ? 1.8 * em : small;
-  // The words in the middle give way to the keys: first the note, then the count, which moves into a corner.
+  // The words in the middle give way to the keys. The count then stands beside the arc that it is about.
   const [x, y] = point(0, 0);
-  let isCounted = false;
-  for (const lines of [wrap(pen, note, font(small), Math.max(9 * small, radius * 0.68), 9), []]) {
-    const widths = [textWidth(pen, name, font(large, 700)), ...lines.map((line) => textWidth(pen, line, font(small)))];
-    const [w, above] = [Math.max(...widths), name ? 1.3 * large : 0];
-    const h = above + lines.length * 1.3 * small;
-    const rect = { x: x - w / 2, y: y - h / 2, w, h };
-    if (Math.hypot(w, h) / 2 > radius - knob - 12 || taken.some((other) => touches(rect, other, 2))) continue;
-    write(pen, name, x, rect.y + above / 2, { ...style, size: large, weight: 700 });
+  const lines = wrap(pen, note, font(small), Math.max(9 * small, radius * 0.68), 9);
+  const widths = [textWidth(pen, name, font(large, 700)), ...lines.map((line) => textWidth(pen, line, font(small)))];
+  const above = name ? 1.3 * large : 0;
+  const middle = pillOf({ x, y, w: Math.max(...widths), h: above + lines.length * 1.3 * small });
+  let isCounted =
+    Math.hypot(middle.w, middle.h) / 2 <= radius - knob - 12 && !taken.some((other) => touches(middle, other, 2));
+  if (isCounted) {
+    write(pen, name, x, middle.y + above / 2, { ...style, size: large, weight: 700 });
     lines.forEach((line, at) =>
-      write(pen, line, x, rect.y + above + (at + 0.5) * 1.3 * small, { ...style, colour: colours.soft }),
+      write(pen, line, x, middle.y + above + (at + 0.5) * 1.3 * small, { ...style, colour: colours.soft }),
     );
-    isCounted = true;
-    break;
+  }
+  /** Writes lines outside the ring, near the middle of the moved ticks. @param {string[]} texts */
+  const nameMoved = (texts) => {
+    const [w, h] = [
+      Math.max(...texts.map((text) => textWidth(pen, text, font(small, 700)))),
+      texts.length * 1.3 * small,
+    ];
+    const isMoved = (/** @type {number} */ tick) => moved.some(({ at }) => at === (tick + ticks.length) % ticks.length);
+    const depth = (/** @type {number} */ at) => ticks.findIndex((_, by) => !isMoved(at - by) || !isMoved(at + by));
+    for (const { at } of [...moved].sort((a, b) => depth(b.at) - depth(a.at))) {
+      const [px, py] = point(at - 0.5, radius + band + 14);
+      const rect = { x: px < x ? px - w : px, y: py < y ? py - h : py, w, h };
+      if (rect.x < box.x || rect.y < box.y || rect.x + w > box.x + box.w || rect.y + h > box.y + box.h) continue;
+      texts.forEach((text, line) =>
+        write(pen, text, rect.x + w / 2, rect.y + (line + 0.5) * 1.3 * small, { ...style, weight: 700 }),
+      );
+      return true;
+    }
+    return false;
+  };
+  if (new Set(moved.map(({ text }) => text)).size === 1) {
+    if (!isCounted && nameMoved([moved[0].text, name])) isCounted = true;
+    else if (isCounted) nameMoved([moved[0].text]);
   }
   const corner = { x: box.x, y: box.y + box.h - 1.4 * small, w: textWidth(pen, name, font(small, 700)) };
   if (!isCounted && corner.x + corner.w < x && Math.hypot(x - corner.x - corner.w, corner.y - y) > radius + band + 10)

@@ -99,14 +99,16 @@ export function drawArcs(pen, { name, cells }, columns, box, { layout: { small }
  * @param {Cell} cell
  * @param {Rect} box
  * @param {Scene} scene
+ * @param {boolean} [isUnder] below the log and on one line with its note, instead of beside it
  */
-export function drawResult(pen, { text, note }, { x, y, w, h }, { layout: { small, em }, colours }) {
+export function drawResult(pen, { text, note }, { x, y, w, h }, { layout: { small, em }, colours }, isUnder) {
   pen.beginPath();
-  pen.moveTo(x, y + 6);
-  pen.lineTo(x, y + h - 6);
+  pen.moveTo(isUnder ? x + 6 : x, isUnder ? y : y + 6);
+  pen.lineTo(isUnder ? x + w - 6 : x, isUnder ? y : y + h - 6);
   paint(pen, null, colours.line, 1.5);
-  const [left, room] = [x + em, w - 1.5 * em];
-  const above = h >= 3.2 * small && note ? 1.4 * small : 0;
+  const before = isUnder ? write(pen, note, x + 6, y + h / 2, { size: small, colour: colours.soft, room: w / 2 }) : 0;
+  const [left, room] = [x + before + em, w - before - 1.5 * em];
+  const above = h >= 3.2 * small && note && !isUnder ? 1.4 * small : 0;
   const fits = (/** @type {string} */ some, /** @type {number} */ size) =>
     textWidth(pen, some, font(size, 600)) <= room;
   const size = [3.2 * em, 2.2 * em, 1.5 * em].find((one) => one * 1.3 + above <= h && fits(text, one)) ?? small;

@@ -19,6 +19,8 @@ import { pointAtEntries } from "./point-at-entries.js";
  */
 
 const INSET = 6;
+/** The height of a result below its log, in em. */
+export const RESULT_UNDER = 3;
 
 /** @param {import("./figure.js").Cell} cell */
 const isThere = ({ state }) => state !== "gone" && state !== "missing";
@@ -56,12 +58,15 @@ export function drawRows(pen, scene, rows) {
   for (const tile of tiles) drawOutline(pen, tile, rectOf(layout, tile.node), scene);
   drawBands(pen, scene, rows, columns);
   tiles.forEach((tile, row) => {
-    const box = rectOf(layout, tile.node);
+    const whole = rectOf(layout, tile.node);
     const said = partOfKind(tile, "table")?.cells[0];
+    const under = said && !hasResults && whole.h >= (RESULT_UNDER + 5) * em ? RESULT_UNDER * em : 0;
+    const box = { ...whole, h: whole.h - under };
     // A result that has no room of its own takes that of the status.
-    const head = said && !hasResults ? { ...tile, status: `${said.note} ${said.text}`.trim() } : tile;
+    const head = said && !hasResults && !under ? { ...tile, status: `${said.note} ${said.text}`.trim() } : tile;
     drawHead(pen, head, { ...box, w: rows.head }, scene, layout.narrow ? undefined : partOfKind(tile, "tally"));
     if (said && hasResults) drawResult(pen, said, { ...box, x: box.x + box.w - result, w: result }, scene);
+    if (said && under) drawResult(pen, said, { ...box, y: box.y + box.h, h: under }, scene, true);
     const arcs = figure.parts.find(({ kind, size }) => kind === "arcs" && size === tile.node);
     const inset = box.h > 6 * em ? 12 : box.h > 3 * em ? INSET + 1 : 3;
     const above = arcs && box.h > 3.4 * em ? box.h * 0.3 : 0;

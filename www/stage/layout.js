@@ -40,6 +40,7 @@ import { STEP_SIGNS } from "./pen.js";
  * @property {(input: Parameters<typeof import("./place.js").placeMessages>[0],
  *   viewer: import("./space-time/picture.js").Viewer) => ReturnType<typeof import("./place.js").placeMessages>} [place]
  *   in place of the usual placement of messages; their ways are then drawn by `drawBehind`
+ * @property {typeof import("./place.js").giveLabels} [label] in place of the usual choice of labels
  * @property {Draw} [drawBehind]
  * @property {Draw} [drawNodes] in place of cards
  * @typedef {(pen: import("./pen.js").Context, scene: import("./scene.js").Scene) => void} Draw

@@ -97,7 +97,7 @@ export function placeMessages(input) {
       alpha,
     });
   }
-  return { placed, moved: giveLabels(placed, input) };
+  return { placed, moved: (layout.label ?? giveLabels)(placed, input) };
 }
 
 /** @param {import("./layout.js").Layout} layout */
@@ -109,8 +109,9 @@ export const pillWidth = (text, layout) => Math.ceil(text + (layout.narrow ? 10 
 /**
  * @param {Placed[]} placed
  * @param {Parameters<typeof placeMessages>[0]} input
+ * @returns {Map<number, number>}
  */
-function giveLabels(placed, { layout, labelOf, measure, before, wanted, obstacles }) {
+export function giveLabels(placed, { layout, labelOf, measure, before, wanted, obstacles }) {
   const moved = new Map();
   const isCrowd = placed.length > LABELS_MAX || layout.count > NODES_MAX || layout.isDots;
   const fixed = [...obstacles, ...(layout.isDots ? [] : endRects(layout))];

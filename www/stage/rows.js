@@ -2,9 +2,10 @@
 // Messages go round the left ends of the rows. A node without a log stands apart, above their ways.
 
 import { CLIENT_BASE } from "../core/types.js";
-import { drawBands, drawRows } from "./draw-rows.js";
+import { drawBands, drawRows, RESULT_UNDER } from "./draw-rows.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 import { endpointBox } from "./lanes.js";
+import { labelLostLast } from "./lost-in-rows.js";
 import { pillHeight } from "./place.js";
 import { laneAlong } from "./ways.js";
 
@@ -50,7 +51,8 @@ function arrange({ figure, count, box, narrow, ems }) {
   const sizes = [...new Set([wanted, 0])].flatMap((lines) => ems.map((em) => sized(em, lines)));
   const { em, lines, card, headings, above, each } =
     sizes.find((one) => one.each - GAP.least >= HIGH.good * one.em) ?? sized(Math.min(...ems), 0);
-  const most = (partOfKind(figure, "arcs") ? HIGH.arcs : isFacing ? 7 : HIGH.most) * em;
+  const under = narrow && hasResults ? RESULT_UNDER : 0;
+  const most = ((partOfKind(figure, "arcs") ? HIGH.arcs : isFacing ? 7 : HIGH.most) + under) * em;
   const spare = each - HIGH.good * em;
   const gap = isFacing ? Math.min(8 * em, high * 0.27) : Math.max(GAP.least, Math.min(GAP.most, spare * 0.4));
   const h = Math.floor(Math.min(most, (each * listed.length - GAP.least - gap * (listed.length - 1)) / listed.length));
@@ -78,6 +80,7 @@ function arrange({ figure, count, box, narrow, ems }) {
     cutBox: { left: left - 4, right: Math.min(box.right, right + 4), top: box.top, bottom: box.bottom },
     besideGroup: (members) => ({ x: right + 20, y: nodes[members[(members.length - 1) >> 1]].y, w: 0, h: 0 }),
     route: isFacing ? across(nodes) : round(nodes, rows, box.left, tiles),
+    label: isFacing ? undefined : labelLostLast,
     drawBehind: (pen, scene) => drawBands(pen, scene, rows),
     drawNodes: (pen, scene) => drawRows(pen, scene, rows),
   };

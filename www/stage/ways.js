@@ -6,6 +6,8 @@ import { AIR, bowed } from "./lanes.js";
 /** @typedef {{x: number, y: number}} Point */
 
 const CORNER = 9;
+/** Between a long label and the row in front of which it stands: any nearer, and the place would count as taken. */
+const CLEAR = 7.5;
 
 /**
  * @param {Point[]} points from the sender's outline to the receiver's
@@ -44,11 +46,11 @@ export function laneAlong(points, own, crossed = 0) {
     span(w, h) {
       const half = (points[own].x === points[own + 1].x ? h : w) / 2;
       const [isFirst, isLast] = [own === 0, own === points.length - 2];
-      let start = along[own] + half + (isFirst ? AIR : isLast ? crossed : 0);
+      let start = along[own] + half + (isFirst ? CLEAR : isLast ? crossed : 0);
       // The arrow's tip stays in sight.
       let end = along[own + 1] - half - (isLast ? 2 * AIR : isFirst ? crossed : 0);
       // A label that is too long for that covers other lanes, and the tip.
-      if (start > end) start = end = isLast ? along[own + 1] - half - AIR : isFirst ? start : (start + end) / 2;
+      if (start > end) start = end = isLast ? along[own + 1] - half - CLEAR : isFirst ? start : (start + end) / 2;
       return start < along[own] || end > along[own + 1] ? null : { start: start / length, end: end / length };
     },
   };

@@ -14,9 +14,14 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     for id in seen.ids() {
         let (disk, node) = (seen.disk(id), seen.node(id));
         let last = disk.accepted.last().max(node.map_or(0, |node| node.decided.last()));
-        let slots =
-            (last.saturating_sub(LOG_CELLS_MAX) + 1..=last).map(|slot| cell(seen, id, slot));
-        let log = Part::new(PartKind::Log, "slot", 0, slots.collect());
+        let mut cells = Vec::new();
+        for slot in last.saturating_sub(LOG_CELLS_MAX) + 1..=last {
+            if is_filled_hole(seen, id, slot) {
+                cells.push(Cell::entry(slot, "hole".to_owned(), 0, CellState::Gone));
+            }
+            cells.push(cell(seen, id, slot));
+        }
+        let log = Part::new(PartKind::Log, "slot", 0, cells);
         let (status, promises) = match node.map(|node| (node, &node.role)) {
             Some((node, Role::Candidate(own))) => {
                 ("phase 1: prepare", parts::tally("promises", node.quorums.phase_1, own.promised))
@@ -47,22 +52,38 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     figure
 }
 
+/// True if a no-op stands where the node has lately had a hole.
+fn is_filled_hole(seen: &Seen<'_>, id: NodeId, slot: u64) -> bool {
+    let is_hole = |past: Seen<'_>| {
+        let accepted = &past.disk(id).accepted;
+        accepted.get(slot).is_none() && accepted.last() > slot
+    };
+    seen.disk(id).accepted.get(slot).is_some_and(|own| matches!(*own.command, Command::NoOp))
+        && seen.backwards().any(is_hole)
+}
+
 fn cell(seen: &Seen<'_>, id: NodeId, slot: u64) -> Cell {
     let decided_at = |id| seen.node(id)?.decided.get(slot);
     let (decided, accepted) = (decided_at(id), seen.disk(id).accepted.get(slot));
     let Some(command) = decided.or(accepted.map(|own| &own.command)) else {
         return Cell::entry(slot, "hole".to_owned(), 0, CellState::Missing);
     };
-    let state = match decided {
-        _ if seen.ids().filter_map(decided_at).any(|other| other != command) => CellState::Bad,
-        Some(_) => CellState::Settled,
-        None => CellState::Open,
+    let is_other = seen.ids().filter_map(decided_at).any(|other| other != command);
+    let state = match (decided, is_other) {
+        (Some(_), true) => CellState::Bad,
+        (Some(_), false) => CellState::Settled,
+        (None, true) => CellState::Gone,
+        (None, false) => CellState::Open,
     };
     let text = match &**command {
         Command::Request(request) => request.operation.brief(),
         Command::NoOp => command.to_string(),
     };
     match accepted.filter(|own| own.command == *command) {
+        Some(own) if state == CellState::Gone => {
+            let cell = Cell::entry(slot, text, own.ballot.number(), state);
+            Cell { note: "superseded".to_owned(), ..cell }
+        }
         Some(own) => Cell::entry(slot, text, own.ballot.number(), state),
         // A decision carries no ballot.
         None => Cell { note: "learned".to_owned(), ..Cell::entry(slot, text, 0, state) },

@@ -9,6 +9,9 @@ use stdx::worded;
 
 type Seen<'a> = Observation<'a, TotalOrder>;
 
+/// The most numbers that fit below a node's name.
+const ARRIVALS_MAX: u64 = 3;
+
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let mut figure = Figure { arrangement: Arrangement::Rows, ..Figure::default() };
     let (stable_quorum, collect_quorum) = rules::quorums(seen.node_count(), seen.settings());
@@ -26,9 +29,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         };
         let log =
             Part::new(PartKind::Log, "number", 0, sequence(seen, id, sequencer.map(|it| it.1)));
-        figure
-            .tiles
-            .push(Tile { status: Some(status.to_owned()), ..Tile::of(id, vec![tally, log]) });
+        let arrivals = if status == "replica" { arrivals(seen, id) } else { None };
+        let status = Some(arrivals.unwrap_or_else(|| status.to_owned()));
+        figure.tiles.push(Tile { status, ..Tile::of(id, vec![tally, log]) });
     }
     let stable = running().map(|(_, node)| node.stable).max().unwrap_or(0);
     if stable > 0 {
@@ -47,6 +50,27 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         figure.parts.push(parts::quorum(&name, next.number, nodes, stable_quorum, "a quorum"));
     }
     figure
+}
+
+/// The order in which the numbers of a short sequence have reached a node, if each came in a step of its own.
+fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<String> {
+    let log = &seen.disk(id).log;
+    if !(2..=ARRIVALS_MAX).contains(&log.len()) || !seen.node(id)?.early.is_empty() {
+        return None;
+    }
+    let age = |number: u64| {
+        let has = |past: &Seen<'_>| {
+            let early = || past.node(id)?.early.get(&number);
+            past.disk(id).log.get(number).or_else(early) == log.get(number)
+        };
+        seen.backwards().take_while(has).count()
+    };
+    let ages: Vec<usize> = (1..=log.len()).map(age).collect();
+    let mut order = vec![String::new(); ages.len()];
+    for (number, age) in (1_u64..).zip(&ages) {
+        order[ages.iter().filter(|other| *other > age).count()] = number.to_string();
+    }
+    (!order.iter().any(String::is_empty)).then(|| worded!("received {0}", order.join(", ")))
 }
 
 /// What a node has received, with the gaps before what came early.

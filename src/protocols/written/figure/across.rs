@@ -83,6 +83,16 @@ pub fn marks(
             log.cells.push(Cell::entry(index, "missing".to_owned(), 0, CellState::Missing));
         }
     }
-    let was = Part::new(PartKind::Mark, &worded!("was {0}", former), former, Vec::new());
+    // A new leader that has the entries only lags in knowing: nothing was undone.
+    let knows = |id: &NodeId| sources.value(source, *id).and_then(|it| it.number()) == Some(former);
+    let words =
+        match seen.ids().find(knows).filter(|id| mark.state != CellState::Bad && *id != leader) {
+            Some(id) => {
+                mark.name = worded!("{0} {1} at {2}", name, now, leader);
+                worded!("{0} at {1}", former, id)
+            }
+            None => worded!("was {0}", former),
+        };
+    let was = Part::new(PartKind::Mark, &words, former, Vec::new());
     figure.parts.extend([mark, Part { state: CellState::Open, ..was }]);
 }

@@ -25,8 +25,7 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
     WORDS.iter().find(|word| now.calls(word).next().is_some())?;
     let seen_before = seen.before();
     let before = seen_before.as_ref().map(|seen| Sources::new(seen, &code.program));
-    let phases: Vec<_> =
-        sent.iter().map(|(from, message)| phase(now, *from, message)).collect();
+    let phases: Vec<_> = sent.iter().map(|(from, message)| phase(now, *from, message)).collect();
     let (present, former) = (state(now), before.as_ref().map(state).unwrap_or_default());
     let in_slot = |mark: &LaneMark| {
         former.iter().find(|it| (it.kind, it.node, it.slot) == (mark.kind, mark.node, mark.slot))

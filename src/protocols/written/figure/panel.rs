@@ -58,16 +58,13 @@ pub fn ring(
     let members = placed(nodes)?;
     let cell = |tick, text| Cell::entry(tick, text, owner(&members, tick), CellState::Settled);
     let arcs = (0..).zip(&ticks).map(|(tick, (_, text))| cell(tick, text.clone())).collect();
+    let name = |colour: u64| NodeId(colour as u16 - 1);
     let was = |tick| {
-        Cell::entry(
-            tick,
-            String::new(),
-            owner(former.as_deref().unwrap_or(&[]), tick),
-            CellState::Gone,
-        )
+        let old = owner(former.as_deref()?, tick);
+        (old != 0 && old != owner(&members, tick))
+            .then(|| Cell::entry(tick, worded!("was {0}’s", name(old)), old, CellState::Gone))
     };
-    let has_moved = |old: &Cell| old.colour != 0 && old.colour != owner(&members, old.at);
-    let moved: Vec<Cell> = (0..ticks.len() as u64).map(was).filter(has_moved).collect();
+    let moved: Vec<Cell> = (0..ticks.len() as u64).filter_map(was).collect();
 
     let given = call.text("keys").and_then(|keys| sources.value(keys, at));
     let given = given.map(|keys| keys.first(keys.len())).unwrap_or_default();
@@ -77,7 +74,6 @@ pub fn ring(
         given.iter().take(KEYS_MAX).filter_map(|key| Some(cell(tick_of(key)?, key.words(false))));
     let mut keys = Part::new(PartKind::Keys, "", 0, drawn.collect());
     let change = |old: &Cell| (owner(&members, old.at), old.colour);
-    let name = |colour: u64| NodeId(colour as u16 - 1);
     keys.note = match moved.first().map(change) {
         None => "A key belongs to the next node clockwise.".to_owned(),
         Some((new, old)) if new != 0 && moved.iter().all(|it| change(it) == (new, old)) => {

@@ -120,7 +120,7 @@ fn carts_align_what_was_added_anywhere() {
     assert!(all.iter().any(|figure| states(figure) == apart));
     let last = all.last().unwrap();
     assert_eq!(states(last), [[CellState::Gone, CellState::Settled]; 2]);
-    assert_eq!(rows(&last.tiles[0].parts[0]), [("eggs", "in cart")]);
+    assert_eq!(rows(&last.tiles[0].parts[0]), [("milk", "in cart")]);
 }
 
 #[test]

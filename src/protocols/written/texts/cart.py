@@ -43,8 +43,8 @@ show(message = "Cart", label = "cart_label")
 
 def cart_label(cart, removed):
     if removed:
-        return ("{} in cart, {} removed", len(cart), len(removed))
-    return ("{} in cart", len(cart))
+        return ("tags: {}, removed: {}", len(cart), len(removed))
+    return ("tags: {}", len(cart))
 
 # The figure.
 
@@ -55,12 +55,12 @@ def duty():
     return "replica"
 
 def content():
-    names = [product(thing) for thing in sorted(my.cart)]
+    names = sorted({product(thing) for thing in my.cart})
     return [(("{} things", len(names)) if len(names) > 3 else names or "nothing", "in cart")]
 
 def product(thing):
-    """A thing is only a unique tag. The figure gives it a name."""
-    return ["milk", "eggs", "rice", "tea", "salt", "soap", "jam"][(thing[0] + 2 * thing[1] - 2) % 7]
+    """A thing is only a unique tag. The figure gives it a name: every node adds milk first."""
+    return ["milk", "eggs", "rice", "tea", "salt", "soap", "jam"][(thing[1] - 1) % 7]
 
 def things(nodes):
     """Every thing that was ever added has a column."""

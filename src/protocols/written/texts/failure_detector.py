@@ -99,8 +99,8 @@ def eventually_all_alive(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
-show(message = "Ask", label = "ping_label")
-show(message = "Alive", label = "ack_label")
+show(message = "Ask", label = "ping_label", colour = "news_colour")
+show(message = "Alive", label = "ack_label", colour = "news_colour")
 show(message = "Probe", label = "probe {target}")
 show(message = "Reached", label = "{target} answers")
 
@@ -110,12 +110,19 @@ def ping_label(known):
 def ack_label(known):
     return with_news("ack", known)
 
-def with_news(kind, known):
+def latest(known):
     """Of all that rides on a message, the label has room for the latest incarnation."""
     news = [(it[0], it[1] != "alive", it[1], node) for node, it in known.items() if it != (1, "alive")]
-    if news == []:
+    return max(news) if news else None
+
+def news_colour(known):
+    """Doubt and its refutation have the colours that they have in the matrix."""
+    return 0 if latest(known) == None else 5 if latest(known)[1] else 2
+
+def with_news(kind, known):
+    if latest(known) == None:
         return kind
-    number, is_bad, state, node = max(news)
+    number, is_bad, state, node = latest(known)
     return ("{}, {} {} {}", kind, "n%d" % (node + 1), state, number)
 
 # The figure.

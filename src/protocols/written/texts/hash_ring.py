@@ -94,7 +94,8 @@ def members_label(members):
     return ("ring of {}", len(members))
 
 def keys_label(log):
-    return ("keys: {}", sorted({entry[0] for entry in log})) if log else "no keys"
+    keys = sorted({entry[0] for entry in log})
+    return ("{}" if len(keys) == 1 else "keys: {}", keys) if keys else "no keys"
 
 # The figure.
 

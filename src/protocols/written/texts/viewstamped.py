@@ -121,7 +121,9 @@ show(message = "Mine", label = "my log, view {view}")
 def request_label(value):
     return "get {key}" if value == None else "append {key} {value}"
 
-def log_label(log, committed):
+def log_label(view, log, committed):
+    if len(log) > committed and log[-1][0] < view:
+        return "start view {view}"
     return ("prepare {}", len(log)) if len(log) > committed else "commit {committed}"
 
 # The figure.

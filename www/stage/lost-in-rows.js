@@ -1,0 +1,52 @@
+// Beside rows, messages that will be lost recede: they pile up for a node that is down, in a gutter that all share. Pure.
+
+import { laneBetween, pointAt } from "./lanes.js";
+import { giveLabels, pillOf, touches } from "./place.js";
+
+/** @typedef {import("./place.js").Placed} Placed */
+
+/** The distance between dots, and how many such steps one may stand from its place. */
+const APART = 17;
+const STEPS = [0, -1, 1, -2, 2, -3, 3, -4, 4, -5, 5, -6, 6];
+
+/**
+ * Messages that will arrive get their labels first. Of the lost ones only the newest to each receiver has one, which
+ * counts the others on its way; on a phone none has. The rest are dots, side by side so that each can be clicked.
+ * @type {typeof giveLabels}
+ */
+export function labelLostLast(placed, input) {
+  const { layout, labelOf } = input;
+  // A dot stays one under the pointer: its label would stand elsewhere, and the click would miss.
+  const lost = placed.filter((message) => message.lost).sort((a, b) => b.id - a.id);
+  const others = placed.filter((message) => !message.lost);
+  const moved = giveLabels(others, input);
+  const labels = () => placed.filter(({ text }) => text !== "").map(pillOf);
+
+  const newest = layout.narrow ? [] : lost.filter((one) => lost.find(({ to }) => to === one.to) === one);
+  const counts = new Map(
+    newest.map(({ id, from, to }) => [id, lost.filter((one) => one.from === from && one.to === to).length]),
+  );
+  const counted = (/** @type {number} */ id) => {
+    const [label, more] = [labelOf(id), (counts.get(id) ?? 1) - 1];
+    return more > 0 ? { ...label, short: `${label.short} (+${more})` } : label;
+  };
+  const obstacles = [...input.obstacles, ...labels()];
+  for (const [id, by] of giveLabels(newest, { ...input, labelOf: counted, obstacles })) moved.set(id, by);
+  for (const message of newest) if (message.text !== "") message.count = counts.get(message.id) ?? 1;
+
+  const taken = labels();
+  for (const dot of lost.filter(({ text }) => text === "").reverse()) {
+    const lane = laneBetween(layout, dot.from, dot.to, dot.kind);
+    if (!lane) continue;
+    for (const step of STEPS) {
+      const part = dot.part + (step * APART) / lane.length;
+      const point = pointAt(lane, part);
+      const rect = pillOf({ ...point, w: APART - 3, h: APART - 3 });
+      if (part <= lane.start || part >= lane.end || taken.some((other) => touches(rect, other, 0))) continue;
+      Object.assign(dot, point, { part, alpha: 0.45 });
+      taken.push(rect);
+      break;
+    }
+  }
+  return moved;
+}
