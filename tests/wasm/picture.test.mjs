@@ -263,7 +263,7 @@ test("the picture in the manual is what its command writes today", () => {
 test("a callout that names an index outlines that entry, and one that names none outlines nothing", async () => {
   const text = readFileSync(new URL("scenarios/raft/figure-8.txt", root), "utf8");
   const drawn = async (target) => {
-    const playground = openText(text.replace("@n5[2]", target));
+    const playground = openText(text.replaceAll("@n5[2]", target));
     goToMoment(playground, 86);
     const svg = await picture(playground, { width: 1280, height: 585 });
     assert.match(svg, /Why n5 can win/);

@@ -320,7 +320,7 @@ fn a_message_after_a_gap_is_held_back() {
     shows(
         "total_order/messages-overtake",
         14,
-        &["n2 | replica | number[x=a delivered, x=b early, delivered]"],
+        &["n2 | received 2, 1 | number[x=a delivered, x=b early, delivered]"],
     );
 }
 

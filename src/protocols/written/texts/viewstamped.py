@@ -116,7 +116,7 @@ show(message = "Record", label = "request_label")
 show(message = "Log", label = "log_label")
 show(message = "Has", label = "has {count}")
 show(message = "Next", label = "view {view}?")
-show(message = "Mine", label = "my log, view {view}")
+show(message = "Mine", label = "my log")
 
 def request_label(value):
     return "get {key}" if value == None else "append {key} {value}"
