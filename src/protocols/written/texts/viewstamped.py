@@ -116,12 +116,14 @@ show(message = "Record", label = "request_label")
 show(message = "Log", label = "log_label")
 show(message = "Has", label = "has {count}")
 show(message = "Next", label = "view {view}?")
-show(message = "Mine", label = "my log, view {view}")
+show(message = "Mine", label = "my log")
 
 def request_label(value):
     return "get {key}" if value == None else "append {key} {value}"
 
-def log_label(log, committed):
+def log_label(view, log, committed):
+    if len(log) > committed and log[-1][0] < view:
+        return "start view {view}"
     return ("prepare {}", len(log)) if len(log) > committed else "commit {committed}"
 
 # The figure.
