@@ -1,1 +1,1 @@
-import{N as c}from"./shared-arrangement-inbox-buttons-line-panel-parts-player-rows-tiers.js";import{b as a,c as b}from"./shared-arrangement-inbox-buttons-line-menus-and-forms-panel-parts-player-rows-tiers.js";export{c as createPlayer,a as lastPanic,b as panicOnPurpose};
+import{O as c}from"./shared-arrangement-inbox-buttons-line-panel-parts-player-rows-tiers.js";import{b as a,c as b}from"./shared-arrangement-inbox-buttons-line-menus-and-forms-panel-parts-player-rows-tiers.js";export{c as createPlayer,a as lastPanic,b as panicOnPurpose};
