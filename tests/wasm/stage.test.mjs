@@ -172,7 +172,7 @@ test("the figures in lanes have the words of their idea, and none of a later ste
   for (const [id, index, words, later] of [
     ["past-and-future", 9, ["causal past", "concurrent", "causal future", "held back", "<", ">"], []],
     ["money-counted", 3, ["records", "so far"], ["✓ as expected", "in channel: 1"]],
-    ["money-counted", 9, ["1 coin · crosses the cut", "✓ as expected", "30"], []],
+    ["money-counted", 9, ["1 coin", "in channel: 1", "✓ as expected", "30"], []],
     ["pbft-three-phases", 18, ["pre-prepare", "✓ prepared", "2 of 3", "prepare milk", "Byzantine"], []],
     ["pbft-three-phases", 4, ["prepare"], ["✓ prepared", "prepare milk", "tea"]],
     ["late-holder", 15, ["paused", "expired", "✕ refused"], []],

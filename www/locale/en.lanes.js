@@ -7,7 +7,6 @@ export default {
   "lanes.legend": "< = > compare with the highlighted vector",
   "lanes.before": "before the cut",
   "lanes.after": "after the cut",
-  "lanes.crossing": "crosses the cut",
   "lanes.orphan": "received before the cut, sent after it",
   "lanes.records": "records",
   "lanes.partition": "partition",

@@ -8,7 +8,6 @@ export default {
   "lanes.legend": "< = > 是与高亮向量的比较",
   "lanes.before": "切面之前",
   "lanes.after": "切面之后",
-  "lanes.crossing": "穿过切面",
   "lanes.orphan": "在切面之前收到，之后才发出",
   "lanes.records": "记录",
   "lanes.partition": "分区",

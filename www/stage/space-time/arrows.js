@@ -17,7 +17,7 @@ import { between } from "./board.js";
  * @property {boolean} [isMarker] true if its sender recorded its state as it sent it
  * @property {boolean} [isUncounted] true if its receiver's tally leaves it out
  * @property {boolean} [isStub] true if it only points towards the receiver
- * @property {string} [remark] makes it stand out
+ * @property {number} [crossing] the part of its way at which it crosses a snapshot's cut
  */
 
 /** A lost message is seen to go this far. */
@@ -81,13 +81,13 @@ export function addArrows(board, ways, now) {
   const ended = ways.filter(({ arrow }) => arrow.ended <= now);
   const isCrowd = ended.length > (ended[0]?.isNamed ? 2 : 1) * FEW;
   for (const way of ended) {
-    const { arrow, from, colour, isFaint, remark } = way;
+    const { arrow, from, colour, isFaint, crossing } = way;
     const reach = arrow.isLost ? LOST_REACH : 1;
     const end = pointOn(way, reach);
-    const isBold = arrow.ended === now || Boolean(remark) || arrow.isForged;
+    const isBold = arrow.ended === now || Boolean(crossing) || arrow.isForged;
     board.layers.lines.push({
       points: arrow.isForged ? zigzag(from, end) : pieceOf(way, 0, reach),
-      stroke: arrow.isLost || arrow.isForged || way.isOrphan ? "bad" : remark ? "client" : colour,
+      stroke: arrow.isLost || arrow.isForged || way.isOrphan ? "bad" : crossing ? "client" : colour,
       width: isBold ? 2.6 : isCrowd ? 1 : 1.5,
       alpha: isFaint ? 0.35 : isCrowd && !isBold ? 0.5 : 1,
       dash: way.isMarker ? [7, 5] : [],
@@ -97,24 +97,22 @@ export function addArrows(board, ways, now) {
   }
   /** Among many, one label names all that a node sent in one step. @type {Set<string>} */
   const named = new Set();
-  const rank = (/** @type {Way} */ { arrow, remark }) => (remark || arrow.isForged ? 0 : 1);
+  const rank = (/** @type {Way} */ { arrow, crossing }) => (crossing || arrow.isForged ? 0 : 1);
   for (const way of ended.slice(isCrowd ? -CROWD_LABELS : 0).sort((a, b) => rank(a) - rank(b))) {
-    const { arrow, isNamed, remark } = way;
+    const { arrow, isNamed, crossing } = way;
     const key = `${arrow.sent} ${arrow.text} ${ended.length > ALL_LABELLED || arrow.to}`;
     if (named.has(key) || (isNamed && !arrow.isForged)) continue;
-    const all = (remark ? LABEL_PLACES.toReversed() : LABEL_PLACES).map((part) =>
-      pointOn(way, part * (arrow.isLost ? LOST_REACH * 0.8 : 1)),
-    );
+    const all = LABEL_PLACES.map((part) => pointOn(way, part * (arrow.isLost ? LOST_REACH * 0.8 : 1)));
     // On a lane, a label would seem to be that node's.
-    const points = [...all.filter((at) => !board.isOnLane(at)), ...all];
+    const points = [...(crossing ? [pointOn(way, crossing)] : []), ...all.filter((at) => !board.isOnLane(at)), ...all];
     /** @type {Parameters<Board["say"]>[2]} */
     const style =
       arrow.isForged || way.isOrphan
         ? { fill: "bad", stroke: "bad", colour: "bg", weight: 700 }
-        : remark
+        : crossing
           ? { fill: "mark", stroke: "client", weight: 700 }
           : { fill: arrow.period || "bg", stroke: arrow.isLost ? "bad" : "soft", colour: arrow.isLost ? "bad" : "ink" };
-    const texts = remark ? [`${arrow.text} · ${remark}`, arrow.text] : [arrow.text];
+    const texts = way.isOrphan ? [`${arrow.text} · ${board.t("lanes.orphan")}`, arrow.text] : [arrow.text];
     if (texts.some((text) => board.say(text, points, { ...style, yields: true }))) named.add(key);
   }
 }

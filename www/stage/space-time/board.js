@@ -47,8 +47,10 @@ export class Board {
    * @param {import("../layout.js").Layout} layout
    * @param {import("../../locale/keys.js").Translate} t
    * @param {Rect[]} obstacles
+   * @param {string[]} names of the nodes
    */
-  constructor(pen, layout, t, obstacles) {
+  constructor(pen, layout, t, obstacles, names) {
+    this.names = names;
     this.#pen = pen;
     this.layout = layout;
     this.t = t;

@@ -54,10 +54,11 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
   }
   /** @type {import("../place.js").Rect[]} */
   const taken = [...board.firm];
-  const labelled = flights.filter(({ way, isWanted }) => isWanted || (!way.isNamed && flights.length <= LABELS_MAX));
-  for (const { way, message, isWanted } of labelled.sort((a, b) => Number(b.isWanted) - Number(a.isWanted))) {
-    const name = viewer.source.frame.nodes[way.arrow.to]?.name ?? "";
-    const text = way.isStub && name && !isWanted ? `→ ${name}` : way.arrow.text;
+  const labelled = flights.filter(
+    ({ way, isWanted }) => isWanted || (!way.isNamed && !way.isStub && flights.length <= LABELS_MAX),
+  );
+  for (const { way, message } of labelled.sort((a, b) => Number(b.isWanted) - Number(a.isWanted))) {
+    const { text } = way.arrow;
     const w = pillWidth(measure(text), layout);
     const tries = OFFSETS.map((offset) => message.part + offset).filter((part) => part > 0.1 && part < 0.9);
     for (const part of tries) {

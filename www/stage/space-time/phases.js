@@ -98,10 +98,9 @@ function addBand(board, { from, to, colour }, title) {
  * @param {Board} board
  * @param {Mark} mark
  * @param {Column} column
- * @param {string[]} names of the nodes
  */
-function addQuorum(board, { node, cell, numbers }, { to, tally, colour }, names) {
-  const { small, plot } = board;
+function addQuorum(board, { node, cell, numbers }, { to, tally, colour }) {
+  const { small, plot, names } = board;
   const [isDone, chip] = [cell.text !== "", chipSize(board)];
   const places = isDone ? numbers.length : Math.max(cell.to, numbers.length);
   const at = board.point(to - tally / 2 - 2, board.lane(node));
@@ -175,10 +174,9 @@ export function alongPhases(board, record, now, frame) {
   const end = columns[columns.length - 1].to;
   if (last > 0) addBand(board, { from: end, to: end + last, colour: "ok" }, outcomes[0].name);
 
-  const names = frame.nodes.map(({ name }) => name);
   for (const mark of standing(record, "tally", now)) {
     const column = columnOf(mark.slot);
-    if (column?.tally) addQuorum(board, mark, column, names);
+    if (column?.tally) addQuorum(board, mark, column);
   }
   const startOf = (/** @type {Column} */ { from }) => from + title + Math.max(0.5 * em, lead / 2 + 3);
   /** The latest stamp of each node in each column. @type {Map<string, {mark: Mark, u: number}>} */

@@ -38,7 +38,13 @@ export function compose(layout, viewer, obstacles) {
   const from = [record, now, node, t("lanes.past"), JSON.stringify(obstacles)];
   const last = pictures.get(layout);
   if (last?.from.every((value, place) => value === from[place])) return last.picture;
-  const board = new Board(pen, layout, t, obstacles);
+  const board = new Board(
+    pen,
+    layout,
+    t,
+    obstacles,
+    source.frame.nodes.map(({ name }) => name),
+  );
   addSum(board, record, now);
   const composed = alongPhases(board, record, now, source.frame) ?? alongSteps(board, record, now, node, source.sheet);
   const { start, end, nodes, clients } = board.plot;

@@ -83,7 +83,9 @@ export function addCone(board, marks, chosen, us, horizon) {
   });
   const futureFrom = nodes.map((_, node) => {
     const heard = vectors.find((it) => it.node === node && it.numbers[chosen.node] >= chosen.numbers[chosen.node]);
-    return !heard ? horizon : us[heard.step] + (heard === chosen ? 0 : margin(heard.step, -1));
+    return !heard
+      ? horizon
+      : us[heard.step] + (heard === chosen ? 0 : heard.name === OWN_EVENT ? margin(heard.step, -1) : -0.6 * board.em);
   });
   const edges = [nodes.map(() => start), pastUntil, futureFrom, nodes.map(() => horizon)];
   /** @type {const} */ ([
@@ -120,6 +122,28 @@ export function sideOfCut(marks, { from, to, sent, ended, isLost }) {
 }
 
 /**
+ * After which part of its way a straight arrow is first beyond the cut.
+ * @param {Board} board
+ * @param {Mark[]} cuts
+ * @param {number[]} us
+ * @param {number[][]} ends the `u` and `v` of both
+ */
+export function crossingOf(board, cuts, us, [[u, v], [toU, toV]]) {
+  const corners = cuts.map(({ node, step }) => [us[step], board.lane(node)]).sort((a, b) => a[1] - b[1]);
+  const cutAt = (/** @type {number} */ at) => {
+    const next = Math.max(
+      1,
+      corners.findIndex(([, lane]) => lane >= at),
+    );
+    const [a, b] = [corners[next - 1], corners[next]];
+    return a[0] + ((b[0] - a[0]) * (at - a[1])) / (b[1] - a[1]);
+  };
+  let part = 0.04;
+  while (part < 0.96 && u + (toU - u) * part < cutAt(v + (toV - v) * part)) part += 0.02;
+  return part;
+}
+
+/**
  * The cut, between the lanes of nodes that have recorded. A node that has not is wholly before it so far.
  * @param {Board} board
  * @param {Mark[]} marks
@@ -130,8 +154,7 @@ export function addCut(board, marks, us, horizon) {
   const { nodes, start } = board.plot;
   const steps = nodes.map((_, node) => cutOf(marks, node));
   if (steps.every((step) => step === undefined)) return;
-  // A node records before it sends its markers, and before the marker that it takes counts as received.
-  const cut = steps.map((step) => (step === undefined ? horizon : us[step] - (board.plot.isDown ? 1.5 : 2) * board.em));
+  const cut = steps.map((step) => (step === undefined ? horizon : us[step]));
   const [line, first] = [boundary(board, cut), nodes.map(() => start)];
   board.layers.ground.push({ points: [...boundary(board, first), ...[...line].reverse()], fill: "t2", alpha: 0.45 });
   const isComplete = !steps.includes(undefined);

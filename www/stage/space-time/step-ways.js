@@ -1,7 +1,7 @@
 // The ways of messages between the events at which they are sent and taken.
 
 import { toEdge } from "./arrows.js";
-import { sideOfCut } from "./regions.js";
+import { crossingOf, sideOfCut } from "./regions.js";
 import { barThickness, boxSize, isBoxed } from "./stamps.js";
 
 /**
@@ -39,6 +39,19 @@ function bendOf(board, { marks, arrows }, { from, to }, [start, end], us) {
 }
 
 /**
+ * Writes a stub's receiver beyond its tip.
+ * @param {Board} board
+ * @param {number} receiver
+ * @param {Point} tip
+ * @param {number} side the sign of its direction across the lanes
+ */
+function nameReceiver(board, receiver, { x, y }, side) {
+  const name = board.names[receiver] ?? "";
+  const by = side * (board.across(board.sizeOf(name)) / 2 + 2);
+  board.say(name, [board.plot.isDown ? { x: x + by, y } : { x, y: y + by }], { colour: "soft", yields: true });
+}
+
+/**
  * The ways of all messages that have been sent.
  * @param {Board} board
  * @param {Record} record
@@ -50,6 +63,11 @@ function bendOf(board, { marks, arrows }, { from, to }, [start, end], us) {
 export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
   const { plot } = board;
   const cuts = record.marks.filter(({ kind, step }) => kind === "cut" && step <= now);
+  /** A node records before it sends its markers, and before the marker that it takes counts as received. */
+  const behindCut = (/** @type {number} */ step, /** @type {number} */ node) => {
+    const cut = cuts.find((it) => it.step === step && it.node === node);
+    return cut && us[step] + board.along(boxSize(board, cut)) / 2 + board.em;
+  };
   const waiting = [...record.arrows.values()].filter(({ sent, ended }) => sent <= now && ended === Infinity);
   return [...record.arrows.values()]
     .filter(({ sent }) => sent <= now)
@@ -65,7 +83,12 @@ export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
       const across = isStub
         ? a + Math.sign(b - a) * plot.apart * Math.min(0.7, 0.25 + (0.2 * Math.abs(b - a)) / plot.apart)
         : b;
-      const [from, to] = [board.point(sent === 0 ? plot.start : us[sent], a), board.point(end, across)];
+      const [start, arrival] = [
+        behindCut(sent, arrow.from) ?? (sent === 0 ? plot.start : us[sent]),
+        behindCut(ended, arrow.to) ?? end,
+      ];
+      const [from, to] = [board.point(start, a), board.point(arrival, across)];
+      if (isStub) nameReceiver(board, arrow.to, to, Math.sign(b - a));
       /** An arrow's end: at the edge of its event's box, or on the side of a bar. */
       const anchor = (
         /** @type {number} */ step,
@@ -73,6 +96,10 @@ export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
         /** @type {Point} */ at,
         /** @type {Point} */ other,
       ) => {
+        if (behindCut(step, node)) {
+          board.dot(at, 4.5, { fill: "ink" });
+          return toEdge(other, at, undefined);
+        }
         const box = boxes.get(`${step} ${node}`);
         if (box || step > now || !barAt(node, step)) return toEdge(other, at, box);
         const side = (Math.sign(plot.isDown ? other.x - at.x : other.y - at.y) * (barThickness(board) + 2)) / 2;
@@ -81,7 +108,11 @@ export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
       const bend = isStub ? undefined : bendOf(board, record, arrow, [us[sent], end], us);
       // A message that its receiver holds back has not been delivered.
       const isOrphan = sideOfCut(cuts, arrow) < 0 && !barAt(arrow.to, ended);
-      const remark = isOrphan ? board.t("lanes.orphan") : sideOfCut(cuts, arrow) > 0 ? board.t("lanes.crossing") : "";
+      const ends = [
+        [start, a],
+        [arrival, b],
+      ];
+      const crossing = isOrphan ? 0.3 : sideOfCut(cuts, arrow) > 0 ? crossingOf(board, cuts, us, ends) : undefined;
       const isMarker = cuts.some(({ node, step }) => node === arrow.from && step === sent);
       const colour = /** @type {"vote" | "ink"} */ (isMarker ? "vote" : "ink");
       return {
@@ -93,7 +124,7 @@ export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
         isOrphan,
         isMarker,
         colour,
-        remark,
+        crossing,
       };
     });
 }

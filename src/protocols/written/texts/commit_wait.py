@@ -61,7 +61,7 @@ def interval(message):
     if message["kind"] != "Now":
         return None
     bounds = "[%d, %d]" % (reading(message) - error, reading(message) + error)
-    return bounds if is_waiting(message) else (bounds, ("timestamp {}", timestamp(message)), "", me)
+    return (bounds, ("timestamp {}", timestamp(message)), "", me) if message["time"] == None else bounds
 
 def wait(message):
     if message["kind"] == "Now" and is_waiting(message):
