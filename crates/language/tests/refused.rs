@@ -63,6 +63,8 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
         ("show(message = \"Pong\")\ndef on_Ping(sender):\n    pass", 1, "expected one of: Ping"),
         ("show(message = \"A\", label = \"{b}\")\ndef on_A(sender):\n    pass", 1, "no field “b”"),
         ("show(message = \"A\", rows = 2)", 1, "message, label, colour"),
+        ("show(span = \"a\", during = \"work\")\nmemory(a = 0)", 1, "no timer “work”"),
+        ("show(phase = \"f\")\ndef f():\n    return 0", 1, "def f(message):"),
         ("show(colour = \"term\")", 1, "role, period"),
         ("show(arrange = \"row\")", 1, "circle, rows, tiers"),
         ("disk(log = [])\nshow(log = \"log\", first = 2)", 2, "from 0 to 1"),

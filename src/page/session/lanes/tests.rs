@@ -129,5 +129,34 @@ fn a_read_of_abd_queries_and_then_writes_back() {
 fn a_coordinator_s_lane_shows_its_decision() {
     let events = events("two_phase_commit/commit");
     let said = texts(&events, Kind::Stamp, 0);
-    assert!(said.iter().any(|text| *text == "decides"), "{said:?}");
+    assert!(said.contains(&"decides"), "{said:?}");
+}
+
+/// The events of two nodes that exchange one message, under a figure's lines.
+fn events_with(figure: &str) -> Vec<LaneEvent> {
+    let text = format!(
+        "protocol written\nnodes 2\npace by-hand\nsettle\n\nprogram\nmemory(count = None)\n\
+         def on_start():\n    if me == 0:\n        send(1, Ping(3))\n\
+         def on_Ping(sender, number):\n    my.count = number\n{figure}\n"
+    );
+    Session::from_text(&text).unwrap().lanes(64, 0, 0).events
+}
+
+#[test]
+fn a_cut_needs_no_other_word() {
+    assert_eq!(texts(&events_with("show(cut = 'count')"), Kind::Cut, 1), ["3"]);
+}
+
+#[test]
+fn a_function_that_fails_or_gives_another_type_leaves_no_mark_and_no_verdict() {
+    for body in ["1 // 0", "None", "[]", "send(0, Ping(0))", "[a for a in range(999999)]"] {
+        let events = events_with(&format!(
+            "show(stamp = 'f', span = 'f', vector = 'count', quorums = 'f', phase = 'g')\n\
+             show(coins = 'f', need = 1)\ndef f():\n    return {body}\ndef g(message):\n    return {body}"
+        ));
+        assert_eq!(events[0].sent[0].phase, None, "{body}");
+        for mark in events.iter().flat_map(|event| &event.marks) {
+            assert_eq!((mark.kind, mark.cell.state), (Kind::Sum, CellState::Open), "{body}");
+        }
+    }
 }

@@ -13,7 +13,7 @@ use stdx::meter::Meter;
 use stdx::worded;
 
 /// The words of which a text must have one to draw its own lanes.
-const WORDS: [&str; 6] = ["stamp", "vector", "span", "phase", "quorums", "coins"];
+const WORDS: [&str; 7] = ["stamp", "vector", "span", "cut", "phase", "quorums", "coins"];
 /// The most rows of a sum, and the most phases of which a node tells at once.
 const ROWS_MAX: usize = 18;
 
