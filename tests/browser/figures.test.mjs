@@ -60,6 +60,14 @@ test("the choice of picture stays in the address, and presentation mode hides th
   await page.close();
 });
 
+test("an address that names a protocol may choose the picture, too", async () => {
+  const { page, calm } = await open(browser, server.address, "?protocol=raft&nodes=5&view=lanes", LAPTOP);
+  await idle(page);
+  assert.equal(await columns(page), 1);
+  calm();
+  await page.close();
+});
+
 test("without the code of its arrangement a run is drawn as a circle, and the page says why", async () => {
   const { page } = await open(browser, server.address, "", LAPTOP);
   await page.route("**/rows.js", (route) => route.abort());

@@ -1,6 +1,6 @@
 // The words of the space-time figure, in Chinese.
 
-/** @type {import("./keys.js").Chinese<typeof import("./en.lanes.js").default>} */
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.lanes.js").default>} */
 export default {
   "lanes.past": "因果过去",
   "lanes.concurrent": "并发",

@@ -20,7 +20,7 @@ use stdx::worded;
 const QUERY_BYTES_MAX: usize = 8000;
 
 /// Parameters that say nothing about the scenario.
-const IGNORED: &[&str] = &["lang", "theme", "scenario", "embed"];
+const IGNORED: &[&str] = &["lang", "theme", "scenario", "embed", "view", "gallery"];
 
 /// The meaning of a parameter.
 enum Meaning {
