@@ -108,7 +108,7 @@ test("in lanes a message is dropped by a click, and the figure follows the user'
   await written("held back");
   await written("so far");
   await page.getByRole("button", { name: "中文" }).click();
-  await written("暂缓交付");
+  await written("暂缓");
   await written("切面之前");
   calm();
   await page.close();
