@@ -24,6 +24,8 @@ pub struct Figure {
     /// Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of
     /// message. One from a client to itself is a remark on its last answer.
     pub(crate) arrows: Vec<Cell>,
+    /// The kinds of message that are beside the point at this step. They are drawn small, without labels.
+    pub(crate) background: Vec<u16>,
     /// The Byzantine nodes.
     pub(crate) byzantine: Vec<u16>,
     /// The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
@@ -100,7 +102,8 @@ pub(crate) enum PartKind {
     Arcs,
     /// One row for each cell; `size` rows are reserved.
     Table,
-    /// The nodes that have answered, of `size` that are needed. A note labels an arrow from each.
+    /// The nodes that have answered, of `size`. That many are needed, unless the state `Now` says that fewer
+    /// are enough. A note labels an arrow from each.
     Tally,
     /// Steps, of which one is the present one.
     Track,

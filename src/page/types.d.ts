@@ -668,6 +668,10 @@ routes: Array<Array<number>>,
  */
 arrows: Array<Cell>,
 /**
+ * The kinds of message that are beside the point at this step. They are drawn small, without labels.
+ */
+background: Array<number>,
+/**
  * The Byzantine nodes.
  */
 byzantine: Array<number>,

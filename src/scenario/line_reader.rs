@@ -6,6 +6,7 @@ use super::{Language, TextError};
 use crate::model::ids::{CLIENTS_MAX, ClientId, Endpoint, NODES_MAX, NodeId, NodeSet, RuleId};
 use crate::protocol::Sheet;
 use crate::world::bounds::SPAN_MS_MAX;
+use stdx::separator::split_once;
 use stdx::{Say, phrase, worded};
 
 /// A reader of one line, word by word; it knows where it is.
@@ -200,7 +201,7 @@ impl<'a> Line<'a> {
     #[inline(never)]
     pub(crate) fn span(&mut self, what: &str) -> Parsed<(u32, u32)> {
         let word = self.word(what)?;
-        let (low, high) = word.split_once("..").unwrap_or((word, word));
+        let (low, high) = split_once(word, "..").unwrap_or((word, word));
         match (low.parse::<u32>(), high.parse::<u32>()) {
             (Ok(low), Ok(high)) if low <= high && high <= SPAN_MS_MAX => Ok((low, high)),
             _ => self.unexpected(phrase!("{0}, at most {1}", what, SPAN_MS_MAX)),
@@ -231,7 +232,7 @@ impl<'a> Line<'a> {
     pub(crate) fn link(&mut self) -> Parsed<(Option<Endpoint>, Option<Endpoint>)> {
         const EXPECTED: &str = "a link such as n1->n2, A->n1 or n1->*";
         let word = self.word("a link such as n1->n2")?;
-        let Some((from, to)) = word.split_once("->") else {
+        let Some((from, to)) = split_once(word, "->") else {
             return self.unexpected(EXPECTED);
         };
         match (end(from), end(to)) {
@@ -244,7 +245,7 @@ impl<'a> Line<'a> {
     pub(crate) fn sides(&mut self) -> Parsed<(NodeSet, NodeSet, bool)> {
         const EXPECTED: &str = "expected nodes, an arrow and nodes, such as n1->n2 or n1 n2 <-> n3";
         let text: String = self.rest().join(" ");
-        let (left, right, both) = match (text.split_once("<->"), text.split_once("->")) {
+        let (left, right, both) = match (split_once(&text, "<->"), split_once(&text, "->")) {
             (Some((left, right)), _) => (left, right, true),
             (None, Some((left, right))) => (left, right, false),
             (None, None) => return self.error(EXPECTED),

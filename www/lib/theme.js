@@ -24,12 +24,14 @@ export const COLOUR_NAMES = /** @type {const} */ ([
   "t3",
   "t4",
   "t5",
+  "t6",
+  "t7",
 ]);
 
 /** @typedef {Record<typeof COLOUR_NAMES[number], string>} Colours */
 
 /** The number of periods with a colour of their own before the first one comes again. */
-const PERIOD_COLOURS = 5;
+const PERIOD_COLOURS = 7;
 
 /**
  * The colour of a term, ballot, view or version; where it is none, that of a card.

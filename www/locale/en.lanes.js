@@ -11,6 +11,5 @@ export default {
   "lanes.records": "records",
   "lanes.partition": "partition",
   "lanes.violation": "violation",
-  "lanes.count": "{count} of {of}",
   "lanes.ms": "{ms} ms",
 };

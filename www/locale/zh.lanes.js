@@ -12,6 +12,5 @@ export default {
   "lanes.records": "记录",
   "lanes.partition": "分区",
   "lanes.violation": "违反",
-  "lanes.count": "{count}/{of}",
   "lanes.ms": "{ms} 毫秒",
 };

@@ -95,15 +95,21 @@ function place(pen, layout, label, taken, key) {
  */
 function freeSpot({ width, height, box }, { w, h }, near, taken) {
   let [best, least] = [/** @type {Rect | null} */ (null), Infinity];
-  for (let y = 4; y + h <= height - 4; y += GRID) {
+  const [middleX, middleY] = [(box.left + box.right - w) / 2, (box.top + box.bottom - h) / 2];
+  const rows = Array.from({ length: Math.floor((height - 8 - h) / GRID) + 1 }, (_, row) => 4 + row * GRID);
+  const away = (/** @type {number} */ y) => Math.abs(y + h / 2 - near.y - near.h / 2);
+  // The nearest rows first, so that most of the stage need not be searched within one frame.
+  for (const y of rows.sort((a, b) => away(a) - away(b))) {
+    const gapY = Math.max(0, away(y) - (h + near.h) / 2);
+    if (gapY + 0.4 * away(y) - 0.12 * Math.hypot(Math.max(middleX, width - middleX), height) >= least) break;
     for (let x = 4; x + w <= width - 4; x += GRID) {
-      const [dx, dy] = [Math.abs(x + w / 2 - near.x - near.w / 2), Math.abs(y + h / 2 - near.y - near.h / 2)];
-      const gap = Math.hypot(Math.max(0, dx - (w + near.w) / 2), Math.max(0, dy - (h + near.h) / 2));
+      const dx = Math.abs(x + w / 2 - near.x - near.w / 2);
+      const gap = Math.hypot(Math.max(0, dx - (w + near.w) / 2), gapY);
       // Messages fly through the middle.
-      const outside = Math.hypot(x + w / 2 - (box.left + box.right) / 2, y + h / 2 - (box.top + box.bottom) / 2);
-      const cost = gap + 0.4 * dy + 0.16 * dx - 0.12 * outside;
-      if (cost < least && !taken.some((other) => touches({ x, y, w, h }, other, 10)))
-        [best, least] = [{ x, y, w, h }, cost];
+      const cost = gap + 0.4 * away(y) + 0.16 * dx - 0.12 * Math.hypot(x - middleX, y - middleY);
+      const other = cost < least && taken.find((other) => touches({ x, y, w, h }, other, 10));
+      if (other) x += Math.max(0, Math.floor((other.x + other.w - x) / GRID)) * GRID;
+      else if (cost < least) [best, least] = [{ x, y, w, h }, cost];
     }
   }
   return best;

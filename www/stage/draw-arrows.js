@@ -33,7 +33,7 @@ function dotsAlong(lane) {
  * The arrows of a scene, at most one on each way. No trace crosses a message in flight or another trace.
  * @param {import("./scene.js").Scene} scene
  */
-export function arrowsOf({ frame: { figure, clients }, layout, placed }) {
+export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) {
   /** @type {Arrow[]} */
   const all = [
     ...(figure?.arrows ?? []),
@@ -47,8 +47,8 @@ export function arrowsOf({ frame: { figure, clients }, layout, placed }) {
       open ? { at: CLIENT_BASE + client, to: contact, text: "", colour: -1, state: /** @type {const} */ ("open") } : [],
     ),
   ];
-  const lines = placed.flatMap(({ from, to, kind, lost, part }) => {
-    const lane = laneBetween(layout, from, to, kind);
+  const lines = placed.flatMap(({ from, to, kind, lost, part, isFaint }) => {
+    const lane = !isFaint && laneBetween(layout, from, to, kind);
     return lane ? { from, to, lane, end: lost ? part : lane.end, isNews: true } : [];
   });
   const chord = (/** @type {{lane: import("./lanes.js").Lane, end: number}} */ { lane, end }) =>
@@ -59,7 +59,8 @@ export function arrowsOf({ frame: { figure, clients }, layout, placed }) {
     const isClient = from >= CLIENT_BASE;
     const kind = isClient ? -1 : colour;
     const lane = from !== to && laneBetween(layout, from, to, kind);
-    if (!lane) return [];
+    // What a node said before it crashed would look like a sign of life.
+    if (!lane || (state === "settled" && nodes[from]?.status === "down")) return [];
     const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
     const isNear = (/** @type {number} */ tile) =>
       crosses(lane, /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);
@@ -97,7 +98,9 @@ export function drawArrows(pen, scene) {
   taken.push(...annotations.map(({ rect }) => rect), ...placed.map((message) => pillOf(message)));
   const labels = arrows.map(({ at, text, colour: kind, state, lane, end }) => {
     const isLost = state === "gone";
-    const colour = isLost || state === "bad" ? colours.bad : state === "now" ? colours.append : colours.soft;
+    const isCounted = kind < 0 && at < CLIENT_BASE;
+    const usual = state === "now" ? colours.append : isCounted ? colours.vote : colours.soft;
+    const colour = isLost || state === "bad" ? colours.bad : usual;
     pen.beginPath();
     traceLane(pen, lane, lane.start, end);
     paint(pen, null, colour, colour === colours.soft ? 1 : 1.8);

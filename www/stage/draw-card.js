@@ -31,6 +31,14 @@ const DIAL_POINTS = 12,
 export function drawCard(pen, tile, { x, y, w, h }, scene, partsCode) {
   const { em, lines } = scene.layout;
   const box = { x: x - w / 2, y: y - h / 2, w, h };
+  // Only its place is kept for a role that the node does not play.
+  if (tile.status === "" && w < 4 * em) {
+    const { frame, layout, colours } = scene;
+    roundRect(pen, box.x, box.y, w, h, RADIUS);
+    paint(pen, null, colours.line, 1.4, [2, 4]);
+    write(pen, frame.nodes[tile.node].name, x, y, { size: layout.small, colour: colours.soft, align: "center" });
+    return;
+  }
   const shown = partsWithin(tile, lines);
   const head = { ...box, h: Math.min(h, (2 * HEIGHTS.edge + HEIGHTS.title + (lines < 0 ? 0 : HEIGHTS.status)) * em) };
   const tally = partOfKind(tile, "tally");
@@ -102,7 +110,18 @@ export function drawHead(pen, tile, box, scene, tally) {
   }
   const ink = isFilled ? colours.bg : isDown ? colours.soft : colours.ink;
   const pad = box.w < 7 * em ? 6 : PAD * em;
-  const [left, right] = [box.x + pad, box.x + box.w - pad];
+  const [first] = isDown
+    ? []
+    : node.timers.filter(({ dueMs }) => dueMs !== null).sort((a, b) => (a.dueMs ?? 0) - (b.dueMs ?? 0));
+  /** @param {number} x @param {number} y @param {number} r */
+  const dial = (x, y, r) => {
+    const part = ((first.dueMs ?? 0) - nowMs) / Math.max(1, first.spanMs);
+    drawDial(pen, x, y, r, part, isFilled ? ink : colours.client, look.nextNode === tile.node);
+  };
+  // A figure about timers has large ones.
+  const isTimed = first && !leads && box.w >= 11 * em && box.h >= 2.9 * em && partOfKind(scene.figure, "race");
+  if (isTimed) dial(box.x + pad + em, box.y + box.h / 2 + 0.15 * em, em);
+  const [left, right] = [box.x + pad + (isTimed ? 2.6 * em : 0), box.x + box.w - pad];
   // A narrow head has its period on a third line.
   const rows = box.h < 2.9 * em ? 1 : box.w < 7.6 * em && box.h >= 4.6 * em ? 3 : 2;
   const step = Math.min(1.55 * em, (box.h - 6) / rows);
@@ -134,23 +153,12 @@ export function drawHead(pen, tile, box, scene, tally) {
   }
   if (rows === 1) return;
 
-  const counted = tally && tally.cells.length < tally.size && !isDown ? `${tally.cells.length}/${tally.size}` : "";
-  const timers = node.timers.filter(({ dueMs }) => dueMs !== null);
+  const counted = tally && !isEnough(tally) && !isDown ? `${tally.cells.length}/${tally.size}` : "";
   let end = right;
   if (counted) {
     end -= write(pen, counted, end, rowY(1), { size: small, weight: 700, colour: ink, align: "right" }) + 6;
-  } else if (timers.length > 0 && !isDown && box.w >= 9 * em) {
-    const first = timers.reduce((one, other) => ((other.dueMs ?? 0) < (one.dueMs ?? 0) ? other : one));
-    const part = ((first.dueMs ?? 0) - nowMs) / Math.max(1, first.spanMs);
-    drawDial(
-      pen,
-      end - 0.5 * em,
-      rowY(1),
-      0.5 * em,
-      part,
-      isFilled ? ink : colours.client,
-      look.nextNode === tile.node,
-    );
+  } else if (first && !isTimed && box.w >= 9 * em) {
+    dial(end - 0.5 * em, rowY(1) + 1, 0.45 * em);
     end -= em + 4;
   }
   const rate = node.clockRate === 1000 ? "" : ` ×${node.clockRate / 1000}`;
@@ -162,7 +170,7 @@ export function drawHead(pen, tile, box, scene, tally) {
 }
 
 /**
- * A timer: full when it was just armed.
+ * A timer, as a stopwatch: full when it was just armed.
  * @param {Context} pen
  * @param {number} x
  * @param {number} y
@@ -179,12 +187,18 @@ function drawDial(pen, x, y, r, part, colour, isNext) {
     const angle = (2 * Math.PI * shown * point) / DIAL_POINTS;
     pen.lineTo(x - r * Math.sin(angle), y - r * Math.cos(angle));
   }
-  pen.globalAlpha = 0.55;
+  pen.globalAlpha = 0.35;
   paint(pen, colour);
   pen.globalAlpha = 1;
   circle(pen, x, y, r);
-  paint(pen, null, colour, isNext ? 2.6 : 1.3);
+  pen.moveTo(x, y);
+  pen.lineTo(x, y - 1.35 * r);
+  pen.moveTo(x - 0.3 * r, y - 1.35 * r);
+  pen.lineTo(x + 0.3 * r, y - 1.35 * r);
+  paint(pen, null, colour, (isNext ? 2.2 : 1) + r / 25);
 }
+
+const isEnough = (/** @type {Part} */ { cells, size, state }) => state === "now" || cells.length >= size;
 
 /**
  * Who has answered, and an empty place for each answer that is still needed.
@@ -193,21 +207,25 @@ function drawDial(pen, x, y, r, part, colour, isNext) {
  * @param {Rect} box
  * @param {Scene} scene
  */
-function drawTally(pen, { name, size, cells }, { x, y, w, h }, { frame, layout: { small }, colours }) {
+function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colours, look }) {
+  const { name, size, cells } = tally;
   if (size === 0) return;
   const places = Math.max(size, cells.length);
-  const [middle, colour] = [y + h / 2, cells.length >= size ? colours.ok : colours.vote];
-  const count = `${cells.length}/${size}`;
+  const [middle, colour] = [y + h / 2, isEnough(tally) ? colours.ok : colours.vote];
   const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
   const named = Math.max(h, wide("n9", 700) + 5) + 1;
-  // Short of room the count goes first, then the names of the nodes.
-  const hasNames = places * named + wide(name) + 6 <= w;
-  const hasCount = !hasNames || places * named + wide(name) + wide(count, 700) + 10 <= w;
-  const from = x + write(pen, name, x, middle, { size: small, colour: colours.soft, room: w * 0.6 }) + 6;
-  if (hasCount) write(pen, count, x + w, middle, { size: small, weight: 700, colour, align: "right" });
-  const apart = hasNames ? named : Math.min(16, (x + w - from - wide(count, 700) - 4) / places);
-  for (let place = 0; place < places && apart >= 6; place++) {
-    const [cell, at] = [cells[place], from + (place + 0.5) * apart];
+  // Short of room the empty places shrink, then the count, which then goes; last go the names of the nodes.
+  const [room, empty] = [w - wide(name) - 6 - cells.length * named, places - cells.length];
+  const hasNames = room >= empty * 10;
+  const counts = [look.words.of(cells.length, size), `${cells.length}/${size}`];
+  const count = hasNames ? (counts.find((text) => wide(text, 700) + 4 + empty * 10 <= room) ?? "") : counts[1];
+  let left = x + write(pen, name, x, middle, { size: small, colour: colours.soft, room: w * 0.6 }) + 6;
+  const right = x + w - write(pen, count, x + w, middle, { size: small, weight: 700, colour, align: "right" }) - 4;
+  for (let place = 0; place < places; place++) {
+    const cell = cells[place];
+    const apart = cell && hasNames ? named : Math.min(hasNames ? named : 16, (right - left) / (places - place));
+    if (apart < 6) break;
+    const at = (left += apart) - apart / 2;
     circle(pen, at, middle, apart / 2 - 1);
     paint(pen, cell ? colour : null, cell ? null : colours.soft, 1.3, [2, 3]);
     if (!cell || !hasNames) continue;

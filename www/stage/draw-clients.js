@@ -20,8 +20,9 @@ export function drawClients(pen, { frame, layout, colours, look }) {
     // That it is blocked, or what is wrong with its answer.
     const remark = frame.figure?.arrows.find(({ at, state }) => at === CLIENT_BASE + index && state === "bad")?.text;
     circle(pen, x, y, r);
-    paint(pen, colours.panel, remark ? colours.bad : colours.ink, open || remark ? 2.4 : 1.5);
-    write(pen, name, x, y, { size, weight: 700, colour: colours.ink, align: "center" });
+    const isIdle = !open && !last;
+    paint(pen, colours.panel, remark ? colours.bad : isIdle ? colours.line : colours.ink, open || remark ? 2.4 : 1.5);
+    write(pen, name, x, y, { size, weight: 700, colour: isIdle ? colours.soft : colours.ink, align: "center" });
 
     const isBelow = h > 3 * r;
     const room = isBelow ? w : left + w - x - r - 5;

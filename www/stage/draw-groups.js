@@ -11,6 +11,8 @@ import { isInside, rectOf } from "./place.js";
  */
 
 const COLOURS = /** @type {const} */ (["append", "vote", "client"]);
+/** The ink that goes with the colour of each period, from the first. */
+const INKS = /** @type {const} */ (["client", "append", "ok", "vote", "client", "append", "vote"]);
 /** Between a card and the hull of the first group; each further one lies outside it. */
 const MARGIN = 5,
   MARGIN_STEP = 4;
@@ -18,14 +20,30 @@ const MARGIN = 5,
 /** @param {Figure} figure @param {Layout} layout */
 function groupsOf({ parts, tiles }, layout) {
   const groups = layout.isDots ? [] : parts.filter(({ kind }) => kind === "group");
+  // A ballot's quorum has the ballot's colour, where that tells the groups apart.
+  const own = groups.map(({ cells }) => INKS[((cells[0]?.colour ?? 0) - 1) % INKS.length]);
+  const inks = new Set(own.filter(Boolean)).size === groups.length ? own : COLOURS;
   return groups.flatMap((group, place) => {
     const members = group.cells.map(({ at }) => {
       const tile = tiles.findIndex(({ node, tier }) => node === at && tier === group.size);
       return layout.nodes[tile] ? tile : at;
     });
-    const colour = group.state === "bad" ? /** @type {const} */ ("bad") : COLOURS[place % COLOURS.length];
+    const colour = group.state === "bad" ? /** @type {const} */ ("bad") : inks[place % inks.length];
     return members.length > 0 ? [{ group, members, place, colour }] : [];
   });
+}
+
+/**
+ * The point outside the hull of two neighbours on a circle of nodes that stand at a slant: no message flies there.
+ * @param {Figure} figure
+ * @param {Layout} layout
+ * @param {number[]} members
+ */
+function outside({ arrangement }, { nodes, narrow }, members) {
+  const [a, b] = members.map((tile) => nodes[tile]);
+  if (arrangement !== "circle" || narrow || members.length !== 2 || nodes.length !== 3 || a.y === b.y) return null;
+  const [top, low] = a.y < b.y ? [a, b] : [b, a];
+  return { x: low.x + Math.sign(low.x - top.x) * low.w * 0.3, y: top.y + 0.3 * (low.y - top.y), w: 0, h: 0 };
 }
 
 /**
@@ -55,7 +73,7 @@ export function groupLabels(figure, layout, inBoth) {
       : [];
   const names = groups.map(({ group, members, colour }) => {
     const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));
-    const near = layout.besideGroup?.(members) ?? rectOf(layout, own ?? members[0]);
+    const near = layout.besideGroup?.(members) ?? outside(figure, layout, members) ?? rectOf(layout, own ?? members[0]);
     return { title: group.name, text: group.note, near, colour };
   });
   return [...names, ...overlap];

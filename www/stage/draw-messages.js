@@ -71,17 +71,17 @@ export function drawWays(context, placed, layout, colours, focus) {
   const few = placed.length <= LANES_MAX;
   context.lineCap = "round";
   for (const message of placed) {
-    const { id, from, to, kind, part, lost, dead } = message;
+    const { id, from, to, kind, part, lost, dead, isFaint } = message;
     const inFocus = id === focus.hovered || id === focus.selected || from === focus.node || to === focus.node;
-    if (!few && !inFocus) continue;
+    if ((!few || (isFaint && lost)) && !inFocus) continue;
     const lane = laneBetween(layout, from, to, kind);
     if (!lane) continue;
     context.strokeStyle = context.fillStyle = lost ? colours.bad : inFocus || !dead ? colours.ink : colours.soft;
-    context.lineWidth = inFocus ? 2.6 : 1.6;
+    context.lineWidth = inFocus ? 2.6 : isFaint ? 0.4 : 1.6;
     context.beginPath();
     traceLane(context, lane, lane.start, Math.max(lane.start, part));
     context.stroke();
-    if (lost || part >= lane.end) continue;
+    if (lost || part >= lane.end || (isFaint && !inFocus)) continue;
     context.setLineDash([0.5, 5.5]);
     context.beginPath();
     traceLane(context, lane, part, lane.end);
@@ -121,7 +121,8 @@ export function drawTip(context, lane) {
 function drawMessage(context, message, layout, colours, selected) {
   const { x, y, text, period, dead, lost, isNext } = message;
   const isDot = text === "";
-  const [w, h] = isDot ? [2 * DOT, 2 * DOT] : [message.w, message.h];
+  const dot = message.isFaint ? 1.3 * DOT : 2 * DOT;
+  const [w, h] = isDot ? [dot, dot] : [message.w, message.h];
   const outline = (/** @type {number} */ away) =>
     roundRect(context, x - w / 2 - away, y - h / 2 - away, w + 2 * away, h + 2 * away, h / 2 + away);
   if (isNext || selected) {

@@ -27,6 +27,12 @@ export function drawRace(pen, { figure, frame, layout, colours, nowMs }) {
       paint(pen, colours.client);
       pen.globalAlpha = 1;
     };
+    if (isFirst && !narrow) {
+      // Where the others stood at that moment.
+      pen.beginPath();
+      pen.rect(start + (to - at) * scale - 1, box.y + head, 2, apart * race.cells.length);
+      if (race.cells.every((other) => other.at === at)) paint(pen, colours.client);
+    }
     bar(to - at, 0.16);
     bar(Math.min(to, race.size || nowMs) - at, isFirst ? 1 : 0.34);
     write(pen, frame.nodes[node].name, left, y, { size, weight: 700, colour: isFirst ? colours.client : colours.ink });

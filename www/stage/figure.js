@@ -20,7 +20,8 @@ export const CARDS_MAX = 24;
 export function figureOf({ figure, nodes }, view) {
   if (!figure?.tiles.length) {
     const tiles = nodes.length > CARDS_MAX ? [] : nodes.map(tileOf);
-    figure = { arrangement: "circle", tiers: [], tiles, parts: [], routes: [], arrows: [], byzantine: [], summary: "" };
+    const none = { tiers: [], parts: [], routes: [], arrows: [], background: [], byzantine: [] };
+    figure = { arrangement: "circle", tiles, summary: "", ...none };
   }
   if (!view || view === "figure" || nodes.length > CARDS_MAX || view === figure.arrangement) return figure;
   const tiles = nodes.map((_, node) => ({

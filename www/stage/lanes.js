@@ -113,12 +113,10 @@ function freeLane(layout, a, b, from, to) {
   const others = outlines(layout).filter(
     (_, place) => place !== placeOf(layout, from) && place !== placeOf(layout, to),
   );
-  const free = (/** @type {Lane[]} */ some, /** @type {number} */ gap) =>
-    some.filter(
-      (lane) =>
-        [0.3, 0.5, 0.7].every((part) => isInside(layout, { ...pointAt(lane, part), halfW: 0, halfH: 0 })) &&
-        !others.some((other) => crosses(lane, other, gap)),
-    );
+  let gap = MARGIN - 1;
+  const isFree = (/** @type {Lane} */ lane) =>
+    !others.some((other) => crosses(lane, other, gap)) &&
+    [0.3, 0.5, 0.7].every((part) => isInside(layout, { ...pointAt(lane, part), halfW: 0, halfH: 0 }));
   const isRoomy = (/** @type {Lane} */ lane) => {
     const middle = pointAt(lane, 0.5);
     const label = { ...middle, halfW: LABEL.w * layout.em, halfH: LABEL.h * layout.em };
@@ -131,22 +129,25 @@ function freeLane(layout, a, b, from, to) {
     x: box.x - APART * Math.min(box.halfW, layout.width / 8) * Math.sin(angle),
     y: box.y + APART * box.halfH * Math.cos(angle),
   });
-  const lanes = free(
-    [bowed(aside(a), aside(b), bend / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))],
-    MARGIN - 1,
-  );
-  let roomy = lanes.filter(isRoomy);
+  /** There may be a thousand to try, within one frame. @param {Lane[]} some */
+  const firstTwo = (some) => {
+    const found = [];
+    for (const lane of some) if (isRoomy(lane) && isFree(lane) && found.push(lane) > 1) break;
+    return found;
+  };
+  let lanes = [bowed(aside(a), aside(b), bend / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))];
+  let roomy = firstTwo(lanes);
   if (roomy.length === 0) {
     const bent = bentLanes(layout, anchors(a, from), anchors(b, to));
-    lanes.push(...free(bent, MARGIN - 1));
+    lanes = [...lanes, ...bent];
     // Close by a card is better than under it.
-    if (lanes.length === 0) lanes.push(...free(bent, 1));
-    roomy = lanes.filter(isRoomy);
+    if (!lanes.some(isFree)) [gap, lanes] = [1, bent];
+    roomy = firstTwo(bent);
   }
   // The way back takes the next one where both bow to the same side.
   const [first, second] = roomy;
   if (first && second && from > to && side(first) === side(freeLane(layout, b, a, to, from))) return second;
-  return first ?? lanes[0] ?? bowed(a, b, bend);
+  return first ?? lanes.find(isFree) ?? bowed(a, b, bend);
 }
 
 /**
@@ -166,18 +167,20 @@ const anchors = (box, endpoint) =>
  * @param {Outline[]} ends
  */
 function bentLanes({ width, height }, starts, ends) {
-  const lanes = starts.flatMap((a) =>
-    ends.flatMap((b) =>
-      Array.from({ length: SEARCH.across * SEARCH.down }, (_, place) => ({
-        ...bowed(a, b, 0),
-        qx: ((place % SEARCH.across) / (SEARCH.across - 1)) * width,
-        qy: (Math.floor(place / SEARCH.across) / (SEARCH.down - 1)) * height,
-      })),
-    ),
-  );
-  const way = (/** @type {Lane} */ { ax, ay, bx, by, qx, qy }) =>
-    Math.hypot(qx - ax, qy - ay) + Math.hypot(qx - bx, qy - by);
-  return lanes.sort((one, other) => way(one) - way(other));
+  const lanes = [];
+  for (const { x: ax, y: ay } of starts) {
+    for (const { x: bx, y: by } of ends) {
+      // Only one of them is kept, so they can share their spans.
+      const [length, spans] = [Math.hypot(bx - ax, by - ay) || 1, new Map()];
+      for (let place = 0; place < SEARCH.across * SEARCH.down; place++) {
+        const qx = ((place % SEARCH.across) / (SEARCH.across - 1)) * width;
+        const qy = (Math.floor(place / SEARCH.across) / (SEARCH.down - 1)) * height;
+        const detour = Math.hypot(qx - ax, qy - ay) + Math.hypot(qx - bx, qy - by);
+        lanes.push({ ax, ay, bx, by, qx, qy, start: 0, end: 1, length, spans, detour });
+      }
+    }
+  }
+  return lanes.sort((one, other) => one.detour - other.detour);
 }
 
 /** On which side of the straight way, seen from the top left, a lane bows. @param {Lane} lane */

@@ -8,8 +8,8 @@ import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 /**
  * @typedef {{id: number, from: number, to: number, kind: number, period: number, x: number, y: number, part: number,
  *   progress: number, lost: boolean, dead: boolean, isNext: boolean, text: string, count: number, w: number, h: number,
- *   alpha: number}} Placed `part` is how far along its lane it stands; `text` is empty for a dot, and `count` how
- *   many messages share it
+ *   alpha: number, isFaint?: boolean}} Placed `part` is how far along its lane it stands; `text` is empty for a dot,
+ *   and `count` how many messages share it; a faint one is beside the point, and has no label
  * @typedef {{x: number, y: number, w: number, h: number}} Rect
  * @typedef {{short: string, period: number}} Label
  */
@@ -43,6 +43,7 @@ function steps(most) {
 
 /**
  * @param {object} input
+ * @param {import("../core/types.js").Frame} input.frame
  * @param {Int32Array} input.messages
  * @param {import("./layout.js").Layout} input.layout
  * @param {number} input.nowMs
@@ -58,7 +59,7 @@ function steps(most) {
  *   much labels were moved
  */
 export function placeMessages(input) {
-  const { messages, layout, nowMs, progress, labelOf, next, cuts } = input;
+  const { frame, messages, layout, nowMs, progress, labelOf, next, wanted, cuts } = input;
   const isCrowd = messages.length / MESSAGE_STRIDE > PERIODS_MAX;
   /** @type {Placed[]} */
   const placed = [];
@@ -73,16 +74,20 @@ export function placeMessages(input) {
     const alpha = lost ? Math.max(0.7, 1 - done * 0.5) : 1;
     const from = messages[at + MESSAGE.from];
     const to = messages[at + MESSAGE.to];
-    const lane = laneBetween(layout, from, to, messages[at + MESSAGE.kind]);
+    const kind = messages[at + MESSAGE.kind];
+    const lane = laneBetween(layout, from, to, kind);
     if (!lane) continue;
-    if (lost) done = Math.min(done, cuts.find((cut) => cut.kind === "line")?.stop(lane) ?? LOST_REACH);
+    // The card says why a crashed node gets nothing. Rows have their own rule for lost messages.
+    const isUnheard = lost && !layout.label && frame.nodes[to]?.status === "down";
+    const stop = lost ? cuts.find((cut) => cut.kind === "line")?.stop(lane) : 1;
+    done = isUnheard ? Math.min(progress ? 2 * done : done, stop ?? 1) : Math.min(done, stop ?? LOST_REACH);
     const id = messages[at + MESSAGE.id];
     const part = partOf(lane, done);
     placed.push({
       id,
       from,
       to,
-      kind: messages[at + MESSAGE.kind],
+      kind,
       period: isCrowd ? 0 : labelOf(id).period,
       ...pointAt(lane, part),
       part,
@@ -95,6 +100,7 @@ export function placeMessages(input) {
       w: 0,
       h: pillHeight(layout),
       alpha,
+      isFaint: (isUnheard || frame.figure?.background.includes(kind)) && id !== next && !wanted.has(id),
     });
   }
   return { placed, moved: (layout.label ?? giveLabels)(placed, input) };
@@ -118,7 +124,7 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
   /** @type {Placed[]} */
   const labelled = [];
   const rank = (/** @type {Placed} */ { id, isNext }) => (isNext ? 0 : wanted.has(id) ? 1 : before.has(id) ? 2 : 3);
-  const queue = placed.filter(({ id, isNext }) => !isCrowd || isNext || wanted.has(id));
+  const queue = placed.filter(({ id, isNext, isFaint }) => !(isCrowd || isFaint) || isNext || wanted.has(id));
   queue.sort((a, b) => rank(a) - rank(b) || a.id - b.id);
 
   /**

@@ -85,6 +85,7 @@ export function stageWords(t, sheet, isOpen = false) {
     ask: isOpen && sheet.operations.length > 0 ? [t("client.ask"), t("bar.ask")] : [""],
     waits: t("client.open"),
     nothing: t("stage.nothing"),
+    of: (/** @type {number} */ count, /** @type {number} */ of) => t("stage.of", { count, of }),
     has: (/** @type {string} */ what, /** @type {number} */ count, /** @type {number} */ of) =>
       t("stage.has", { what, count, of }),
   };

@@ -245,6 +245,7 @@ export class Stage {
       : null;
     const look = this.#look();
     const input = {
+      frame,
       messages: frame.messages,
       layout,
       nowMs: page.playback.viewMs,

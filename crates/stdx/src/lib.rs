@@ -7,6 +7,7 @@ pub mod mermaid;
 pub mod meter;
 pub mod one_line;
 mod phrase;
+pub mod separator;
 pub mod sorted_map;
 pub mod stable_hash;
 pub mod text_file;

@@ -119,15 +119,19 @@ fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
 /// The acceptors of what is chosen, or else of the highest proposal; and those that promised a higher ballot.
 fn add_quorums(figure: &mut Figure, seen: &Seen<'_>, sizes: Sizes) {
     let (chosen, accepted) = (seen.ghost().chosen(), seen.ghost().accepted());
-    let group = |name: &str, nodes, needed, note| -> Part {
-        parts::quorum(name, ACCEPTORS.into(), nodes, needed, note)
+    let group = |name: &str, ballot: Ballot, nodes, needed, note| -> Part {
+        let mut group = parts::quorum(name, ACCEPTORS.into(), nodes, needed, note);
+        for member in &mut group.cells {
+            member.colour = ballot.number();
+        }
+        group
     };
     let mut shown = Ballot::NONE;
     figure.summary.push_str("No value is chosen yet.");
     for (Proposal { ballot, value }, nodes) in accepted {
         if chosen.get(value) == Some(ballot) && figure.parts.len() < 2 {
             let name = worded!("accepted {0}: “{1}” is chosen", ballot, value);
-            figure.parts.push(group(&name, *nodes, sizes.phase_2, "quorum of phase 2"));
+            figure.parts.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
             figure.summary = worded!("“{0}” is chosen in ballot {1}.", value, ballot);
             shown = *ballot;
         }
@@ -141,7 +145,7 @@ fn add_quorums(figure: &mut Figure, seen: &Seen<'_>, sizes: Sizes) {
         accepted.last_key_value().filter(|_| chosen.is_empty())
     {
         let name = worded!("accepted {0}: “{1}”", ballot, value);
-        figure.parts.push(group(&name, *nodes, sizes.phase_2, "quorum of phase 2"));
+        figure.parts.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
         shown = *ballot;
     }
     let promised = |id: NodeId| seen.disk(id).promised;
@@ -149,6 +153,6 @@ fn add_quorums(figure: &mut Figure, seen: &Seen<'_>, sizes: Sizes) {
     {
         let nodes = sizes.acceptors().filter(|id| promised(*id) == highest).collect();
         let name = worded!("promised ballot {0}", highest);
-        figure.parts.push(group(&name, nodes, sizes.phase_1, "quorum of phase 1"));
+        figure.parts.push(group(&name, highest, nodes, sizes.phase_1, "quorum of phase 1"));
     }
 }

@@ -16,6 +16,8 @@ type Seen<'a> = Observation<'a, PaxosCommit>;
 const ACCEPTORS_TIER: u16 = 2;
 /// The most instances that a tile has a line for.
 const INSTANCES_MAX: u32 = 3;
+/// The kinds of `Phase2a` and `Phase2b`.
+const VOTES: [u16; 2] = [3, 4];
 /// A participant that takes over has no tile in the first tier, and leads from its own.
 const ROUTES: &[[u16; 2]] = &[
     [COORDINATOR_TIER, PARTICIPANTS_TIER],
@@ -31,14 +33,20 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     let lines = participants_of_a_transfer(seen.node_count(), seen.settings()).min(INSTANCES_MAX);
     let acceptors = NodeSet::all(acceptor_count(seen.settings()) as u16);
-    figure.tiles.push(leader(seen, lines as usize, acceptors.len() / 2 + 1));
+    let majority = acceptors.len() / 2 + 1;
+    figure.tiles.push(leader(seen, lines as usize, majority));
     figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id)));
     let tx = bank::present(&shards);
     let records = shards.iter().filter_map(|shard| shard.records.get(&tx?));
     let instances = records.fold(NodeSet::default(), |all, record| all.union(record.participants));
+    let mut witnesses = NodeSet::default();
     for id in acceptors.iter() {
         let row = |instance| Some(accepted(seen, acceptors, id, (tx?, instance)));
-        let rows = instances.iter().take(lines as usize).filter_map(row).collect();
+        let mut rows: Vec<Cell> = instances.iter().filter_map(row).collect();
+        if !rows.is_empty() && rows.iter().all(|row| row.state == CellState::Settled) {
+            witnesses.insert(id);
+        }
+        rows.truncate(lines as usize);
         let promised = tx.and_then(|tx| seen.disk(id).acceptors.get(&tx)).map(|it| it.promised);
         let promised = promised.filter(|ballot| *ballot != Ballot::ZERO);
         let status =
@@ -46,8 +54,16 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let tile = bank::tile(id, tx, &status, vec![parts::table(lines.into(), rows)]);
         figure.tiles.push(Tile { tier: ACCEPTORS_TIER, leads: Some(false), ..tile });
     }
+    if witnesses.len() >= majority {
+        let (name, note) = ("every vote is chosen", "any leader will find it");
+        figure.parts.push(parts::quorum(name, ACCEPTORS_TIER.into(), witnesses, majority, note));
+    }
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
+    }
+    // Once the outcome is known, votes on their way to further acceptors change nothing.
+    if bank::shown(shards[0]).is_some_and(|(_, record)| record.state.is_decided()) {
+        figure.background = VOTES.to_vec();
     }
     figure.summary = bank::summary(&shards);
     figure

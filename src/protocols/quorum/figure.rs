@@ -14,6 +14,9 @@ use stdx::worded;
 
 type Seen<'a> = Observation<'a, Quorum>;
 
+/// The kind of `Message::Read`.
+const READ: u16 = 0;
+
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let sizes = Sizes::of(seen.node_count(), seen.settings());
     let size = seen.keys().max(1);
@@ -61,7 +64,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
 }
 
 /// Widens the group of an open read by the replica whose reply would complete its quorum: the quorums meet
-/// when that replica answers, not when the answer arrives.
+/// when that replica answers, not when the answer arrives. Further questions no longer matter.
 fn add_replier(figure: &mut Figure, seen: &Seen<'_>, read: &Round<'_>) -> Option<()> {
     let group = figure.parts.iter_mut().find(|part| part.name == "read quorum")?;
     let operations = &seen.node(read.coordinator)?.operations;
@@ -86,7 +89,8 @@ fn add_replier(figure: &mut Figure, seen: &Seen<'_>, read: &Round<'_>) -> Option
     let mut members = read.answered_by;
     members.insert(replier);
     group.cells = Part::of_nodes(group.kind, "", 0, members).cells;
-    group.note = worded!("once {0}’s reply arrives", replier);
+    group.note = worded!("R = {0}, once {1}’s reply arrives", read.needed, replier);
+    figure.background.push(READ);
     Some(())
 }
 

@@ -17,6 +17,9 @@ const CELLS_MAX: usize = 24;
 /// For how many steps an overwritten entry is still shown.
 const GONE_STEPS: usize = 12;
 
+/// The kinds of a heartbeat and its reply. While the votes are news, they would hide them.
+const HEARTBEATS: [u16; 2] = [4, 5];
+
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let (mut leader, mut commit) = (None, 0);
     for id in seen.ids() {
@@ -39,6 +42,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     }
     if !has_data {
         figure.parts.push(race(seen));
+        if figure.tiles.iter().any(|tile| !tile.parts[0].note.is_empty()) {
+            figure.background = HEARTBEATS.to_vec();
+        }
         return figure;
     }
     figure.arrangement = Arrangement::Rows;
@@ -69,11 +75,6 @@ fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
     }
 }
 
-fn majority(seen: &Seen<'_>, id: NodeId) -> u64 {
-    let voters = seen.node(id).map(|node| node.configuration_up_to(u64::MAX).1.electorate().len());
-    u64::from(voters.unwrap_or(0)) / 2 + 1
-}
-
 /// The votes that a node has counted. A leader has forgotten them, but the steps before tell.
 fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
     let (mut name, mut voters) = ("votes", NodeSet::default());
@@ -96,8 +97,12 @@ fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
         }
         _ => {}
     }
-    let needed = if voters.is_empty() { 0 } else { majority(seen, id) };
-    let mut tally = Part::of_nodes(PartKind::Tally, name, needed, voters);
+    let node = seen.node(id).filter(|_| !voters.is_empty());
+    let all = node.map_or(0, |node| node.configuration_up_to(u64::MAX).1.electorate().len());
+    let mut tally = Part::of_nodes(PartKind::Tally, name, all.into(), voters);
+    if node.is_some_and(super::Node::is_leader) {
+        tally.state = CellState::Now;
+    }
     if has_traces {
         tally.note = "vote yes".to_owned();
     }

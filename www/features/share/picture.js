@@ -183,6 +183,7 @@ export function sceneOf(
   const chosen = selection?.type === "message" ? selection.id : -1;
   const touched = frame.last.touched ?? -1;
   const input = {
+    frame,
     messages: frame.messages,
     layout,
     nowMs,

@@ -104,7 +104,7 @@ function addQuorum(board, { node, cell, numbers }, { to, tally, colour }) {
   const [isDone, chip] = [cell.text !== "", chipSize(board)];
   const places = isDone ? numbers.length : Math.max(cell.to, numbers.length);
   const at = board.point(to - tally / 2 - 2, board.lane(node));
-  const count = board.t("lanes.count", { count: numbers.length, of: cell.to });
+  const count = board.t("stage.of", { count: numbers.length, of: cell.to });
   const size = { w: places * chip + 6, h: chip + 4 };
   const fits =
     places > 0 && size.w < (plot.isDown ? plot.apart - 6 : tally) && (plot.isDown || size.h < plot.apart - 4);
