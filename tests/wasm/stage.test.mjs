@@ -108,6 +108,7 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
   const found = new Map();
   let labelled = 0,
     bare = 0,
+    faint = 0,
     pictures = 0;
   for (const id of sample(ids)) {
     const playground = openPlayground(id);
@@ -131,12 +132,15 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
         if (pictureOf(scene.layout)?.ways[0]?.isNamed) continue;
         const shared = scene.placed.reduce((sum, { text, count }) => sum + (text === "" ? 0 : count), 0);
         labelled += shared;
-        bare += scene.placed.length - shared;
+        bare += scene.placed.filter(({ isFaint }) => !isFaint).length - shared;
+        faint += scene.placed.filter(({ isFaint }) => isFaint).length;
       }
     }
     playground.free();
   }
-  context.diagnostic(`${pictures} pictures; on a laptop ${labelled} messages with a label, ${bare} without`);
+  context.diagnostic(
+    `${pictures} pictures; on a laptop ${labelled} messages with a label, ${bare} without, ${faint} faint`,
+  );
   assert.deepEqual([...found.values()].slice(0, 150), [], `${found.size} faults`);
   assert.ok(labelled > scaled(1000), `${labelled} messages with a label`);
   // The bound is on all scenarios together, not on a sample.
@@ -207,6 +211,9 @@ test("a count on a label stands for messages to one receiver", () => {
 test("a figure says what its idea turns on, and no more than a node knows", () => {
   for (const [id, index, said, unsaid = /undefined/] of [
     ["paxos_commit/commit", 8, /n2: yes accepted|accepted n2: yes/, /chosen/],
+    ["paxos_commit/leader-crash", 5, /accepted/, /chosen/],
+    ["paxos_commit/leader-crash", 14, /every vote is chosen/],
+    ["raft/who-leads", 7, /3 of 5/],
     ["three_phase_commit/commit", 7, /commit quorum/],
     ["two_phase_commit/coordinator-crash-blocks", 18, /commit logged/],
     ["quorum/quorums-overlap", 12, /in both R \+ W > N/, /kept/],
@@ -351,7 +358,35 @@ test("a trace gives way to messages in flight, and a client's arrow to its reque
 
 test("Raft's votes leave traces, and its heartbeats none", () => {
   assert.deepEqual(arrowsAt("raft/who-leads", 6), ["4→0 settled"]);
+  assert.deepEqual(arrowsAt("raft/who-leads", 7), ["2→0 settled", "4→0 settled"]);
   assert.deepEqual(arrowsAt("raft/who-leads", 40), []);
+});
+
+test("messages beside the point are faint, and get their label back when they are chosen", () => {
+  for (const [id, index, count, label] of [
+    ["raft/who-leads", 7, 4, /^append/],
+    ["quorum/quorums-overlap", 12, 1, /^what is x/],
+    ["paxos_commit/commit", 8, 2, /yes$/],
+    ["two_phase_commit/coordinator-crash-blocks", 18, 2, /decided\?$/],
+    ["raft/who-leads", 30, 0],
+    ["quorum/quorums-overlap", 11, 0],
+  ]) {
+    const faint = at(id, index).scene.placed.filter(({ isFaint }) => isFaint);
+    assert.equal(faint.length, count, `${id} @${index}`);
+    for (const message of faint) {
+      assert.equal(message.text, "");
+      const { placed } = at(id, index, LAPTOP, { selection: { type: "message", id: message.id } }).scene;
+      assert.match(placed.find((other) => other.id === message.id).text, label);
+    }
+  }
+});
+
+test("on a phone the landing run's callouts stand beside the candidate, off the ways of the votes", () => {
+  for (const index of [1, 7]) {
+    const { annotations, layout } = at("raft/who-leads", index, PHONE).scene;
+    const [{ rect }, card] = [annotations[0], rectOf(layout, 0)];
+    assert.ok(rect.x + rect.w < card.x || rect.x > card.x + card.w, `at step ${index}`);
+  }
 });
 
 test("labels say the accepted value, the number of a step, and that an answer is stale", () => {

@@ -20,8 +20,9 @@ import { endRects, rectOf, touches } from "./place.js";
  */
 
 const PAD = 7;
-/** The widths that are tried, in font sizes. */
-const WIDTHS = [14, 10.5, 29];
+/** The widths that are tried, in font sizes; on a phone first one that fits beside a card, off its messages' ways. */
+const WIDTHS = [14, 10.5, 29],
+  BESIDE = 7.4;
 const GRID = 8;
 
 /**
@@ -72,7 +73,7 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
  */
 function place(pen, layout, label, taken, key) {
   const { small, spots } = layout;
-  for (const most of WIDTHS) {
+  for (const most of layout.narrow && label.isCallout ? [BESIDE, ...WIDTHS] : WIDTHS) {
     const [title, text] = [label.title, label.text].map((words, at) =>
       wrap(pen, words, font(small, at ? 400 : 700), most * small, 9),
     );
@@ -82,7 +83,8 @@ function place(pen, layout, label, taken, key) {
     if (spots.size > 200) spots.clear();
     if (!spots.has(key + most)) spots.set(key + most, freeSpot(layout, size, label.near, taken));
     const rect = spots.get(key + most);
-    if (rect) return { ...label, rect, lines, bold: title.length };
+    if (rect && (most !== BESIDE || touches({ ...rect, x: label.near.x }, label.near, -2 * PAD)))
+      return { ...label, rect, lines, bold: title.length };
   }
   return undefined;
 }

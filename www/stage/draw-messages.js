@@ -120,6 +120,7 @@ export function drawTip(context, lane) {
  */
 function drawMessage(context, message, layout, colours, selected) {
   const { x, y, text, period, dead, lost, isNext } = message;
+  if (message.isFaint && lost && message.progress >= 0.2) return drawIcon(context, "cross", x, y, 12, colours.bad, 1.6);
   const isDot = text === "";
   const dot = message.isFaint ? 1.3 * DOT : 2 * DOT;
   const [w, h] = isDot ? [dot, dot] : [message.w, message.h];
