@@ -1,18 +1,19 @@
 // Every step of every built-in scenario, as large as it is seen on a laptop and a phone, and some steps in other sizes:
 // nothing on the stage covers anything else, and every letter can be read.
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { translate } from "../../www/i18n/i18n.js";
 import { frameOf } from "../../www/core/frame.js";
 import { momentOf, sceneOf } from "../../www/features/share/picture.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { arrowsOf } from "../../www/stage/draw-arrows.js";
+import { isPlaceholder } from "../../www/stage/figure.js";
 import { crosses, endpointBox, laneBetween, pointAt } from "../../www/stage/lanes.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
 import { pictureOf } from "../../www/stage/space-time/picture.js";
-import { CLIENT_BASE, MESSAGE_STRIDE } from "../../www/core/types.js";
+import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../../www/core/types.js";
 import { coloursOf, measure, openPlayground, openText } from "../../xtask/picture.mjs";
 import { IS_QUICK, sample, scaled } from "./sample.mjs";
 
@@ -65,11 +66,17 @@ function faults(pen, scene) {
     const lane = laneBetween(layout, from, to, kind);
     const { x, y } = pointAt(lane, 0.5);
     if (x < 0 || y < 0 || x > layout.width || y > layout.height) found.push(`the way ${from} → ${to} leaves the stage`);
-    // A curve cannot pass a full tier between two others, nor all cards of a small stage.
-    if (layout.width < LAPTOP[0] || (scene.figure.tiers.length > 2 && layout.count > 3)) continue;
+    // A curve cannot pass a full tier between two others, nor all cards of a crowded tier or of a small stage.
+    const most = [Infinity, Infinity, 5][scene.figure.tiers.length] ?? 3;
+    if (layout.width < LAPTOP[0] || (layout.count > most && (most === 3 || scene.figure.arrangement === "tiers")))
+      continue;
     const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
     for (const tile of layout.nodes.keys())
-      if (!own.includes(tile) && crosses(lane, endpointBox(layout, tile), 0))
+      if (
+        !own.includes(tile) &&
+        !isPlaceholder(layout.nodes[tile].w, layout) &&
+        crosses(lane, endpointBox(layout, tile), 0)
+      )
         found.push(`the way ${from} → ${to} goes under ${tile}`);
   }
   const texts = pen.drawn.filter(({ tag }) => tag === "text");
@@ -404,4 +411,65 @@ test("Paxos's acceptors stay where they are while proposers come and go", () => 
     return JSON.stringify(nodes.map(({ x, y }) => [x, y]));
   });
   assert.equal(new Set(places).size, 1);
+});
+
+/** A subject on so many nodes, after the first request of each client and the commands of its pictured scenario. */
+function begun(id, nodes) {
+  const lines = readFileSync(new URL(`${id}.txt`, folder), "utf8").split("\n");
+  const head = [...lines.filter((line) => /^(protocol|clients) /.test(line)), `nodes ${nodes}`];
+  const clients = new Set();
+  const requests = lines
+    .filter((line) => /^command /.test(line) || (/^invoke /.test(line) && clients.size < clients.add(line[7]).size))
+    .map((line) => line.replace(/\bn(\d)\b/g, (_, number) => `n${((number - 1) % nodes) + 1}`));
+  for (let count = Math.min(4, requests.length); count >= 0; count--) {
+    try {
+      return openText([...head, ...requests.slice(0, count)].join("\n"));
+    } catch (error) {
+      // The protocol refuses this request, or this number of nodes.
+      if (error instanceof WebAssembly.RuntimeError) throw error;
+    }
+  }
+  return null;
+}
+
+test("every subject stays legible with one to nine nodes while the user interferes", (context) => {
+  const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
+  const found = new Map();
+  let [state, pictures, faultsDone] = [1, 0, 0];
+  const below = (count) => (state = (state * 48271) % 2147483647) % count;
+  for (const { picture } of sample(families.flatMap(({ subjects }) => subjects))) {
+    for (let nodes = 1; nodes <= 9; nodes++) {
+      const playground = begun(picture.scenario, nodes);
+      if (!playground) continue;
+      for (let round = 0; round < 8; round++) {
+        for (let step = below(3 * nodes); step >= 0; step--) playground.forward();
+        const { messages } = frameOf(playground);
+        const message = messages[below(messages.length / MESSAGE_STRIDE || 1) * MESSAGE_STRIDE + MESSAGE.id] ?? 0;
+        const node = below(nodes);
+        const actions = [
+          ...["drop", "duplicate", "deliver"].map((type) => ({ type, message })),
+          ...["crash", "restart", "pause"].map((type) => ({ type, node })),
+          { type: "partition", side: [...new Set([node, below(nodes)])] },
+        ];
+        const action = actions[below(actions.length)];
+        if (playground.can(action) === null) {
+          playground.act(action);
+          faultsDone++;
+        }
+        for (const size of [LAPTOP, PHONE]) {
+          const { pen, scene } = draw(playground, size);
+          pictures++;
+          for (const fault of faults(pen, scene)) {
+            const key = `${picture.scenario} at ${size.join("×")}: ${fault.replace(/\d+/g, "N")}`;
+            if (!found.has(key))
+              found.set(key, `${picture.scenario}, ${nodes} nodes, round ${round}, ${size[0]}: ${fault}`);
+          }
+        }
+      }
+      playground.free();
+    }
+  }
+  context.diagnostic(`${pictures} pictures after ${faultsDone} interventions`);
+  assert.deepEqual([...found.values()], []);
+  assert.ok(faultsDone > scaled(1000), `${faultsDone} interventions`);
 });

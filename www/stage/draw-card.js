@@ -1,7 +1,7 @@
 // Draws a node's card: its outline, its head with name, period, status and timer, and its parts.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { HEIGHTS, partOfKind, partsWithin } from "./figure.js";
+import { HEIGHTS, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
 import { circle, drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
@@ -31,8 +31,7 @@ const DIAL_POINTS = 12,
 export function drawCard(pen, tile, { x, y, w, h }, scene, partsCode) {
   const { em, lines } = scene.layout;
   const box = { x: x - w / 2, y: y - h / 2, w, h };
-  // Only its place is kept for a role that the node does not play.
-  if (tile.status === "" && w < 4 * em) {
+  if (isPlaceholder(w, scene.layout)) {
     const { frame, layout, colours } = scene;
     roundRect(pen, box.x, box.y, w, h, RADIUS);
     paint(pen, null, colours.line, 1.4, [2, 4]);

@@ -111,3 +111,6 @@ export function cardHeight(tile, { em, lines }) {
   const { edge, title, status, line } = HEIGHTS;
   return Math.round((2 * edge + title + (lines < 0 ? 0 : status) + used * line + (used > 0 ? 0.3 : 0)) * em);
 }
+
+/** Of a role that a node does not play, only a small place is kept. @param {number} width @param {{em: number}} layout */
+export const isPlaceholder = (width, { em }) => width < 4 * em;

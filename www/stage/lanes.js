@@ -2,6 +2,7 @@
 // comes back never lie on each other; round the cards in their way, and so that a label has room on each.
 
 import { CLIENT_BASE } from "../core/types.js";
+import { isPlaceholder } from "./figure.js";
 
 /**
  * A quadratic curve, and the part of it that lies outside both ends' outlines.
@@ -111,7 +112,8 @@ export function bowed(a, b, by) {
 function freeLane(layout, a, b, from, to) {
   const bend = Math.min(BEND_MAX, Math.max(BEND_LEAST, Math.hypot(b.x - a.x, b.y - a.y) * BEND));
   const others = outlines(layout).filter(
-    (_, place) => place !== placeOf(layout, from) && place !== placeOf(layout, to),
+    ({ halfW }, place) =>
+      place !== placeOf(layout, from) && place !== placeOf(layout, to) && !isPlaceholder(2 * halfW, layout),
   );
   let gap = MARGIN - 1;
   const isFree = (/** @type {Lane} */ lane) =>

@@ -15,6 +15,8 @@ import { paint, write } from "./pen.js";
 const WIDTH = { most: 19, usual: 14.5, least: 12, narrow: 9.4, bare: 7.2, unused: 3.2 };
 /** The least room between two tiers, for messages, and the most; in em. */
 const BETWEEN = { least: 3.4, most: 10, mostNarrow: 15 };
+/** Further font sizes for more than five nodes. */
+const EMS_CROWDED = [13, 12];
 const NAME = { beside: 8, above: 1.5 };
 
 /** @param {Room} room */
@@ -32,10 +34,14 @@ function arrange(room) {
     if (arranged) return arranged;
   }
   for (let lines = linesWanted(figure.tiles); lines >= -1; lines--) {
-    // Smaller letters are better than a tier in two rows, whose messages go round cards.
-    for (const mayWrap of [false, true]) {
-      for (const em of ems) {
-        const arranged = inBands(room, tiers, { em, lines, mayWrap });
+    // Smaller letters and a phone's narrow cards are better than a tier in two rows, whose messages go round cards.
+    for (const [isTight, mayWrap] of [
+      [narrow, false],
+      [true, false],
+      [narrow, true],
+    ]) {
+      for (const em of isTight && !narrow && room.count > 5 ? [...ems, ...EMS_CROWDED] : ems) {
+        const arranged = inBands(room, tiers, { em, lines, isTight, mayWrap });
         if (arranged) return arranged;
       }
     }
@@ -82,15 +88,15 @@ function inColumns({ figure, box }, tiers, em) {
 /**
  * @param {Room} room
  * @param {Tier[]} tiers
- * @param {{em: number, lines: number, mayWrap: boolean}} size
+ * @param {{em: number, lines: number, isTight: boolean, mayWrap: boolean}} size
  * @returns {Arranged | null}
  */
-function inBands({ figure, box, narrow }, tiers, { em, lines, mayWrap }) {
-  const isBeside = box.right - box.left >= 1000;
+function inBands({ figure, box, narrow }, tiers, { em, lines, isTight, mayWrap }) {
+  const isBeside = !isTight && box.right - box.left >= 1000;
   const left = box.left + (isBeside ? NAME.beside * em : 0);
   // Groups are drawn around the cards.
-  const [wide, gap] = [box.right - (narrow ? 0 : 8) - left, (narrow ? 0.7 : 1.6) * em];
-  const least = (lines > 0 ? WIDTH[narrow ? "narrow" : "least"] : WIDTH.bare) * em;
+  const [wide, gap] = [box.right - (narrow ? 0 : 8) - left, (isTight ? 0.7 : 1.6) * em];
+  const least = (lines > 0 ? WIDTH[isTight ? "narrow" : "least"] : WIDTH.bare) * em;
   const across = Math.floor((wide + gap) / (least + gap));
   const bands = tiers.map(({ name, tiles }) => {
     const rows = Math.ceil(tiles.length / Math.max(1, across));
@@ -99,7 +105,7 @@ function inBands({ figure, box, narrow }, tiers, { em, lines, mayWrap }) {
     return { name, tiles, rows, h, title, top: 0, high: title + rows * (h + 1.3 * em) - 1.3 * em };
   });
   const spare = bands.reduce((rest, { high }) => rest - high, box.bottom - box.top - 8);
-  const between = Math.min(BETWEEN[narrow ? "mostNarrow" : "most"] * em, spare / Math.max(1, bands.length - 1));
+  const between = Math.min(BETWEEN[isTight ? "mostNarrow" : "most"] * em, spare / Math.max(1, bands.length - 1));
   if (across < 1 || between < (bands.length > 1 ? BETWEEN.least * em : 0)) return null;
   if (!mayWrap && bands.some(({ rows }) => rows > 1)) return null;
 

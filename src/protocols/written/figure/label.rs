@@ -31,6 +31,8 @@ pub fn words(message: &Message) -> String {
         _ => phrase(&label, &field).unwrap_or_else(|| label.words(false)),
     });
     let words = given.filter(|words| !words.is_empty()).unwrap_or_else(|| usual(message, &fields));
+    // A vector of nine numbers fits without its spaces.
+    let words = if words.chars().count() > CHARS_MAX { words.replace(", ", ",") } else { words };
     match words.chars().nth(CHARS_MAX) {
         Some(_) => words.chars().take(CHARS_MAX - 1).chain(['…']).collect(),
         None => words,
