@@ -670,6 +670,10 @@ export type Figure = {
      */
     arrows: Array<Cell>,
     /**
+     * The kinds of message that are beside the point at this step. They are drawn small, without labels.
+     */
+    background: Array<number>,
+    /**
      * The Byzantine nodes.
      */
     byzantine: Array<number>,
