@@ -189,13 +189,13 @@ test("a cycle is drawn in the reader's language, each level has its evidence, an
   }
 });
 
-test("no text of a cycle lies over another or sticks out, whatever its length and the window's", async () => {
+test("a cycle is seen whole, and no text of it is small, covered or cut, whatever its length and the window's", async () => {
   const { page, calm } = await open(browser, server.address, RUN);
-  for (const count of [2, 3, 4, 5, 6, 11, 12, 40]) {
+  for (const count of [2, 3, 4, 5, 6, 9, 10, 11, 40]) {
     await drop(page, "ring.edn", ring(count));
     await headline(page, `${count} transactions form`);
     for (const width of [1280, 1070, 390]) {
-      await page.setViewportSize({ width, height: 720 });
+      await page.setViewportSize({ width, height: width === 390 ? 844 : 720 });
       const faults = await page.evaluate(() => {
         const parts = [...document.querySelectorAll(".cycle :is(.card, .sign, .arrow > p, .name > *)")];
         const boxes = parts.map((part) => part.getBoundingClientRect());
@@ -203,11 +203,16 @@ test("no text of a cycle lies over another or sticks out, whatever its length an
           Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1 &&
           Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
         const isWrong = (box) => box.right > innerWidth || boxes.some((other) => other !== box && meet(box, other));
-        return parts.filter((_, at) => isWrong(boxes[at])).map((part) => part.textContent);
+        const isSmall = (part) => parseFloat(getComputedStyle(part).fontSize) < 12;
+        return parts.filter((part, at) => isWrong(boxes[at]) || isSmall(part)).map((part) => part.textContent);
       });
       assert.deepEqual(faults, [], `${count} transactions at ${width} px`);
-      const hidden = await page.locator(".history-middle").evaluate((box) => box.scrollHeight - box.clientHeight);
-      if (width === 1280 && count <= 12) assert.equal(hidden, 0, `${count} transactions need no scrolling`);
+      const [cycle, middle, foot] = await Promise.all(
+        [".cycle", ".history-middle", ".history-foot"].map((part) => page.locator(part).boundingBox()),
+      );
+      const bottom = Math.min(middle.y + middle.height, foot.y);
+      if (width !== 1070)
+        assert.ok(cycle.y + cycle.height <= bottom, `${count} transactions need scrolling at ${width} px`);
     }
   }
   calm();

@@ -2,7 +2,8 @@
 //! transaction, and a labelled arrow to the next. It has classes and no styles; `cycle.css` lays it out.
 //!
 //! The cards stand in two columns, down the right one and up the left one. Of an odd number, the first stands
-//! on top between them. The markup follows the cycle, so it also reads as one column.
+//! on top between them. The markup follows the cycle, so it also reads as one column. Of a long cycle
+//! the middle is folded into one card, so that the whole is seen at once.
 
 use std::fmt::Write;
 
@@ -15,6 +16,10 @@ use crate::{Answer, Command, Record, Step, Text};
 use super::words::{held, list, short};
 use super::{AnomalyView, DependencyView, Recorded, escaped};
 
+/// The most cards of a cycle; so many fit on a phone.
+const CARDS_MAX: usize = 10;
+/// Of a longer cycle, so many transactions before the fold have cards. So has the last.
+const BEFORE_FOLD: usize = 6;
 /// The most operations on a card.
 const ROWS_MAX: usize = 4;
 /// The most characters of a key or a value.
@@ -73,6 +78,21 @@ fn accesses(record: &Record) -> Vec<Access<'_>> {
     }
 }
 
+fn kind_of(dependency: &DependencyView) -> Kind {
+    let kinds = [Kind::Write, Kind::Read, Kind::Anti, Kind::Session];
+    kinds.into_iter().find(|kind| kind.name() == dependency.kind).unwrap_or(Kind::Time)
+}
+
+fn sign(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Write => "ww",
+        Kind::Read => "wr",
+        Kind::Anti => "rw",
+        Kind::Session => "so",
+        Kind::Time | Kind::Through => "rt",
+    }
+}
+
 struct Drawing<'a> {
     view: CycleView,
     recorded: &'a Recorded,
@@ -92,10 +112,10 @@ impl AnomalyView {
         };
         let keys = self.circle.iter().map(key_of).collect();
         let mut drawing = Drawing { view: CycleView::default(), recorded, keys };
-        // The transactions that are left out share one card, before the last.
-        let mut cards: Vec<Option<usize>> = (0..self.circle.len()).map(Some).collect();
-        if self.more > 0 {
-            cards.insert(cards.len() - 1, None);
+        let last = self.circle.len() - 1;
+        let mut cards: Vec<Option<usize>> = (0..=last).map(Some).collect();
+        if cards.len() > CARDS_MAX {
+            cards.splice(BEFORE_FOLD..last, [None]);
         }
         let (count, on_top) = (cards.len(), cards.len() % 2);
         let first_up = on_top + count / 2;
@@ -112,11 +132,7 @@ impl AnomalyView {
             }
             match card {
                 Some(index) => drawing.card(self, *index, line),
-                None => {
-                    drawing.put("<div class=\"card\">");
-                    drawing.say("span", worded!("… {0} more", self.more));
-                    drawing.put("</div>");
-                }
+                None => drawing.fold(self, line),
             }
             if is_last || at + 1 == first_up {
                 drawing.put("</div>");
@@ -128,8 +144,8 @@ impl AnomalyView {
                 _ => "along",
             };
             drawing.put(&format!("<div class=\"arrow {way}"));
-            match card {
-                Some(index) => drawing.arrow(self, *index, cards[(at + 1) % count]),
+            match card.or((self.more == 0).then(|| last - 1)) {
+                Some(index) => drawing.arrow(self, index),
                 None => drawing.put("\">"),
             }
             drawing.put("</div>");
@@ -216,16 +232,35 @@ impl Drawing<'_> {
         self.put("</div>");
     }
 
-    /// The rest of an arrow's opening tag, and its labels. `next` is the card that it points at.
-    fn arrow(&mut self, anomaly: &AnomalyView, index: usize, next: Option<usize>) {
+    /// The folded transactions: their lines, with the sign of each dependency between them.
+    fn fold(&mut self, anomaly: &AnomalyView, line: &dyn Fn(u32) -> String) {
+        let folded = &anomaly.circle[BEFORE_FOLD..anomaly.circle.len() - 1];
+        self.put("<div class=\"card fold\"><p>");
+        self.say("b", worded!("… {0} more", folded.len() + anomaly.more));
+        self.put("</p><p>");
+        for (at, one) in folded.iter().enumerate() {
+            self.put(&format!("<span title=\"{}\">", escaped(&one.text)));
+            match at {
+                0 => self.say("b", line(one.line)),
+                _ => self.put(&format!("<b>{}</b> ", one.line)),
+            }
+            if at + 1 < folded.len() || anomaly.more > 0 {
+                self.put(&format!("<i class=\"{0}\">{0}</i>", sign(kind_of(one))));
+            }
+            self.put("</span> ");
+        }
+        self.put(if anomaly.more > 0 { "…</p></div>" } else { "</p></div>" });
+    }
+
+    /// The rest of an arrow's opening tag, and its labels.
+    fn arrow(&mut self, anomaly: &AnomalyView, index: usize) {
         let (one, key) = (&anomaly.circle[index], self.keys[index].clone());
         let written = |index: usize| {
             let mut all = self.accesses(&anomaly.circle[index]).into_iter().rev();
             all.find_map(|access| access.written.filter(|_| Some(access.key) == key.as_deref()))
         };
-        let kinds = [Kind::Write, Kind::Read, Kind::Anti, Kind::Session];
-        let kind = kinds.into_iter().find(|kind| kind.name() == one.kind).unwrap_or(Kind::Time);
-        let label = match (kind, written(index), next.and_then(written)) {
+        let kind = kind_of(one);
+        let label = match (kind, written(index), written((index + 1) % anomaly.circle.len())) {
             (Kind::Write, Some(first), Some(then)) => worded!("{0} follows {1}", then, first),
             (Kind::Read, Some(value), _) => worded!("the read saw {0}", value),
             (Kind::Anti, _, Some(value)) => worded!("the read missed {0}", value),
@@ -233,13 +268,7 @@ impl Drawing<'_> {
             (Kind::Time, ..) => "ended before the next began".to_owned(),
             _ => one.why.clone(),
         };
-        let sign = match kind {
-            Kind::Write => "ww",
-            Kind::Read => "wr",
-            Kind::Anti => "rw",
-            Kind::Session => "so",
-            Kind::Time | Kind::Through => "rt",
-        };
+        let sign = sign(kind);
         let colour = key.map_or(String::new(), |key| self.colour(&key));
         self.put(&format!(" {sign}\"><span class=\"sign {colour}\">{sign}</span> <p>"));
         self.say("b", label);
@@ -270,18 +299,31 @@ mod tests {
     }
 
     #[test]
-    fn a_cycle_of_any_length_has_a_card_and_an_arrow_for_each_transaction() {
-        for (count, cards) in [(2, 2), (3, 3), (4, 4), (7, 7), (40, 31)] {
+    fn a_cycle_has_a_card_and_an_arrow_for_each_of_at_most_ten_transactions() {
+        for (count, cards) in [(2, 2), (3, 3), (4, 4), (7, 7), (10, 10), (11, 8), (40, 8)] {
             let mut judging = ring(count);
             let levels = judging.levels();
             let state = |id| levels.iter().find(|level| level.id == id).unwrap().verdict.state;
             assert_eq!((state("serializable"), state("snapshot-isolation")), ("violated", "holds"));
             let html = judging.cycle("serializable").markup;
-            assert_eq!(html.matches("class=\"card\"").count(), cards, "{html}");
+            assert_eq!(html.matches("class=\"card").count(), cards, "{html}");
             assert_eq!(html.matches("class=\"arrow ").count(), cards, "{html}");
             assert_eq!(html.matches("<div").count(), html.matches("</div>").count(), "{html}");
             assert!(!html.contains(">key 99<"), "only the keys of the cycle: {html}");
             assert_eq!(judging.cycle("snapshot-isolation").markup, "");
+        }
+    }
+
+    #[test]
+    fn the_fold_counts_its_transactions_and_keeps_the_dependencies_that_are_known() {
+        for (count, folded, signs) in
+            [(13, "… 6 more", 13), (30, "… 23 more", 30), (40, "… 33 more", 30)]
+        {
+            let mut judging = ring(count);
+            judging.levels();
+            let cycle = judging.cycle("serializable");
+            assert!(cycle.texts.iter().any(|text| text == folded), "{:?}", cycle.texts);
+            assert_eq!(cycle.markup.matches(">rw<").count(), signs, "{}", cycle.markup);
         }
     }
 
