@@ -47,7 +47,7 @@ const tables = wordTables();
 for (const path of tables) copyFileSync(join(root, path), join(out, path));
 
 /** Judging, searching and the course belong to the page. */
-const isEmbedded = (path) => !/part_(judge|explore|course|bands)/.test(path);
+const isEmbedded = (path) => !/part_(judge|explore|course)/.test(path);
 // Each address whole, as bundlers want them.
 const table = (entries) =>
   entries

@@ -79,6 +79,7 @@ async function sheetOf(path, name) {
 /** The modules that an embedded run replaces. */
 export const EMBEDDED = {
   "www/embed/styles.js": () => sheetOf("www/embed/styles.css", "embedStyles"),
+  "www/embed/bands-styles.js": () => sheetOf("www/embed/bands-styles.css", "bandsStyles"),
   "www/embed/overlay-styles.js": () => sheetOf("www/embed/overlay-styles.css", "overlayStyles"),
 };
 

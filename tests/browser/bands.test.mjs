@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { useHost, visit } from "./host.mjs";
+import { ELEMENT, SCENARIO, opened, stateOf, useHost, visit } from "./host.mjs";
 import { browser, open, server, titled } from "./lib.mjs";
 
 useHost();
@@ -13,9 +13,9 @@ const LAPTOP = { viewport: { width: 1280, height: 720 } };
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
 async function figure(address = "", options = LAPTOP) {
-  const opened = await open(browser, server.address, `consistency.html${address}`, options);
-  await opened.page.locator(".picture, .error-card").waitFor();
-  return opened;
+  const shown = await open(browser, server.address, `consistency.html${address}`, options);
+  await shown.page.locator(".picture, .error-card").waitFor();
+  return shown;
 }
 
 const hasScript = (page, parts) => page.waitForURL(({ hash }) => hash === `#s1.${parts}.end`);
@@ -157,17 +157,61 @@ test("a link that was cut off opens nothing else, and says why in the page's lan
   }
 });
 
-test("the frame that Share offers shows the script in another site, without scrolling, and can be edited", async () => {
+test("the element and the frame that Share offers show the script in another site, whole, and can be edited", async () => {
   const own = await figure("#s1.cut-n1-0-400.A-write-100.end");
   await own.page.getByRole("button", { name: "Share" }).click();
-  const markup = await own.page.getByRole("textbox", { name: "Embed it in a page" }).inputValue();
+  const [element, frame] = await Promise.all(
+    ["as an element", "in a frame"].map((name) => own.page.getByRole("textbox", { name }).inputValue()),
+  );
   await own.page.close();
-  const { page, calm } = await visit("bands", markup);
-  const frame = page.frameLocator("iframe");
-  await says(frame, "strong makes A wait");
-  assert.ok(await frame.locator("html").evaluate((root) => root.scrollHeight <= innerHeight));
-  await handle(frame, "partition").press("Delete");
-  await says(frame, "Strong answers within 120 ms");
+  const { page, calm } = await visit("bands", element + frame, { script: "", viewport: { width: 700, height: 1600 } });
+  for (const where of [page, page.frameLocator("iframe")]) {
+    await says(where, "strong makes A wait");
+    assert.ok(await where.locator(".frame").evaluate((frame) => frame.scrollHeight <= frame.clientHeight));
+    await handle(where, "partition").click();
+    await where.getByRole("menuitem", { name: "Cut off n2" }).waitFor();
+    await page.keyboard.press("Escape");
+    await handle(where, "partition").press("Delete");
+    await says(where, "Strong answers within 120 ms");
+  }
+  assert.equal((await stateOf(page)).taken, true);
+  await page.locator(ELEMENT).evaluate((element) => element.back());
+  await says(page, "strong makes A wait");
+  calm();
+  await page.close();
+});
+
+test("an element with the figure follows its attributes under a strict policy, says what is wrong, and can become a run", async () => {
+  const { origin } = new URL(server.address);
+  const policy = `default-src 'none'; script-src ${origin} 'wasm-unsafe-eval'; connect-src ${origin}; trusted-types lit-html; require-trusted-types-for 'script'`;
+  const { page, calm } = await visit(
+    "bands-strict",
+    `<${ELEMENT} consistency at="300ms" controls="watch"></${ELEMENT}>`,
+    {
+      headers: { "content-security-policy": policy },
+    },
+  );
+  const set = (name, value) =>
+    page
+      .locator(ELEMENT)
+      .evaluate(
+        (one, [name, value]) => (value ? one.setAttribute(name, value) : one.removeAttribute(name)),
+        [name, value],
+      );
+  await says(page, "strong makes B wait");
+  assert.equal((await stateOf(page)).ms, 300);
+  assert.equal(await handle(page, "partition").isVisible(), false);
+  await set("lang", "zh");
+  await says(page, "强一致");
+  await set("lang", "en");
+  await set("consistency", FIRST.slice(0, -5));
+  await page.getByRole("alert").waitFor();
+  assert.equal(await page.locator(".picture").isVisible(), false);
+  await set("scenario", SCENARIO);
+  await set("consistency", "");
+  await page.locator("canvas").waitFor();
+  await opened(page);
+  assert.equal((await stateOf(page)).protocol, "raft");
   calm();
   await page.close();
 });

@@ -8,7 +8,7 @@
  * @typedef {"all"|"watch"|"play"|"none"} Controls
  * @typedef {"lazy"|"eager"|"click"} Loading
  * @typedef {{name: string, found: string, expected: `embed.expected.${string}`}} Diagnostic `expected` is the key of a sentence
- * @typedef {{source: Source | null, at: Moment, autoplay: boolean, loop: boolean, speed: number,
+ * @typedef {{source: Source | null, consistency: string | null, at: Moment, autoplay: boolean, loop: boolean, speed: number,
  *   controls: Controls, theme: "auto"|"light"|"dark", lang: "en"|"zh"|null, language: "en"|"zh", height: number | null,
  *   loading: Loading, poster: string | null, program: boolean, view: "figure"|"circle"|"lanes", diagnostics: Diagnostic[]}} EmbedOptions
  */
@@ -30,9 +30,10 @@ export const ATTRIBUTES = /** @type {const} */ ([
   "poster",
   "program",
   "view",
+  "consistency",
 ]);
 
-export const HEIGHT = Object.freeze({ usual: 440, least: 200, most: 2000 });
+export const HEIGHT = Object.freeze({ usual: 440, consistency: 740, least: 200, most: 2000 });
 const SPEED = Object.freeze({ least: 0.25, most: 8 });
 const INDEX_MAX = 100_000;
 const MS_MAX = 10_000_000;
@@ -79,8 +80,14 @@ export function readAttributes(get, around) {
     /^\d{1,9}$/.test(found) && Number(found) >= least && Number(found) <= most ? Number(found) : null;
 
   const lang = value("lang", /** @type {"en"|"zh"|null} */ (null), language);
+  // A script of the figure "Strong, weak, eventual", or a link with one; empty for the first script.
+  const consistency =
+    get("consistency")
+      ?.trim()
+      .replace(/^[^#]*#/, "") ?? null;
   return {
-    source: readSource(get, complain),
+    source: consistency === null ? readSource(get, complain) : null,
+    consistency,
     at: value("at", /** @type {Moment} */ (null), (found) => {
       const ms = /^(\d{1,9}) ?ms$/.exec(found);
       if (ms) return Number(ms[1]) <= MS_MAX ? { ms: Number(ms[1]) } : null;

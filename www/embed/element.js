@@ -7,7 +7,7 @@
 import { ATTRIBUTES, HEIGHT, readAttributes } from "./attributes.js";
 
 /** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
-/** @typedef {import("./run.js").Player} Player */
+/** @typedef {import("./run.js").Player | import("./bands-player.js").BandsPlayer} Player */
 
 export const NAME = "consensus-playground";
 
@@ -35,6 +35,8 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   /** @type {IntersectionObserver | null} */
   #sight = null;
   #started = false;
+  /** True if what was started is the figure "Strong, weak, eventual". */
+  #isBands = false;
   #visible = false;
   #changing = false;
   /** True if it plays as soon as there is something to play. */
@@ -71,8 +73,9 @@ export class ConsensusPlayground extends HTMLElementOrNone {
       if (!this.#frame) return;
       const options = this.#options();
       this.#size(options);
-      if (this.#player) void this.#player.apply(options);
-      else if (this.#started && options.source) this.#restart();
+      const isBands = options.consistency !== null;
+      if (this.#player && isBands === this.#isBands) void this.#player.apply(options);
+      else if (this.#started && (options.source || isBands || this.#isBands)) this.#restart();
     });
   }
 
@@ -126,7 +129,8 @@ export class ConsensusPlayground extends HTMLElementOrNone {
 
   /** @param {EmbedOptions} options */
   #size(options) {
-    if (this.#frame) this.#frame.style.height = options.height === null ? "" : `${options.height}px`;
+    const height = options.height ?? (options.consistency === null ? null : HEIGHT.consistency);
+    if (this.#frame) this.#frame.style.height = height === null ? "" : `${height}px`;
   }
 
   /** @param {EmbedOptions} options */
@@ -179,6 +183,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     this.#player?.close();
     this.#player = null;
     this.#started = false;
+    this.#makeFrame(this.#options());
     this.#start();
   }
 
@@ -189,7 +194,8 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     const ticket = ++this.#ticket;
     const isOver = () => ticket !== this.#ticket;
     try {
-      const { createPlayer } = await import("./player.js");
+      this.#isBands = this.#options().consistency !== null;
+      const { createPlayer } = await (this.#isBands ? import("./bands-player.js") : import("./player.js"));
       if (isOver()) return;
       const player = await createPlayer(this, frame, this.#options(), isOver, (ready) => this.#take(ready));
       if (player) this.#take(player);

@@ -1,9 +1,7 @@
 // The styles of an embedded run's menus and forms, as text; see styles.js.
 
+import { textOfStyles } from "./styles.js";
+
 const FILES = ["../ui/popover.css", "overlays.css"];
 
-/** @returns {Promise<string>} */
-export async function overlayStyles() {
-  const texts = await Promise.all(FILES.map(async (file) => (await fetch(new URL(file, import.meta.url))).text()));
-  return texts.join("\n");
-}
+export const overlayStyles = () => textOfStyles(FILES);

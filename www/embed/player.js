@@ -21,7 +21,7 @@ let core = null;
 /** @type {Promise<CSSStyleSheet> | null} */
 let styles = null;
 
-function fetchCore() {
+export function fetchCore() {
   core ??= start();
   core.catch(() => (core = null));
   return core;

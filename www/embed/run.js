@@ -33,7 +33,7 @@ const LETTER = 7.8,
 const BESIDE = 20;
 const LINES = { least: 1, most: 5 };
 /** The intervals at which listeners hear of a run that plays, and screen readers get the nodes. */
-const NOTIFY_EVERY_MS = 250;
+export const NOTIFY_EVERY_MS = 250;
 const NAMED_EVERY_MS = 1500;
 
 export class Player {
@@ -324,20 +324,14 @@ export class Player {
     this.bar.classList.toggle("play-only", options.controls === "play");
     frame.lang = app.language === "zh" ? "zh-Hans" : "en";
     this.#recolour();
-    const words = (/** @type {import("./attributes.js").Diagnostic} */ { name, found, expected }) =>
-      app.t(found === "" ? "embed.missing" : "embed.complaint", {
-        name,
-        found,
-        expected: translate(app.language, expected),
-      });
+    const complaints = complaintsOf(app, options);
     fill(
       this.diagnostics,
-      options.diagnostics.map((diagnostic) => h("li", null, words(diagnostic))),
+      complaints.map((words) => h("li", null, words)),
     );
     // If nothing can be shown, the notice says so once.
-    this.diagnostics.hidden = options.diagnostics.length === 0;
-    if (options.diagnostics.length > 0)
-      this.#send("consensus-error", { message: options.diagnostics.map(words).join(" ") });
+    this.diagnostics.hidden = complaints.length === 0;
+    if (complaints.length > 0) this.#send("consensus-error", { message: complaints.join(" ") });
   }
 
   #recolour() {
@@ -502,4 +496,15 @@ export class Player {
 function headerWords(text, keyword) {
   const of = (/** @type {string} */ line) => new RegExp(`^${line} (.+)$`, "m").exec(text)?.[1];
   return { en: of(keyword), zh: of(`${keyword}\\.zh`) };
+}
+
+/** What is wrong with the attributes, a sentence each. @param {import("../run/page.js").Page} page @param {EmbedOptions} options */
+export function complaintsOf(page, { diagnostics }) {
+  return diagnostics.map(({ name, found, expected }) =>
+    page.t(found === "" ? "embed.missing" : "embed.complaint", {
+      name,
+      found,
+      expected: translate(page.language, expected),
+    }),
+  );
 }

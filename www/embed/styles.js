@@ -1,10 +1,12 @@
 // The styles of an embedded run as text, for a sheet that a Content-Security-Policy has nothing against. A
 // bundle holds them already, and brings another one of this function (xtask/bundle.mjs).
 
-const FILES = ["../ui/palette.css", "../stage/stage.css", "embed.css"];
+const FILES = ["../ui/palette.css", "../stage/stage.css", "host.css", "embed.css"];
 
-/** @returns {Promise<string>} */
-export async function embedStyles() {
-  const texts = await Promise.all(FILES.map(async (file) => (await fetch(new URL(file, import.meta.url))).text()));
+export const embedStyles = () => textOfStyles(FILES);
+
+/** @param {string[]} files as seen from this folder */
+export async function textOfStyles(files) {
+  const texts = await Promise.all(files.map(async (file) => (await fetch(new URL(file, import.meta.url))).text()));
   return texts.join("\n");
 }

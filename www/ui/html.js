@@ -3,7 +3,7 @@
 // state that must say "false" takes `String(value)`.
 //
 // The Content Security Policy forbids the attribute `style`: bind the property, as in `.style=${"width: 5%"}`.
-// Nothing in the first load of the main page, and nothing in an embed, may import this module.
+// Nothing in the first load of the main page, and nothing in an embedded run, may import this module.
 
 import { html as litHtml, nothing, render, svg as litSvg } from "../vendor/lit-html.js";
 

@@ -6,10 +6,13 @@ import { escapeText } from "./svg.js";
 
 /** The default height of an embedded run. */
 const HEIGHT = 440;
+/** At this height the figure "Strong, weak, eventual" needs no scrolling. */
+const BANDS_HEIGHT = 740;
 
 /**
- * The shared run, as an embed names it: a shipped scenario at a moment, or the link that holds everything.
- * @typedef {{scenario: string, at: number | null, view?: string}} Source
+ * The shared run, as an embed names it: a shipped scenario at a moment, or the link that holds everything. In their
+ * place may stand a script of the figure "Strong, weak, eventual".
+ * @typedef {{scenario?: string, at?: number | null, view?: string, consistency?: string}} Source
  */
 
 /** The folder that others reach the playground in; documents cannot name one that nobody else can open. */
@@ -47,11 +50,12 @@ export function markdownPicture(title, file, url) {
  * The custom element and the script that makes it one. Generators of documentation leave a `<div>` alone.
  * @param {Source} source
  */
-export function elementMarkup({ scenario, at, view }) {
+export function elementMarkup({ scenario = "", at = null, view, consistency }) {
+  const shown = consistency ? `consistency="${escapeText(consistency)}"` : `scenario="${escapeText(scenario)}"`;
   const moment = (at === null ? "" : ` at="${at}"`) + (isChosen(view) ? ` view="${view}"` : "");
   return (
     `<script type="module" src="${escapeText(site())}pkg/embed/auto.js"></script>\n` +
-    `<div><consensus-playground scenario="${escapeText(scenario)}"${moment} height="${HEIGHT}"></consensus-playground></div>`
+    `<div><consensus-playground ${shown}${moment} height="${consistency ? BANDS_HEIGHT : HEIGHT}"></consensus-playground></div>`
   );
 }
 
@@ -59,10 +63,10 @@ export function elementMarkup({ scenario, at, view }) {
  * @param {Source} source
  * @param {string} title
  */
-export function frameMarkup({ scenario, at, view }, title) {
+export function frameMarkup({ scenario = "", at = null, view, consistency }, title) {
   const isLink = /^v\d+\./.test(scenario);
   const query = [
-    !isLink && `scenario=${scenario}`,
+    consistency ? `consistency=${consistency}` : !isLink && `scenario=${scenario}`,
     !isLink && at !== null && `at=${at}`,
     isChosen(view) && `view=${view}`,
   ]
@@ -70,7 +74,7 @@ export function frameMarkup({ scenario, at, view }, title) {
     .join("&");
   const place = (query && `?${query}`) + (isLink ? `#${scenario}` : "");
   return (
-    `<iframe src="${escapeText(`${site()}embed/${place}`)}" title="${escapeText(title)}" width="100%" height="${HEIGHT}"` +
+    `<iframe src="${escapeText(`${site()}embed/${place}`)}" title="${escapeText(title)}" width="100%" height="${consistency ? BANDS_HEIGHT : HEIGHT}"` +
     ' loading="lazy" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>'
   );
 }

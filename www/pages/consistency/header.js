@@ -1,13 +1,15 @@
 // The header: the ways to the playground and the course, sharing, language and theme.
 
+import { elementMarkup, frameMarkup } from "../../features/share/markup.js";
 import { pageSettings } from "../../lib/query.js";
+import { SITE } from "../../lib/root.js";
 import { button, icon } from "../../ui/components.js";
 import { html, nodesOf, render } from "../../ui/html.js";
 import { anchorOf, openPanel, popTitle, standBelow } from "../../ui/popover.js";
 import { themeButton } from "../../ui/theme-button.js";
-import { frameMarkup, ownAddress } from "./address.js";
+import { ownAddress } from "./address.js";
 
-/** @typedef {import("./page.js").FigurePage} FigurePage */
+/** @typedef {import("../../features/bands/page.js").FigurePage} FigurePage */
 
 /** The lesson that follows the figure in the course. */
 const NEXT_LESSON = "copies";
@@ -62,10 +64,11 @@ function openShare(page, click) {
         ${button(page.t("bands.copy"), copy, { label: `${page.t("bands.copy")}${page.t("page.colon")}${name}` })}
       </div>`;
   };
-  const markup = frameMarkup(page);
+  const source = { consistency: page.figure.script };
   const fields = html`
     ${field("share-link", page.t("bands.link"), ownAddress(page))}
-    ${markup && field("share-frame", page.t("bands.embed"), markup)}`;
+    ${SITE && field("share-element", page.t("bands.element"), elementMarkup(source))}
+    ${SITE && field("share-frame", page.t("bands.frame"), frameMarkup(source, page.t("bands.name")))}`;
   const title = page.t("header.share");
   standBelow(openPanel(anchorOf(opener), { title }, [popTitle(title), nodesOf(fields)]), opener);
 }

@@ -3,7 +3,6 @@
 import { button, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { anchorOf, standBelow } from "../../ui/popover.js";
-import { ownAddress } from "./address.js";
 import { openPartitionMenu } from "./editing.js";
 
 /** @param {HTMLElement} host @param {import("./page.js").FigurePage} page */
@@ -14,7 +13,7 @@ export function createBar(host, page) {
   function add(isWrite) {
     const { clients, calls } = page.figure;
     if (!page.setCall(null, { client: isWrite ? 0 : clients.length - 1, isWrite })) return;
-    /** @type {HTMLElement | null} */ (document.querySelector(`[data-handle="${calls.length}"]`))?.focus();
+    /** @type {HTMLElement | null} */ (host.parentElement?.querySelector(`[data-handle="${calls.length}"]`))?.focus();
   }
 
   /** @param {MouseEvent} click */
@@ -37,6 +36,7 @@ export function createBar(host, page) {
   page.on("change", () => {
     const playWords = page.t(playback.playing ? "bar.pause" : "bar.play");
     const alone = page.t("bands.openAlone");
+    const own = page.isEmbedded && page.linkTo("consistency.html", page.figure.script);
     const view = html`
       <div class="bar-group">
         ${square("step-back", page.t("bar.back"), () => playback.step(-1), { look: "roomy" })}
@@ -51,7 +51,7 @@ export function createBar(host, page) {
         ${addButton(false)}${addButton(true)}
         <button type="button" class="edge" aria-haspopup="menu" @click=${cut}>${page.t("bar.cut")}</button>
         ${square("restart", page.t("bands.reset"), () => page.reset(), { disabled: page.figure.isFirst })}
-        ${page.isEmbedded && html`<a class="plain square" href=${ownAddress(page)} target="_blank" aria-label=${alone} title=${alone}>${icon("share")}</a>`}
+        ${own && html`<a class="plain square" href=${own} target="_blank" aria-label=${alone} title=${alone}>${icon("share")}</a>`}
       </div>`;
     render(view, host);
   });

@@ -16,12 +16,10 @@ const isApart = (boxes, x, width, by) => boxes.every((box) => x + width + by <= 
 
 /** @type {CanvasRenderingContext2D | undefined} */
 let ruler;
-let family = "";
 
-/** @param {string} text @param {number} font @param {boolean} [isBold] */
-function textWidth(text, font, isBold) {
+/** @param {string} text @param {number} font @param {string} family @param {boolean} [isBold] */
+function textWidth(text, font, family, isBold) {
   ruler ??= /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
-  family ||= getComputedStyle(document.body).fontFamily;
   ruler.font = `${isBold ? 700 : 400} ${font}px ${family}`;
   return ruler.measureText(text).width;
 }
@@ -47,10 +45,12 @@ export class Labels {
   /** @type {Box[]} */
   #taken = [];
   #font;
+  #family;
 
-  /** @param {number} font its size */
-  constructor(font) {
+  /** @param {number} font its size @param {string} family */
+  constructor(font, family) {
     this.#font = font;
+    this.#family = family;
   }
 
   /** Keeps labels away from a mark. @param {Box} box */
@@ -109,7 +109,7 @@ export class Labels {
 
   /** @param {string} text @param {Style} style */
   #width(text, { icon, isBold, padding = 0 }) {
-    return textWidth(text, this.#font, isBold) + (icon ? this.#font + (text ? 2 : 0) : 0) + 2 * padding;
+    return textWidth(text, this.#font, this.#family, isBold) + (icon ? this.#font + (text ? 2 : 0) : 0) + 2 * padding;
   }
 
   /** @param {Label} label */

@@ -3,6 +3,10 @@
 import { bandsOf, lastPanic } from "../../../pkg/consensus_playground.js";
 import { callCore, callCoreAsync } from "../../core/engine.js";
 import { isCoreError, reasonWords } from "../../core/errors.js";
+import { addWords } from "../../i18n/i18n.js";
+import { pageSettings } from "../../lib/query.js";
+import { SITE } from "../../lib/root.js";
+import english from "../../locale/en.consistency.js";
 import { Page } from "../../run/page.js";
 import { Playback } from "../../run/playback.js";
 
@@ -10,12 +14,16 @@ import { Playback } from "../../run/playback.js";
 /** @typedef {import("../../../src/page/types.js").BandsCall} Call */
 /** @typedef {import("../../../src/page/types.js").BandsPartition} Partition */
 
+addWords(english, () => import("../../locale/zh.consistency.js"));
+
 /** At this speed the figure plays in about eight seconds. */
-const SPEED = 3;
+export const SPEED = 3;
 
 /** @extends {Playback<FigurePage>} */
 class Clock extends Playback {
   speed = SPEED;
+  /** True if it begins again at the end. */
+  loops = false;
 
   start() {
     if (this.nextMs() === null) this.simMs = 0;
@@ -33,7 +41,8 @@ class Clock extends Playback {
   }
 
   end() {
-    this.pause();
+    if (this.loops) this.simMs = 0;
+    else this.pause();
   }
 
   /** @param {number} ms */
@@ -62,11 +71,17 @@ export class FigurePage extends Page {
   /** Null until a script is open. */
   figure = /** @type {Bands} */ (/** @type {unknown} */ (null));
   playback = new Clock(this);
-  /** True in a frame of somebody else's page. */
-  isEmbedded = new URLSearchParams(location.search).has("embed");
+  /** True in somebody else's page. */
+  isEmbedded = false;
 
   get isEmpty() {
     return this.figure === null;
+  }
+
+  /** A page of the playground; null where an embed knows of no site. @param {string} file @param {string} fragment */
+  linkTo(file, fragment) {
+    if (!this.isEmbedded) return `./${file}${pageSettings()}#${fragment}`;
+    return SITE && new URL(`./${file}?lang=${this.language}#${fragment}`, SITE).href;
   }
 
   /** @param {string} script as in an address; empty for the first one */

@@ -28,11 +28,11 @@ const middle = ({ y, height }) => y + height / 2;
 /** A row between two times. @param {Layout} layout @param {Box} row @param {number} fromMs @param {number} toMs @returns {Box} */
 export const span = ({ x }, row, fromMs, toMs) => ({ ...row, x: x(fromMs), width: x(toMs) - x(fromMs) });
 
-/** @param {import("./page.js").FigurePage} page @param {Layout} layout */
-export function picture(page, layout) {
+/** @param {import("./page.js").FigurePage} page @param {Layout} layout @param {string} family of its letters */
+export function picture(page, layout, family) {
   const { panels, endMs } = page.figure;
   const nowMs = page.playback.simMs;
-  const sheet = { page, layout, nowMs, labels: new Labels(layout.font) };
+  const sheet = { page, layout, nowMs, labels: new Labels(layout.font, family) };
   const marks = [panels.map((panel, index) => run(sheet, panel, layout.panels[index])), strip(sheet), axis(sheet)];
   return html`
     <svg class="picture" aria-hidden="true" width=${layout.width} height=${layout.height} font-size=${layout.font}>
@@ -102,7 +102,7 @@ function run(sheet, panel, rows) {
     svg`<text class="name ${look}" x=${layout.left - (layout.isWide ? 9 : 6)} y=${middle(row)}>${text}</text>`;
   const { clients, replicas } = page.figure;
   return [
-    rectangle(frame, "frame", 10),
+    rectangle(frame, "sheet", 10),
     shade,
     rows.clients.map((row, client) => [
       name(row, layout.isWide ? clientName(page, client) : clients[client][0], "bold"),

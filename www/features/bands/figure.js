@@ -1,6 +1,6 @@
 // The figure in the page: its picture, and over it the elements that pointers, keys and screen readers use.
 
-import { pageSettings } from "../../lib/query.js";
+import { activeBeside } from "../../lib/dom.js";
 import { icon, withValue } from "../../ui/components.js";
 import { html, live, render } from "../../ui/html.js";
 import { picture, span } from "./draw.js";
@@ -28,14 +28,22 @@ function grabbable({ x, y, width, height }) {
 export function createFigure(host, page) {
   function show() {
     if (page.isEmpty || host.clientWidth === 0) return;
-    const hadFocus = host.contains(document.activeElement);
+    const hadFocus = host.contains(activeBeside(host));
     const layout = layOut(page.figure, host.clientWidth, host.clientHeight);
     host.classList.toggle("wide", layout.isWide);
     host.style.fontSize = `${layout.font}px`;
     const runs = layout.panels.map((_, index) => runControls(page, layout, index));
-    render([picture(page, layout), partitionControls(page, layout), runs, scrubber(page, layout)], host);
+    render(
+      [
+        picture(page, layout, getComputedStyle(host).fontFamily),
+        partitionControls(page, layout),
+        runs,
+        scrubber(page, layout),
+      ],
+      host,
+    );
     // What had the focus has been removed from the script.
-    if (hadFocus && !host.contains(document.activeElement))
+    if (hadFocus && !host.contains(activeBeside(host)))
       /** @type {HTMLElement | null} */ (host.querySelector("[data-handle]"))?.focus({ preventScroll: true });
   }
   page.on(["change", "edit"], show);
@@ -131,7 +139,7 @@ function runControls(page, layout, index) {
       <div class="run-name" .style=${at(heading)}>
         <h2>${name}</h2>
         <p>${gist}</p>
-        <a href=${`./${pageSettings()}#${panel.link}`} target=${page.isEmbedded && "_blank"} aria-label=${openRun}
+        <a href=${page.linkTo("", panel.link)} target=${page.isEmbedded && "_blank"} aria-label=${openRun}
           title=${openRun}><span>${how}</span>${icon("chevron", 13)}</a>
       </div>
       <p class="unseen">${replicasSummary(page, panel)}</p>

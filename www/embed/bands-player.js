@@ -1,0 +1,184 @@
+// The figure "Strong, weak, eventual" in an element, which drives it like a run whose actions are milliseconds.
+
+import { fetchPart } from "../core/engine.js";
+import { isCoreError, reasonWords, whyOf } from "../core/errors.js";
+import { createBands, onPlaybackKey } from "../features/bands/bands.js";
+import { FigurePage, SPEED, sentence } from "../features/bands/page.js";
+import { headline } from "../features/bands/words.js";
+import { fetchWords } from "../i18n/i18n.js";
+import { h } from "../lib/dom.js";
+import { prefersReducedMotion } from "../lib/theme.js";
+import { throttle } from "../lib/throttle.js";
+import { closePopover, standIn } from "../ui/popover.js";
+import { createToasts } from "../ui/toast.js";
+import { HEIGHT } from "./attributes.js";
+import { bandsStyles } from "./bands-styles.js";
+import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
+import { fetchCore } from "./player.js";
+import { NOTIFY_EVERY_MS, complaintsOf } from "./run.js";
+
+/** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
+
+/** Takes what player.js takes. @type {(...given: [HTMLElement, HTMLElement, EmbedOptions, () => boolean, (player: BandsPlayer) => void]) => Promise<BandsPlayer | null>} */
+export const createPlayer = async (element, frame, options, isOver, take) => {
+  const [sheet] = await Promise.all([
+    bandsStyles().then((text) => new CSSStyleSheet().replace(text)),
+    fetchCore(),
+    fetchPart("bands"),
+  ]);
+  if (isOver()) return null;
+  const root = /** @type {ShadowRoot} */ (frame.getRootNode());
+  root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+  const player = new BandsPlayer(element, frame, () => (isOver() ? player.close() : take(player)));
+  await player.apply(options);
+  if (!isOver()) return player;
+  player.close();
+  return null;
+};
+
+export class BandsPlayer {
+  #page = Object.assign(new FigurePage(), { isEmbedded: true });
+  #body = h("div", { class: "bands embedded" });
+  #alert = h("p", { role: "alert", part: "trouble", hidden: true });
+  #options = /** @type {EmbedOptions} */ ({});
+  /** The script that was asked for, as the core writes it. */
+  #shown = "";
+  #isVisible = true;
+  /** True if it plays again when it is seen again. */
+  #waits = false;
+  #isClosed = false;
+
+  /** @param {HTMLElement} element @param {HTMLElement} frame @param {() => void} whenOpen called before listeners hear of it */
+  constructor(element, frame, whenOpen) {
+    this.element = element;
+    this.frame = frame;
+    this.whenOpen = whenOpen;
+    const page = this.#page;
+    const toasts = h("div", { id: "toasts", role: "status" });
+    frame.replaceChildren(this.#alert, this.#body, toasts);
+    createToasts(toasts, page);
+    createBands(this.#body, page);
+    // Another element of the page may have opened a menu last.
+    const claimMenus = () => standIn(/** @type {ShadowRoot} */ (frame.getRootNode()), page.playback);
+    for (const type of ["click", "keydown"]) frame.addEventListener(type, claimMenus, { capture: true });
+    frame.addEventListener("keydown", (event) => onPlaybackKey(page, event));
+    this.unwatch = watchHostTheme(() => this.#recolour());
+    page.on("failure", (error) => this.#complain([whyOf(page, error)]));
+    const notify = () => this.#send("consensus-change", this.state());
+    page.on(
+      "change",
+      throttle(notify, () => (page.playback.playing ? NOTIFY_EVERY_MS : 0)),
+    );
+  }
+
+  /** Follows the attributes; only another script or moment begins anew. @param {EmbedOptions} options */
+  async apply(options) {
+    const [page, former] = [this.#page, this.#options];
+    const { consistency, at, language, controls } = (this.#options = options);
+    await fetchWords(language).catch(() => {});
+    await page.useLanguage(language);
+    this.frame.lang = language === "zh" ? "zh-Hans" : "en";
+    this.frame.className = `frame ${controls === "play" ? "play-only" : controls}`;
+    page.playback.speed = SPEED * options.speed;
+    page.playback.loops = options.loop;
+    this.#recolour();
+    const complaints = complaintsOf(page, options);
+    const isSame = consistency === former.consistency && JSON.stringify(at) === JSON.stringify(former.at);
+    if (isSame && !page.isEmpty) return this.#complain(complaints);
+    try {
+      await page.open(consistency ?? "");
+    } catch (error) {
+      if (!isCoreError(error)) throw error;
+      this.#body.hidden = true;
+      return this.#complain([...complaints, sentence(reasonWords(page, error))]);
+    }
+    this.#body.hidden = false;
+    this.#complain(complaints);
+    this.#shown = page.figure.script;
+    if (at) this.seek("ms" in at ? at.ms : at.index);
+    this.whenOpen();
+    this.#send("consensus-ready", this.state());
+    if (options.autoplay && !prefersReducedMotion()) this.play();
+  }
+
+  play() {
+    if (this.#isVisible) this.#page.playback.play();
+    else this.#waits = true;
+  }
+
+  pause() {
+    this.#waits = false;
+    this.#page.playback.pause();
+  }
+
+  /** @param {1 | -1} direction */
+  step(direction) {
+    if (!this.#page.isEmpty) this.#page.playback.step(direction);
+  }
+
+  /** @param {number} ms */
+  seek(ms) {
+    const { isEmpty, playback, figure } = this.#page;
+    if (!isEmpty && Number.isSafeInteger(ms) && ms >= 0) playback.seek(Math.min(ms, figure.endMs));
+  }
+
+  /** Back to the script that is shown, from the reader's own. */
+  async goBack() {
+    if (!this.#page.isEmpty) await this.#page.open(this.#shown);
+  }
+
+  /** @returns {import("./run.js").State | null} */
+  state() {
+    const page = this.#page;
+    if (page.isEmpty) return null;
+    const ms = Math.floor(page.playback.simMs);
+    return {
+      index: ms,
+      length: page.figure.endMs,
+      ms,
+      playing: page.playback.playing,
+      protocol: "",
+      title: page.t("bands.name"),
+      words: headline(page),
+      violated: [],
+      taken: page.figure.script !== this.#shown,
+    };
+  }
+
+  /** While it is out of sight it stands still. @param {boolean} isVisible */
+  seen(isVisible) {
+    const plays = this.#waits || this.#page.playback.playing;
+    this.#isVisible = isVisible;
+    if (!plays) return;
+    this.pause();
+    this.play();
+  }
+
+  wantedHeight() {
+    return this.#options.height ?? HEIGHT.consistency;
+  }
+
+  close() {
+    this.#isClosed = true;
+    this.pause();
+    this.unwatch();
+    if (this.frame.parentNode?.querySelector(".pop")) closePopover();
+  }
+
+  #recolour() {
+    this.frame.style.colorScheme = this.#options.theme === "auto" ? undeclaredScheme(this.element) : "";
+  }
+
+  /** @param {string[]} sentences */
+  #complain(sentences) {
+    const message = sentences.join(" ");
+    this.#alert.textContent = message;
+    this.#alert.hidden = message === "";
+    if (message) this.#send("consensus-error", { message });
+  }
+
+  /** @param {string} name @param {unknown} detail */
+  #send(name, detail) {
+    if (!this.#isClosed) this.element.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
+  }
+}

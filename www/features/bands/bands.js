@@ -1,0 +1,58 @@
+// The figure "Strong, weak, eventual" with its headline and its bar, as its own page and an embed show it.
+
+import { fill, h } from "../../lib/dom.js";
+import { popoverIsOpen } from "../../ui/popover.js";
+import { createBar } from "./bar.js";
+import { createFigure } from "./figure.js";
+import { headline } from "./words.js";
+
+/** @typedef {import("./page.js").FigurePage} FigurePage */
+
+const HEADLINE_PX_MIN = 14;
+
+/** Appends the parts to an element of the class `bands`. @param {HTMLElement} host @param {FigurePage} page */
+export function createBands(host, page) {
+  const invitation = h("p", { id: "invitation" });
+  const sentence = h("p", { id: "headline", role: "status" });
+  const figure = h("div", { id: "bands" });
+  const bar = h("div", { id: "bar", role: "toolbar" });
+  host.append(invitation, sentence, figure, bar);
+  createHeadline(sentence, invitation, page);
+  createFigure(figure, page);
+  createBar(bar, page);
+  page.on(["open", "language"], () => (bar.ariaLabel = page.t("bar.label")));
+  page.on("open", () => host.classList.add("has-script"));
+}
+
+/**
+ * The headline shrinks to its box: a box that grew would move the figure under a drag.
+ * @param {HTMLElement} host @param {HTMLElement} invitation @param {FigurePage} page
+ */
+function createHeadline(host, invitation, page) {
+  const fit = () => {
+    host.style.fontSize = "";
+    let size = parseFloat(getComputedStyle(host).fontSize);
+    while (host.scrollHeight > host.clientHeight && size > HEADLINE_PX_MIN) host.style.fontSize = `${--size}px`;
+  };
+  page.on("change", () => {
+    const text = headline(page);
+    if (text === host.textContent) return;
+    fill(invitation, page.t("bands.invitation"), h("span", { class: "roomy" }, page.t("bands.invitationMore")));
+    host.textContent = text;
+    fit();
+  });
+  new ResizeObserver(fit).observe(host);
+}
+
+/** The keys of playback. @param {FigurePage} page @param {KeyboardEvent} event */
+export function onPlaybackKey(page, event) {
+  const { key, target } = event;
+  if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || popoverIsOpen() || page.isEmpty)
+    return;
+  const isOn = (/** @type {string} */ selector) => target instanceof Element && target.matches(selector);
+  if (key === " " && !isOn("button")) page.playback.toggle();
+  else if (key === "ArrowLeft" && !isOn("input")) page.playback.step(-1);
+  else if (key === "ArrowRight" && !isOn("input")) page.playback.step(1);
+  else return;
+  event.preventDefault();
+}
