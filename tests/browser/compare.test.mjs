@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { comparisonReady, seek } from "./internals.mjs";
+import { comparisonReady, openText, seek } from "./internals.mjs";
 import { browser, hold, holdLinkCode, open, server, useBrowser, watchShifts } from "./lib.mjs";
 
 useBrowser();
@@ -320,6 +320,47 @@ test("the shared fields change the workload of both runs", async () => {
   await page.locator(".common-ask").click();
   await page.getByLabel("think time").waitFor();
   assert.equal(await page.getByLabel("think time").inputValue(), "60..180");
+  calm();
+  await page.close();
+});
+
+/** Opens Compare from the main page's menu. */
+async function compareFrom(query, text) {
+  const main = await open(browser, server.address, query, { reducedMotion: "reduce" });
+  if (text) await openText(main.page, text);
+  await main.page.getByRole("button", { name: "More" }).click();
+  const link = main.page.locator('a[href^="compare.html"][href*="#v"]');
+  await main.page.getByRole("menuitem", { name: /^Compare/ }).hover();
+  const address = await link.getAttribute("href");
+  await main.page.close();
+  return open(browser, server.address, address, { reducedMotion: "reduce" });
+}
+
+test("a lease is compared with itself without its rule, which either side can switch and the link keeps", async () => {
+  const rulesOff = (page) => page.evaluate(() => probe.comparison.sides.map((run) => run.about.rulesOff.join()));
+  const { page, calm } = await compareFrom("?scenario=written/late-holder");
+  assert.equal(await page.locator("#error:visible, .side-problem:visible").count(), 0);
+  assert.deepEqual(await rulesOff(page), ["", "newest-number"]);
+  await goTo(page, 2000);
+  await page.locator("#right .side-broken").waitFor();
+  assert.equal(await page.locator("#left .side-broken").isVisible(), false);
+
+  await page.locator("#left .side-summary").click();
+  await page.locator("#left").getByRole("checkbox").click();
+  await page.getByText("Both sides are the same run. Change a rule").waitFor();
+  await page.locator("#right .side-summary").click();
+  await page.locator("#right").getByRole("checkbox").click();
+  await page.getByText("One protocol on both sides").waitFor();
+  const friend = await open(browser, await addressOf(page), "");
+  assert.deepEqual(await rulesOff(friend.page), ["newest-number", ""]);
+  calm();
+  await Promise.all([page.close(), friend.page.close()]);
+});
+
+test("a protocol with nothing to switch says why both sides are the same", async () => {
+  const source = "memory(n = 0)\ndef command_count(node):\n    my.n += 1\n";
+  const { page, calm } = await compareFrom("", `protocol written\ncommand n1 count n1\nprogram\n${source}`);
+  await page.getByText("this protocol has no rule or setting to change").waitFor();
   calm();
   await page.close();
 });

@@ -25,6 +25,12 @@ export default {
   "compare.addWorkload": "Let clients send requests",
   "compare.settingsUsual": "default settings",
   "compare.settingsDiffer": "{count|setting|settings} changed",
+  "compare.rule": "Rule “{rule}”",
+  "compare.ruleOff": "without the rule “{rule}”",
+  "compare.itself": "One protocol on both sides, with the same steps. Watch what the other rules or settings change.",
+  "compare.same": "Both sides are the same run. Change a rule or a setting on one side, beside the protocol's name.",
+  "compare.sameOnly":
+    "Both sides are the same run: this protocol has no rule or setting to change. Choose another protocol on one side, or one of these comparisons.",
   "compare.rulesOff": "{count|rule|rules} off",
 
   "compare.figure.messages": "messages per operation",

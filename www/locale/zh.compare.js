@@ -24,6 +24,11 @@ export default {
   "compare.addWorkload": "让客户端发出请求",
   "compare.settingsUsual": "默认设置",
   "compare.settingsDiffer": "改动了 {count} 项设置",
+  "compare.rule": "规则“{rule}”",
+  "compare.ruleOff": "关闭规则“{rule}”",
+  "compare.itself": "两边是同一个协议，步骤也相同。看看不同的规则或设置改变了什么。",
+  "compare.same": "两边是同一次运行。在协议名称旁边，修改其中一边的规则或设置。",
+  "compare.sameOnly": "两边是同一次运行：这个协议没有可修改的规则或设置。请为一边另选协议，或打开下面的对比。",
   "compare.rulesOff": "关闭了 {count} 条规则",
 
   "compare.figure.messages": "每个操作的消息数",

@@ -52,8 +52,8 @@ impl Session {
     }
 
     /// The scenario's text with one line of its header changed: `nodes 5`, `set write-quorum 2`,
-    /// `workload queue every 100..300`; `workload none` takes the workload out. What was done by
-    /// hand since it was opened is not in it.
+    /// `workload queue every 100..300`; `workload none` takes the workload out, and `without` alone
+    /// switches all rules on. What the user has done since it was opened is not in it.
     ///
     /// # Errors
     /// The fault in the line, or in the scenario that it makes.
@@ -73,7 +73,7 @@ impl Session {
             place += 1;
             place > steps || !format!("{line} ").starts_with(&start)
         });
-        if line.trim() != "workload none" {
+        if !matches!(line.trim(), "workload none" | "without") {
             lines.insert(1, line);
         }
         let scenario = text::parse(&lines.join("\n"))

@@ -9,7 +9,7 @@ import { PairPlayback, playAhead } from "./playback.js";
 import { Column } from "./column.js";
 import { faultsOf } from "./faults.js";
 import { withDraft } from "./load.js";
-import { makePair, settingsOf } from "./pair.js";
+import { fieldOf, makePair, settingsOf } from "./pair.js";
 import { readyText } from "./partners.js";
 
 /**
@@ -173,7 +173,10 @@ export class Comparison extends Page {
   set(place, id, value) {
     const settings = this.rightSettings();
     if (place === 1) return this.remake((left) => left.text(), { settings: { ...settings, [id]: value } });
-    return this.remake((left) => left.withSetup(`setting.${id}`, value), { settings });
+    const [left, right] = this.columns;
+    // The same protocol on the right would follow the left.
+    if (right.playground && this.right === left.about.protocol) settings[id] = settingsOf(right.playground)[id];
+    return this.remake((draft) => draft.withSetup(fieldOf(id), value), { settings });
   }
 
   /** Compares the cluster alone where the run's steps cannot be carried over: its clients ask, and nothing else happens. */

@@ -1,6 +1,7 @@
 // A sentence on what to watch, and links to the built-in comparisons.
 
 import { html, render } from "../../ui/html.js";
+import { settingsOf } from "./pair.js";
 import { offered } from "./partners.js";
 import { pageQuery } from "./url.js";
 
@@ -29,11 +30,20 @@ export function createIntro(host, page, open) {
 
   function show() {
     const [left] = page.columns;
-    const about = (left.playground && page.words(left.about.about)) || page.t("compare.watch");
+    const about = againstItself(page) || (left.playground && page.words(left.about.about)) || page.t("compare.watch");
     const view = html`
       <p class="watch">${page.ready ? page.t(`compare.ready.${page.ready.id}.watch`) : about}</p>
       <nav class="ready-list" aria-label=${page.t("compare.readyList")}>${offered().map(link)}</nav>`;
     render(view, host);
   }
   page.on(["open", "unchanged", "language"], show);
+}
+
+/** What there is to see where both sides have one protocol; else empty. @param {import("./comparison.js").Comparison} page */
+function againstItself(page) {
+  const [left, right] = page.runs();
+  if (!right || left.about.protocol !== right.about.protocol) return "";
+  const [one, other] = [left, right].map(({ playground }) => JSON.stringify(settingsOf(playground)));
+  if (one !== other) return page.t("compare.itself");
+  return page.t(left.sheet.settings.length + left.sheet.rules.length > 0 ? "compare.same" : "compare.sameOnly");
 }

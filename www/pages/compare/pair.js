@@ -13,6 +13,14 @@ import { orderedPartners } from "./partners.js";
  *   are the settings that the right run has without a word; `problem` says why it is missing
  */
 
+/** Each costs a replay before anything is shown. */
+const RULES_TRIED = 6;
+/** Stands among the settings for the ids of the rules that are off, with blanks between them. */
+export const RULES_OFF = "rules.off";
+
+/** The field of `withSetup` for a setting. @param {string} id */
+export const fieldOf = (id) => (id === RULES_OFF ? "without" : `setting.${id}`);
+
 /**
  * @param {Page} page
  * @param {Pick<import("./comparison.js").Request, "make" | "check"> & {right: string | null, settings: Settings, whole: boolean}} request
@@ -30,7 +38,8 @@ export async function makePair(page, { make, check, right, settings, whole }) {
     const partners = [...orderedPartners(protocol), ...(left.program() === undefined ? [] : [protocol])];
     for (const id of right ? [right] : partners) {
       try {
-        return { left, ...(await transfer(page, left, id, settings)), problem: null };
+        const apart = !right && id === protocol ? await contrastTo(page, left) : {};
+        return { left, ...(await transfer(page, left, id, { ...apart, ...settings })), problem: null };
       } catch (error) {
         if (!isCoreError(error)) throw error;
         problem ??= error;
@@ -43,6 +52,38 @@ export async function makePair(page, { make, check, right, settings, whole }) {
     left.free();
     throw error;
   }
+}
+
+/**
+ * The rules that set a run apart from itself: all, if it lacks some; else all but one, at best one that it needs.
+ * @param {Page} page
+ * @param {import("../../core/types.js").Playground} left
+ * @returns {Promise<Settings>} empty if its steps are possible with no other rules
+ */
+async function contrastTo(page, left) {
+  const { protocol, rulesOff } = left.about();
+  /** @type {Settings | undefined} */
+  let first;
+  for (const off of rulesOff.length > 0
+    ? [""]
+    : left
+        .sheet()
+        .rules.slice(0, RULES_TRIED)
+        .map(({ id }) => id)) {
+    const settings = { [RULES_OFF]: off };
+    try {
+      const { partner } = await transfer(page, left, protocol, settings);
+      const { branch, length } = partner.cursor();
+      partner.seek(branch, length);
+      const isNeeded = partner.checks().some(({ violated }) => violated);
+      partner.free();
+      if (isNeeded) return settings;
+      first ??= settings;
+    } catch (error) {
+      if (!isCoreError(error)) throw error;
+    }
+  }
+  return first ?? {};
 }
 
 /**
@@ -67,7 +108,7 @@ async function transfer(page, left, id, settings) {
   for (const [name, value] of Object.entries(settings)) {
     if (transferred[name] === value) continue;
     try {
-      text = partner.withSetup(`setting.${name}`, value);
+      text = partner.withSetup(fieldOf(name), value);
     } finally {
       partner.free();
     }
@@ -78,7 +119,6 @@ async function transfer(page, left, id, settings) {
 
 /** @param {import("../../core/types.js").Playground} playground @returns {Settings} */
 export function settingsOf(playground) {
-  return Object.fromEntries(
-    playground.about().settings.map((/** @type {{id: string, value: string}} */ { id, value }) => [id, value]),
-  );
+  const { settings, rulesOff } = playground.about();
+  return Object.fromEntries([...settings.map(({ id, value }) => [id, value]), [RULES_OFF, rulesOff.join(" ")]]);
 }

@@ -1,8 +1,9 @@
-// A protocol's settings: one short line, and the fields behind it.
+// A protocol's settings and rules: one short line, and the fields behind it.
 
 import { options, unlessTyping, verbatim, withValue } from "../../ui/components.js";
-import { html } from "../../ui/html.js";
+import { html, live } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
+import { RULES_OFF } from "./pair.js";
 
 /** @typedef {import("./comparison.js").Comparison} Comparison */
 /** @typedef {import("./column.js").Column} Column */
@@ -24,9 +25,27 @@ export function settingsWords(page, run) {
     count > LISTED_MAX
       ? page.t("compare.settingsDiffer", { count })
       : changed.join(" · ") || page.t("compare.settingsUsual");
-  return about.rulesOff.length > 0
-    ? `${words} · ${page.t("compare.rulesOff", { count: about.rulesOff.length })}`
-    : words;
+  const { rulesOff } = about;
+  if (rulesOff.length === 0) return words;
+  const off =
+    rulesOff.length === 1
+      ? page.t("compare.ruleOff", { rule: plain(rulesOff[0], sheet) })
+      : page.t("compare.rulesOff", { count: rulesOff.length });
+  return count > 0 ? `${words} · ${off}` : off;
+}
+
+/** @param {Comparison} page @param {number} side */
+export function ruleFields(page, side) {
+  const { sheet, about } = page.columns[side];
+  return sheet.rules.map(({ id: rule, text }) => {
+    const [id, isOn] = [`rule-${side}-${rule}`, !about.rulesOff.includes(rule)];
+    const off = isOn ? [...about.rulesOff, rule] : about.rulesOff.filter((other) => other !== rule);
+    return html`
+      <div class="side-setting">
+        <label for=${id}>${page.t("compare.rule", { rule: plain(rule, sheet) })}<small>${text}</small></label>
+        <input id=${id} type="checkbox" .checked=${live(isOn)} @change=${() => page.set(side, RULES_OFF, off.join(" "))}>
+      </div>`;
+  });
 }
 
 /** @param {Comparison} page @param {number} side */

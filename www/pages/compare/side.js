@@ -11,7 +11,7 @@ import { html, noChange, render } from "../../ui/html.js";
 import { createDisclosure } from "./disclosure.js";
 import { protocols } from "./load.js";
 import { figureTiles } from "./measures.js";
-import { settingFields, settingsWords } from "./settings.js";
+import { ruleFields, settingFields, settingsWords } from "./settings.js";
 
 /** While the runs play, the last action is shown at this interval, and the nodes' descriptions for screen readers at that. */
 const LAST_EVERY_MS = 350;
@@ -55,11 +55,11 @@ export function createSide(host, page, side) {
       <div class="side-head">
         <select class="edge side-protocol" aria-label="${name}: ${page.t("compare.protocol")}"
           @change=${withValue((id) => page.chooseProtocol(side, id))}>${options(choices, chosen)}</select>
-        ${isOpen && run.sheet.settings.length > 0 && disclosure.summary(settingsWords(page, run))}
+        ${isOpen && run.sheet.settings.length + run.sheet.rules.length > 0 && disclosure.summary(settingsWords(page, run))}
         <a class="side-alone" href="./" ?hidden=${!isOpen} @click=${openAlone}>${page.t("compare.alone")}${icon("chevron", 12)}</a>
       </div>
       <div class="side-settings" id="settings-${side}" ?hidden=${!isOpen || !disclosure.isOpen}>
-        ${isOpen && settingFields(page, side)}
+        ${isOpen && [settingFields(page, side), ruleFields(page, side)]}
       </div>`;
   }
 
