@@ -239,3 +239,20 @@ test("an expectation without evidence is not met, and says why in Chinese", asyn
   calm();
   await page.close();
 });
+
+test("an edited example keeps its title; one that is typed over loses title and notes, and breaks no policy", async () => {
+  const { page, calm } = await open(browser, server.address, ELECTION, LAPTOP);
+  const told = () => page.evaluate(() => [probe.about.title.en ?? "", probe.core.notes().length > 0]);
+  const before = await told();
+  await edit(page);
+  await typeBehind(page, "is_free = ", " or False");
+  await said(page, "the same things happen");
+  assert.deepEqual(await told(), before);
+  assert.notEqual(before[0], "");
+  await page.keyboard.press("Control+a");
+  await page.keyboard.type("memory(n = 0)");
+  await page.waitForFunction(() => probe.core.program().trim() === "memory(n = 0)");
+  assert.deepEqual(await told(), ["", false]);
+  calm();
+  await page.close();
+});

@@ -113,6 +113,15 @@ function rangeOf({ doc }, { line, column }) {
   return { from: start, to: Math.min(to, start + Math.max(1, word.length)), end: to };
 }
 
+/** Typed over a selection, Chromium would keep its colours in a `style` attribute, which the page's policy forbids. */
+const typingOver = EditorView.domEventHandlers({
+  beforeinput({ inputType, data, isComposing }, view) {
+    if (inputType !== "insertText" || isComposing || !data || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+    return true;
+  },
+});
+
 export class CodeEditor {
   #label = new Compartment();
   /** True while the page sets a text that nobody has typed. */
@@ -138,6 +147,7 @@ export class CodeEditor {
         highlightActiveLineGutter(),
         history(),
         problems,
+        typingOver,
         extensions,
         keymap.of([...defaultKeymap, ...historyKeymap]),
         this.#label.of([]),

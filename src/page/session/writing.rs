@@ -219,14 +219,30 @@ fn are_same((one, other): (&EventRecord, &EventRecord), (old, new): (&Sheet, &Sh
         && one.violated.is_some() == other.violated.is_some()
 }
 
+/// True if a source keeps at least half of an older one's lines; else it is another protocol.
+fn is_edit_of(new: &str, old: &str) -> bool {
+    // Lines from all over the source, and few enough that a long one costs no keystroke its frame.
+    let lines = old.lines().filter(|line| !line.is_empty()).step_by(old.len() / 2000 + 1);
+    let balance = lines.map(|line| if new.lines().any(|other| other == line) { 1 } else { -1 });
+    balance.sum::<i32>() >= 0
+}
+
 /// The scenario for another text, and why the first of its steps that is lost is. Rules, settings, timers and
 /// messages are those of the same names.
 fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phrase>) {
     let old_sheet = old.sheet();
+    let is_edited = old
+        .config
+        .definition
+        .as_ref()
+        .is_some_and(|it| is_edit_of(definition.source(), it.source()));
     let mut new = Scenario::defined(definition);
     let (sheet, config) = (new.sheet(), &old.config);
-    new.title.clone_from(&old.title);
-    new.about.clone_from(&old.about);
+    // Title, description and notes are about the old protocol.
+    if is_edited {
+        new.title.clone_from(&old.title);
+        new.about.clone_from(&old.about);
+    }
     (new.pace, new.budget, new.open_at) = (old.pace, old.budget, old.open_at);
     new.config.nodes = config.nodes;
     new.config.clients = config.clients;
@@ -260,7 +276,7 @@ fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phr
         new.config.disks = Default::default();
     }
     for step in &old.steps {
-        if matches!(step, Step::Expect(_)) {
+        if matches!(step, Step::Expect(_)) || !is_edited && matches!(step, Step::Note(..)) {
             continue;
         }
         let line = text::print_step(old_sheet, step);
