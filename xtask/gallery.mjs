@@ -9,7 +9,9 @@ import { coloursOf, goToMoment, openPlayground, picture, readChapter } from "./p
 /** Of the drawing, which a tile shows at about a fifth of this size. */
 const SIZE = { width: 800, height: 500 };
 /** A thinner line would vanish in a tile. */
-const LINE_MIN = 4;
+const LINE_MIN = 5;
+/** A box no higher than this holds one line of text. */
+const LABEL_HEIGHT = 26;
 /** What most shapes have. They inherit it, which keeps the file small. */
 const USUAL = [' fill="none"', ` stroke-width="${LINE_MIN}"`, ' stroke-linejoin="round"'];
 const COLOUR = /(?<= (?:fill|stroke)=")(?!none")[^"]+/g;
@@ -32,9 +34,19 @@ function themed(light, dark) {
   return name ? `var(--${name})` : `light-dark(${light},${dark})`;
 }
 
+/** True for what says nothing without its text: the box of a label or a badge. @param {string} element */
+function isLabel(element) {
+  const [width, height, radius] = ["width", "height", "rx"].map((name) =>
+    Number(new RegExp(` ${name}="([^"]+)`).exec(element)?.[1]),
+  );
+  if (!element.startsWith("<rect") || height > LABEL_HEIGHT || !(radius > 0)) return false;
+  return 2 * radius >= height - 2 || / fill="(none|var\(--(panel|bg)\))"/.test(element);
+}
+
 /** An element as a tile needs it. One with a transform has small units of its own, and stays. @param {string} element */
 function coarse(element) {
   if (element.includes(" transform=")) return element;
+  if (isLabel(element)) return "";
   return element
     .replace(' stroke-linecap="round"', "")
     .replace(GEOMETRY, (numbers) => numbers.replace(/\d+\.\d+/g, (number) => String(Math.round(Number(number)))))

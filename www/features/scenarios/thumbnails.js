@@ -3,7 +3,7 @@
 import { jsonOf } from "../../core/search-terms.js";
 
 /** The margin around a picture, as a part of its width. */
-const MARGIN = 0.05;
+const MARGIN = 0.025;
 
 /** @type {(x: number, y: number, width: number, height: number, fill: string) => string} */
 const box = (x, y, width, height, fill) =>
