@@ -99,3 +99,25 @@ test("on a phone the product's name is whole and on one line", async () => {
   assert.ok(await name.evaluate((it) => it.scrollWidth <= it.clientWidth));
   await page.close();
 });
+
+test("a long toast leaves the header's buttons free", async () => {
+  const { page } = await open(browser, server.address, "?lang=en");
+  await page.evaluate(() => probe.toast("A long sentence. ".repeat(9), "bad"));
+  for (const width of [861, 1280, 1920]) {
+    await page.setViewportSize({ width, height: 720 });
+    const [toast, buttons] = [await box(page, ".toast"), await box(page, ".header-end")];
+    assert.ok(toast.x + toast.width <= buttons.x, `at ${width} px`);
+  }
+  await page.close();
+});
+
+test("the bar says a client's request and an operator's command in words", async () => {
+  for (const [scenario, words] of [
+    ["quorum/stale-read&at=0", "A sends “put x old” to n1"],
+    ["written/late-holder&at=0", "n2: write"],
+  ]) {
+    const { page } = await open(browser, server.address, `?lang=en&scenario=${scenario}`, { reducedMotion: "reduce" });
+    await page.locator("#bar").getByText(words).waitFor();
+    await page.close();
+  }
+});

@@ -476,6 +476,9 @@ test("a replay follows the reader's theme, and whoever asks for less movement is
     await viewer.evaluate(AXE);
     const found = await viewer.evaluate(async () => (await globalThis.axe.run()).violations.map(({ id }) => id));
     assert.deepEqual(found, [], colorScheme);
+    await viewer.setViewportSize({ width: 1280, height: 600 });
+    const caption = await viewer.locator("#words").boundingBox();
+    assert.ok(caption.y + caption.height <= 600, "the caption is seen without scrolling");
     await viewer.close();
   }
   assert.notEqual(grounds[0], grounds[1]);

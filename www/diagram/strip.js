@@ -332,7 +332,7 @@ class Strip {
       context.fillStyle = colours.ink;
       const time = period > 0 ? `${app.run.sheet.period} ${period}` : "";
       const words = [app.t("strip.leader", { node, role, time }), time, String(period || "")]
-        .map((text) => text.trim())
+        .map((text) => text.replace(/[ ·]+$/, ""))
         .find((text) => text && context.measureText(text).width < width - 9);
       if (words) context.fillText(words, left + 5, BAR.y + BAR.height / 2 + 0.5);
     }

@@ -291,7 +291,7 @@ impl Protocol for SharedMemory {
         vec![
             Meter { name: "registers that are whole", value: whole, of: count },
             Meter {
-                name: "threads at the words",
+                name: "threads reading or writing",
                 value: threads().filter(at_words).count() as u64,
                 of: u64::from(cluster.node_count()) - 1,
             },

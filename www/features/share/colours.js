@@ -18,7 +18,10 @@ export function coloursIn(sheet, theme) {
  * @param {"light"|"dark"} theme
  */
 export function coloursOfPage(theme) {
-  const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
+  // Where the sources are served, the palette is imported by another sheet.
+  const rules = [...document.styleSheets]
+    .flatMap((sheet) => [...sheet.cssRules])
+    .flatMap((rule) => (rule instanceof CSSImportRule ? [...(rule.styleSheet?.cssRules ?? [])] : rule));
   return coloursIn(
     rules
       .map((rule) => (rule instanceof CSSStyleRule ? rule.cssText : ""))

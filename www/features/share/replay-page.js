@@ -27,7 +27,7 @@ const palette = (light, dark) =>
 
 const STYLES = `body{margin:0 auto;max-width:980px;padding:16px;background:var(--bg);color:var(--ink);font:15px/1.5 ${FAMILY}}
 h1{font-size:18px;margin:0}p{margin:0}.quiet{color:var(--soft);font-size:13px;font-variant-numeric:tabular-nums}
-svg{display:block;width:100%;height:auto;margin:8px 0}#words{min-height:3em;margin:8px 0;overflow-wrap:anywhere}.bad{color:var(--bad)}
+svg{display:block;width:100%;height:auto;max-height:max(240px,100vh - 260px);margin:8px 0}#words{min-height:3em;margin:8px 0;overflow-wrap:anywhere}.bad{color:var(--bad)}
 .bar{display:flex;flex-wrap:wrap;gap:8px;align-items:center}input{flex:1 1 200px;min-width:0;height:32px;margin:0;accent-color:var(--accent)}
 button{font:inherit;min-width:44px;min-height:36px;padding:4px 12px;color:inherit;background:var(--panel);border:1px solid var(--soft);border-radius:6px;cursor:pointer}
 @media (pointer:coarse){button,input{min-height:44px}}a{color:var(--accent)}:focus-visible{outline:2px solid var(--accent);outline-offset:2px}`;
