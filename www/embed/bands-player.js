@@ -3,7 +3,7 @@
 import { fetchPart } from "../core/engine.js";
 import { isCoreError, reasonWords, whyOf } from "../core/errors.js";
 import { createBands, onPlaybackKey } from "../features/bands/bands.js";
-import { FigurePage, SPEED, sentence } from "../features/bands/page.js";
+import { FigurePage, sentence } from "../features/bands/page.js";
 import { headline } from "../features/bands/words.js";
 import { fetchWords } from "../i18n/i18n.js";
 import { h } from "../lib/dom.js";
@@ -11,7 +11,6 @@ import { prefersReducedMotion } from "../lib/theme.js";
 import { throttle } from "../lib/throttle.js";
 import { closePopover, standIn } from "../ui/popover.js";
 import { createToasts } from "../ui/toast.js";
-import { HEIGHT } from "./attributes.js";
 import { bandsStyles } from "./bands-styles.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
 import { fetchCore } from "./player.js";
@@ -79,8 +78,7 @@ export class BandsPlayer {
     await page.useLanguage(language);
     this.frame.lang = language === "zh" ? "zh-Hans" : "en";
     this.frame.className = `frame ${controls === "play" ? "play-only" : controls}`;
-    page.playback.speed = SPEED * options.speed;
-    page.playback.loops = options.loop;
+    page.playback.configure(options);
     this.#recolour();
     const complaints = complaintsOf(page, options);
     const isSame = consistency === former.consistency && JSON.stringify(at) === JSON.stringify(former.at);
@@ -154,8 +152,9 @@ export class BandsPlayer {
     this.play();
   }
 
+  /** The figure fills the height that the element has given the frame. */
   wantedHeight() {
-    return this.#options.height ?? HEIGHT.consistency;
+    return parseInt(this.frame.style.height);
   }
 
   close() {

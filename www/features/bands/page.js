@@ -17,13 +17,19 @@ import { Playback } from "../../run/playback.js";
 addWords(english, () => import("../../locale/zh.consistency.js"));
 
 /** At this speed the figure plays in about eight seconds. */
-export const SPEED = 3;
+const SPEED = 3;
 
 /** @extends {Playback<FigurePage>} */
 class Clock extends Playback {
   speed = SPEED;
   /** True if it begins again at the end. */
-  loops = false;
+  #loops = false;
+
+  /** @param {{speed: number, loop: boolean}} options of an embed */
+  configure({ speed, loop }) {
+    this.speed = SPEED * speed;
+    this.#loops = loop;
+  }
 
   start() {
     if (this.nextMs() === null) this.simMs = 0;
@@ -41,7 +47,7 @@ class Clock extends Playback {
   }
 
   end() {
-    if (this.loops) this.simMs = 0;
+    if (this.#loops) this.simMs = 0;
     else this.pause();
   }
 
