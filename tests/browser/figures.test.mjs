@@ -114,6 +114,33 @@ test("in lanes a message is dropped by a click, and the figure follows the user'
   await page.close();
 });
 
+test("beside nine rows a message is dropped by a click, and a fold opens and closes by pointer and keyboard", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en&scenario=raft/nine-nodes&at=20", LAPTOP);
+  await page.evaluate(watchWords);
+  const written = (word) => page.waitForFunction((it) => globalThis.drawn?.find(({ text }) => text === it), word);
+  await page.evaluate(() => probe.seek(21));
+  const fold = page.getByRole("button", { name: "Entries 13–24" });
+  await fold.click();
+  await written("17");
+  assert.equal(await fold.getAttribute("aria-expanded"), "true");
+  await page.keyboard.press("Enter");
+  await written("13–24");
+  await page.keyboard.press("Space");
+  await written("17");
+
+  await page.locator('.row-buttons [data-endpoint="5"]').hover();
+  await written("n6 follower");
+  const { x, y } = await (await written("ok 40")).jsonValue();
+  await page.mouse.click(x, y);
+  await page.getByRole("menuitem", { name: /^Drop/ }).click();
+  await page.waitForFunction(() => probe.frame.cursor.index === 22);
+  await written("commit index 33");
+  await page.keyboard.press("v");
+  await fold.waitFor({ state: "detached" });
+  calm();
+  await page.close();
+});
+
 test("a new run keeps a built-in subject, and the end of a manual run offers to replay it", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en&scenario=written/money-counted&at=5", LAPTOP);
   await page.getByRole("button", { name: "Play from here" }).waitFor();

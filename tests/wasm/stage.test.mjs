@@ -1,13 +1,14 @@
 // Every step of every built-in scenario, as large as it is seen on a laptop and a phone, and some steps in other sizes:
 // nothing on the stage covers anything else, and every letter can be read.
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { translate } from "../../www/i18n/i18n.js";
+import { calloutsOf, translate } from "../../www/i18n/i18n.js";
 import { frameOf } from "../../www/core/frame.js";
 import { momentOf, sceneOf } from "../../www/features/share/picture.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { arrowsOf } from "../../www/stage/draw-arrows.js";
+import { partOfKind } from "../../www/stage/figure.js";
 import { crosses, endpointBox, laneBetween, pointAt } from "../../www/stage/lanes.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
@@ -43,7 +44,7 @@ function textBox({ attributes: { x, y, "font-size": size, "text-anchor": anchor,
 /** The faults of a picture, in words. */
 function faults(pen, scene) {
   const { layout, placed } = scene;
-  const found = [];
+  const found = faultsOfRows(pen, scene);
   const named = (what, rect) => ({ what, rect });
   const ends = [...layout.nodes.keys(), ...layout.clients.map((_, client) => CLIENT_BASE + client)];
   const boxes = [
@@ -86,6 +87,33 @@ function faults(pen, scene) {
     for (const other of written.slice(at + 1))
       if (touches(rect, other.rect, -0.5)) found.push(`${what} is written over ${other.what}`);
   });
+  return found;
+}
+
+/** Beside rows: each mark stands between the headings of its index and the next, and callouts keep off the ways. */
+function faultsOfRows(pen, { figure, layout, annotations, frame }) {
+  if (figure.arrangement !== "rows" || !layout.drawNodes) return [];
+  const found = [];
+  const rows = figure.tiles.filter((tile) => partOfKind(tile, "log"));
+  const [top, lower] = [rectOf(layout, rows[0].node), partOfKind(rows[0], "log").size];
+  const headings = pen.drawn.flatMap(({ text = "", attributes: { x, y } }) => {
+    const [, at, to = at] = /^(?:[a-z]+ )?(\d+)(?:–(\d+))?$/.exec(text) ?? [];
+    const isHeading = at && x > top.x && x < top.x + top.w && y < top.y && y > top.y - 1.5 * layout.em;
+    return isHeading ? { x, at: Number(at) + lower, to: Number(to) + lower } : [];
+  });
+  const lines = pen.drawn.filter(({ tag, attributes: { x1, x2, y1, y2 } }) => {
+    return tag === "line" && x1 === x2 && x1 > top.x && y1 < top.y - layout.em && y2 > top.y;
+  });
+  const marks = figure.parts.filter(({ kind }) => kind === "mark").sort((a, b) => a.size - b.size);
+  marks.forEach(({ name, size }, place) => {
+    const line = lines[place]?.attributes.x1;
+    const isTrue = headings.every(({ x, at, to }) => (x < line ? to <= size : at > size));
+    if (!isTrue || line === undefined || headings.length === 0) found.push(`“${name}” is not at its index`);
+  });
+  const callouts = annotations.filter(({ node }) => node !== undefined);
+  if (layout.width === LAPTOP[0] && callouts.some(({ rect }) => rect.x < top.x))
+    found.push("a callout lies on the ways");
+  if (layout.height > 500 && callouts.length < calloutsOf("en", frame.note).length) found.push("a callout is missing");
   return found;
 }
 
@@ -250,6 +278,37 @@ test("beside rows, a label stands in front of the follower that its message goes
   }
 });
 
+test("figure 8 says that a majority had the entry, but only where it was not committed", () => {
+  const { texts, scene } = at("raft/figure-8", 86);
+  assert.match(texts.join(" "), /a majority had x=2 on 3 of 5 logs, yet not committed.* n1’s was 4\./);
+  const append = scene.placed.find(({ text }) => text === "append 2: x=3");
+  assert.equal(append.period, 3, "the colour is that of the entry");
+  const text = readFileSync(new URL("raft/figure-8.txt", folder), "utf8").replace(/^expect .*$/gm, "");
+  const committed = openText(text.replace(/^without /m, "without commit-only-own-term "));
+  committed.seek(0, committed.cursor().length - 5);
+  assert.doesNotMatch(draw(committed, LAPTOP).texts.join(" "), /a majority had/);
+});
+
+test("beside many rows messages travel in a circle of nodes, above the leader's count", () => {
+  const { texts, scene } = at("raft/nine-nodes", 21);
+  for (const word of [
+    "1–12",
+    "13–24",
+    "25–30",
+    "to 19",
+    "n1 has counted",
+    "4 of 5",
+    "34–37 in conflict with the leader",
+  ])
+    assert.ok(texts.includes(word), `“${word}” is not among ${texts.join("|")}`);
+  const row = rectOf(scene.layout, 0);
+  assert.deepEqual(
+    scene.placed.map(({ x }) => x > row.x + row.w),
+    Array(5).fill(true),
+  );
+  assert.ok(!at("raft/nine-nodes", 22).texts.includes("n1 has counted"));
+});
+
 test("beside rows, lost messages share one label, and each has a place of its own to be clicked", () => {
   for (const [size, labels] of [
     [LAPTOP, ["decided 2 (+5)"]],
@@ -275,7 +334,10 @@ test("the figures of Kafka, the chain, the ring and the text have the words of t
     ["replicas-in-sync", 33, ["offset 0", "offset 1", "high watermark 1", "ISR: in-sync replicas", "n2 n4"]],
     ["lagging-replica", 42, ["high watermark 2", "n2 n3"]],
     ["next-in-turn", 11, ["commit number 0 at n2", "1 at n1", "start view 1"]],
-    ["chain", 6, ["HEAD", "TAIL", "clean", "dirty"]],
+    ["lagging-replica", 44, ["has 3", "lags behind"]],
+    ["unclean-election", 31, ["never had it", "append payment", "was told ok"]],
+    ["next-in-turn", 10, ["view 1: n2", "next in turn", "my log: tea"]],
+    ["chain", 6, ["HEAD", "TAIL", "dirty", "outside the chain", "configuration master", "v0 x = absent", "read x?"]],
     ["only-a-neighbour-gives", 23, ["1 of 3 keys", "(y, j]", "was n2’s"]],
     ["typing-together", 8, ["inserted after", "tombstone", "aX", "aXbY"]],
   ]) {

@@ -15,6 +15,7 @@
  *   | keyof typeof import("./en.more.js").default
  *   | keyof typeof import("./en.overlays.js").default
  *   | keyof typeof import("./en.programs.js").default
+ *   | keyof typeof import("./en.rows.js").default
  *   | keyof typeof import("./en.editor.js").default
  *   | keyof typeof import("./en.share.js").default
  *   | keyof typeof import("./en.steps.js").default

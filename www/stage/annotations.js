@@ -14,6 +14,7 @@ import { endRects, rectOf, touches } from "./place.js";
  * @property {Rect} near what it speaks of
  * @property {keyof import("./pen.js").Colours} colour
  * @property {boolean} [isCallout] in a box, with a line to what it speaks of
+ * @property {number} [node] the node that a callout speaks of
  * @property {number} [index] the entry of the node's log that it speaks of
  * @typedef {Label & {rect: Rect, lines: string[], bold: number}} Annotation `bold` counts the lines of the title
  * @typedef {{node: number, index?: number, text: string}} Callout
@@ -43,7 +44,17 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
       const [, title = "", rest = text] = /^(.+?(?:[.?:] |[。？：]))(.+)$/.exec(text) ?? [];
       const colour = /** @type {const} */ ("ink");
       return node < layout.count
-        ? [{ title, text: rest, index, near: rectOf(layout, node), colour, isCallout: true }]
+        ? [
+            {
+              title,
+              text: rest,
+              node,
+              index,
+              near: layout.besideGroup?.([node], true) ?? rectOf(layout, node),
+              colour,
+              isCallout: true,
+            },
+          ]
         : [];
     }),
   ];

@@ -69,6 +69,8 @@ export function arrowsOf({ frame: { figure, clients }, layout, placed }) {
     const isTrace = state === "settled" || state === "gone";
     /** @param {typeof line} other */
     const givesWayTo = (other) => {
+      // Beside rows a client that only waits leaves the gutter to the messages.
+      if (isClient && state === "open" && layout.drawNodes && lane.way && other.isNews) return true;
       if (isClient) return other.from === from || other.to === from;
       if (other.lane === lane) return true;
       // Straight lanes share their pieces, on which a trace would be taken for a message.

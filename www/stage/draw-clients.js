@@ -18,10 +18,12 @@ export function drawClients(pen, { frame, layout, colours, look }) {
       paint(pen, null, colours.append, 3);
     }
     // That it is blocked, or what is wrong with its answer.
-    const remark = frame.figure?.arrows.find(({ at, state }) => at === CLIENT_BASE + index && state === "bad")?.text;
+    const said = frame.figure?.arrows.find(({ at, state }) => at === CLIENT_BASE + index && state === "bad");
+    const remark = said?.text;
+    const ink = open || last ? colours.ink : colours.soft;
     circle(pen, x, y, r);
-    paint(pen, colours.panel, remark ? colours.bad : colours.ink, open || remark ? 2.4 : 1.5);
-    write(pen, name, x, y, { size, weight: 700, colour: colours.ink, align: "center" });
+    paint(pen, colours.panel, remark ? colours.bad : ink, open || remark ? 2.4 : last ? 1.5 : 0.6);
+    write(pen, name, x, y, { size, weight: 700, colour: ink, align: "center" });
 
     const isBelow = h > 3 * r;
     const room = isBelow ? w : left + w - x - r - 5;
@@ -33,6 +35,8 @@ export function drawClients(pen, { frame, layout, colours, look }) {
     let told = open ? (remark ?? words.waits) : last ? `→ ${last.outcome ?? words.noAnswer}` : fitting(words.ask);
     // Short of room, its colour alone marks the answer.
     if (remark && !open) told = fitting([`${told}, ${remark}`, `${told.slice(2)}, ${remark}`, told]);
+    // A remark with a note says all: the note is the operation.
+    if (said?.note && !open) [asked, told] = [fitting([said.note, asked], 700), said.text];
     // An answer of several values that is too long takes both lines.
     const second = told.indexOf("|") + 1;
     if (second > 0 && textWidth(pen, told, font(size)) > room)

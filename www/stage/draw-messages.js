@@ -77,7 +77,7 @@ export function drawWays(context, placed, layout, colours, focus) {
     const lane = laneBetween(layout, from, to, kind);
     if (!lane) continue;
     context.strokeStyle = context.fillStyle = lost ? colours.bad : inFocus || !dead ? colours.ink : colours.soft;
-    context.lineWidth = inFocus ? 2.6 : 1.6;
+    context.lineWidth = inFocus ? 2.6 : lost && lane.way ? 0.4 : 1.6;
     context.beginPath();
     traceLane(context, lane, lane.start, Math.max(lane.start, part));
     context.stroke();

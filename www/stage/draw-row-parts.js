@@ -2,7 +2,8 @@
 
 import { drawCell } from "./draw-parts.js";
 import { drawTip } from "./draw-tip.js";
-import { font, paint, textWidth, write } from "./pen.js";
+import { overlaps } from "./log-columns.js";
+import { font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -16,7 +17,23 @@ import { font, paint, textWidth, write } from "./pen.js";
 const REPLACED = 14;
 
 /**
- * What a log has in a column: an entry, perhaps beside the one that it has replaced, or a stretch of entries.
+ * A cell of a log. Among many small ones a red outline alone is overlooked, so a conflict is filled.
+ * @param {Context} pen
+ * @param {Pick<Cell, "colour" | "state">} cell
+ * @param {Rect} box
+ * @param {boolean} isSmall
+ * @param {import("./pen.js").Colours} colours
+ * @returns {string} the colour of its text
+ */
+export function drawEntry(pen, cell, box, isSmall, colours) {
+  if (cell.state !== "bad" || !isSmall) return drawCell(pen, cell, box, colours);
+  roundRect(pen, box.x, box.y, box.w, box.h, 5);
+  paint(pen, colours.bad);
+  return colours.bg;
+}
+
+/**
+ * What a log has at one index: an entry, perhaps beside or below the one that it has replaced.
  * @param {Context} pen
  * @param {Cell[]} log
  * @param {Column} column
@@ -24,29 +41,26 @@ const REPLACED = 14;
  * @param {Scene} scene
  */
 export function drawColumn(pen, log, column, room, { layout: { small, em }, colours, look: { words } }) {
-  const here = log.filter(({ at, to }) => at <= column.to && to >= column.at);
-  const kept = here.filter(({ state }) => state !== "gone");
-  const isSingle = column.at === column.to;
-  const [gone, present] = [here.find(({ state }) => state === "gone"), kept.at(-1)];
-  const shown = isSingle && gone && (!present || room.w >= 7 * small) ? [gone, present ?? []].flat() : kept.slice(-1);
-  const w = shown.length > 1 ? (room.w - REPLACED) / 2 : room.w;
-  if (shown.length > 1) drawTip(pen, room.x + w + REPLACED - 3, room.y + room.h / 2, 0, colours.bad);
+  const here = log.filter((cell) => overlaps(cell, column));
+  const [gone, present] = [
+    here.find(({ state }) => state === "gone"),
+    here.filter(({ state }) => state !== "gone").at(-1),
+  ];
+  const isBeside = gone && present && room.w >= 7 * small;
+  const isAbove = gone && present && !isBeside && room.h >= 3 * small;
+  const shown = [gone && (!present || isBeside || isAbove) ? gone : [], present ?? []].flat();
+  const [w, h] = [isBeside ? (room.w - REPLACED) / 2 : room.w, isAbove ? room.h / 2 - 1 : room.h];
+  if (isBeside) drawTip(pen, room.x + w + REPLACED - 3, room.y + room.h / 2, 0, colours.bad);
   const fits = (/** @type {string} */ text, size = small, weight = 400) =>
     text !== "" && textWidth(pen, text, font(size, weight)) * (text.length > 2 ? 1 : 0.9) <= w - (size > small ? 6 : 4);
   shown.forEach((cell, place) => {
-    const box = { ...room, x: room.x + place * (w + REPLACED), w };
-    const isMixed = kept.some(({ colour, state }) => colour !== cell.colour || state !== cell.state) && !isSingle;
-    const isSettled = kept.every(({ state }) => state === "settled");
-    // A log may end within a stretch of several periods.
-    const ends = !isSingle && cell.to < column.to ? `≤ ${cell.to}` : "…";
-    const colour = drawCell(pen, isMixed ? { colour: 0, state: isSettled ? "settled" : "open" } : cell, box, colours);
+    const box = { x: room.x + place * (room.w - w), y: room.y + place * (room.h - h), w, h };
+    const colour = drawEntry(pen, cell, box, w < 4 * small, colours);
     const periods = cell.colour > 0 && words.period ? [`${words.period} ${cell.colour}`, String(cell.colour)] : [];
     const own = cell.note.split(" · ").filter((text) => fits(text));
-    const notes =
-      isMixed || ends !== "…" ? [ends] : own.length > 0 ? own : periods.filter((text) => fits(text)).slice(0, 1);
-    const hasText = !isMixed && (isSingle || (kept.length === 1 && cell.to > cell.at));
+    const notes = own.length > 0 ? own : periods.filter((text) => fits(text)).slice(0, 1);
     // The last of an entry's parts is mostly its value.
-    const text = hasText && [cell.text, ...cell.text.split(" · ").slice(-1)].find((one) => fits(one, small, 700));
+    const text = [cell.text, ...cell.text.split(" · ").slice(-1)].find((one) => fits(one, small, 700));
     const [x, line] = [box.x + w / 2, 1.25 * small];
     const style = { colour, room: w - 4, align: /** @type {const} */ ("center") };
     if (!text) return void write(pen, notes[0] ?? "", x, box.y + box.h / 2, { ...style, size: small, weight: 600 });

@@ -1,14 +1,18 @@
 // Draws rows: the heads of their nodes, their logs below the headings, and the groups and marks that span them.
 
-import { drawCard, drawHead, drawOutline } from "./draw-card.js";
+import { drawCard, drawHead, drawOutline, RADIUS } from "./draw-card.js";
+import { drawPanel, focusOf } from "./beside-rows.js";
+import { drawFold } from "./draw-fold.js";
 import { drawCell } from "./draw-parts.js";
 import { drawArcs, drawColumn, drawResult } from "./draw-row-parts.js";
 import parts from "./parts.js";
 import { partOfKind } from "./figure.js";
-import { logColumns } from "./log-columns.js";
+import { isSealed, logColumns, overlaps } from "./log-columns.js";
 import { font, paint, roundRect, textWidth, write } from "./pen.js";
 import { rectOf } from "./place.js";
 import { pointAtEntries } from "./point-at-entries.js";
+import { RowButtons } from "./row-buttons.js";
+import { wordsOf } from "./row-words.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -19,13 +23,15 @@ import { pointAtEntries } from "./point-at-entries.js";
  */
 
 const INSET = 6;
+/** Between the rows and the bracket of a group. */
+export const BRACKET = 17;
 /** The height of a result below its log, in em. */
 export const RESULT_UNDER = 3;
 
 /** @param {import("./figure.js").Cell} cell */
 const isThere = ({ state }) => state !== "gone" && state !== "missing";
 /** @param {import("./figure.js").Cell[]} log @param {Column} column */
-const reaches = (log, column) => log.some(({ at, to }) => at <= column.to && to >= column.at);
+const reaches = (log, column) => log.some((cell) => overlaps(cell, column));
 
 /**
  * @param {Context} pen
@@ -43,19 +49,32 @@ export function drawRows(pen, scene, rows) {
   const digits = textWidth(pen, String(last), font(small));
   const hasResults = tiles.some((tile) => partOfKind(tile, "table")) && rows.w >= 32 * em;
   const result = hasResults ? Math.min(17 * em, rows.w * 0.26) : 0;
+  const t = wordsOf(scene);
+  const buttons = scene.stage && RowButtons.of(scene.stage);
+  const folded = Math.max(3.6 * small, 2 * digits + small + 6);
+  const single = layout.narrow ? Math.max(1.35 * small, digits + 2) : Math.max(1.8 * small, digits + 6);
   const columns = logColumns(
     logs,
-    marks.map(({ size }) => size),
+    // The index of a group has a column of its own.
+    figure.parts.flatMap(({ kind, size }) => (kind === "mark" ? size : kind === "group" ? [size - 1, size] : [])),
     {
       x: rows.x + rows.head + INSET,
       w: rows.w - rows.head - 2 * INSET - result,
-      least: layout.narrow ? Math.max(1.35 * small, digits + 2) : Math.max(2.1 * small, digits + 10),
-      folded: Math.max(3.6 * small, 2 * digits + small + 6),
+      least: { single, folded },
+      good: { single: Math.max(2.4 * small, single), folded: 1.15 * folded },
       most: (hasResults ? 8.5 : 12) * em,
     },
+    buttons?.opened,
   );
+  const settled = Math.max(0, ...marks.map(({ size, state }) => (state === "settled" ? size : 0)));
   if (rows.apart >= 0) drawCard(pen, figure.tiles[rows.apart], layout.nodes[rows.apart], scene, () => parts);
   for (const tile of tiles) drawOutline(pen, tile, rectOf(layout, tile.node), scene);
+  if (rows.panel) {
+    const { x, y, w, h } = rectOf(layout, focusOf(scene));
+    roundRect(pen, x, y, w, h, RADIUS);
+    paint(pen, null, scene.colours.append, 3.5);
+    drawPanel(pen, scene, rows.panel);
+  }
   drawBands(pen, scene, rows, columns);
   tiles.forEach((tile, row) => {
     const whole = rectOf(layout, tile.node);
@@ -68,26 +87,91 @@ export function drawRows(pen, scene, rows) {
     if (said && hasResults) drawResult(pen, said, { ...box, x: box.x + box.w - result, w: result }, scene);
     if (said && under) drawResult(pen, said, { ...box, y: box.y + box.h, h: under }, scene, true);
     const arcs = figure.parts.find(({ kind, size }) => kind === "arcs" && size === tile.node);
-    const inset = box.h > 6 * em ? 12 : box.h > 3 * em ? INSET + 1 : 3;
+    const inset = box.h > 6 * em ? 12 : box.h > 3 * em ? INSET + 1 : box.h > 2.3 * em ? 5 : 3;
     const above = arcs && box.h > 3.4 * em ? box.h * 0.3 : 0;
+    const lacked = columns.find(
+      (column) => !reaches(logs[row], column) && (column.to <= settled || hubs.some((log) => reaches(log, column))),
+    );
     for (const column of columns) {
-      const side = column.w < 2.5 * small ? 1 : column.w < 6 * small ? 3 : 6;
+      const isFold = column.to > column.at;
+      const side = column.w < 2.1 * small ? 1 : column.w < 3.5 * small || isFold ? 2 : column.w < 6 * small ? 3 : 6;
       const room = {
         x: column.x + side,
         y: box.y + inset + above,
         w: column.w - 2 * side,
         h: box.h - 2 * inset - above,
       };
-      drawColumn(pen, logs[row], column, room, scene);
-      // An empty outline shows what a hub has and this node lacks.
-      const isLacking = !reaches(logs[row], column) && hubs.some((log) => reaches(log, column));
-      if (isLacking) drawCell(pen, { colour: 0, state: "missing" }, room, scene.colours);
+      (isFold ? drawFold : drawColumn)(pen, logs[row], column, room, scene);
+      // Among large cells, an empty outline shows the first entry that a hub or a mark has and this node lacks.
+      if (column !== lacked || isFold || column.w < 3.5 * small) continue;
+      const colour = drawCell(pen, { colour: 0, state: "missing" }, room, scene.colours);
+      const lags = t("rows.lags");
+      if (column.to <= settled && textWidth(pen, lags, font(small)) < room.w - 6)
+        write(pen, lags, room.x + room.w / 2, room.y + room.h / 2, { size: small, colour, align: "center" });
     }
     if (arcs && above) drawArcs(pen, arcs, columns, { ...box, w: box.w - result, h: inset + above }, scene);
   });
   drawHeadings(pen, scene, rows, columns);
-  drawMarks(pen, scene, rows, columns);
+  const free = drawMarks(pen, scene, rows, columns);
+  const folds = foldsOf(scene, rows, columns, logs.flat());
+  if (scene.stage && !scene.stage.watched) drawFoldHint(pen, scene, rows, folds, free);
+  buttons?.show(folds, rows.panel?.dots ?? []);
   pointAtEntries(pen, scene, columns);
+}
+
+/**
+ * The folds that can be opened, and the one that is open, each with the room above its rows.
+ * @param {Scene} scene
+ * @param {Rows} rows
+ * @param {Column[]} columns
+ * @param {import("./figure.js").Cell[]} cells
+ * @returns {import("./row-buttons.js").Fold[]}
+ */
+function foldsOf({ figure, layout: { em }, look }, rows, columns, cells) {
+  const lower = figure.tiles.map((tile) => partOfKind(tile, "log")).find(Boolean)?.size ?? 0;
+  const canOpen = (/** @type {Column} */ column) =>
+    column.to > column.at && cells.some((cell) => overlaps(cell, column) && !isSealed(cell));
+  const opened = columns.filter(({ isOpened }) => isOpened);
+  const stretches = [...columns.filter(canOpen).map((column) => [column]), ...(opened.length > 0 ? [opened] : [])];
+  return stretches.map((some) => {
+    const [{ at, x, isOpened }, { to, x: lastX, w }] = [some[0], some[some.length - 1]];
+    const h = Math.max(24, 1.7 * em);
+    const rect = { x, y: Math.max(0, rows.y - h), w: lastX + w - x, h };
+    return {
+      at,
+      to,
+      rect,
+      isOpen: isOpened,
+      name: look.words.t("rows.fold", { range: `${at - lower}–${to - lower}` }),
+    };
+  });
+}
+
+/**
+ * Underlines the headings that can be clicked, and says so where the marks leave room.
+ * @param {Context} pen
+ * @param {Scene} scene
+ * @param {Rows} rows
+ * @param {import("./row-buttons.js").Fold[]} folds
+ * @param {number} end of that room
+ */
+function drawFoldHint(pen, { layout: { small, em }, colours, look: { words } }, rows, folds, end) {
+  if (folds.length === 0 || rows.headings === 0) return;
+  for (const { rect, isOpen } of folds) {
+    pen.beginPath();
+    pen.moveTo(rect.x + 4, rows.y - 3);
+    pen.lineTo(rect.x + rect.w - 4, rows.y - 3);
+    paint(pen, null, colours.append, isOpen ? 2 : 1.2, isOpen ? [] : [2, 3]);
+  }
+  const { t, period } = words;
+  const hints = folds.some(({ isOpen }) => isOpen)
+    ? [t("rows.opened")]
+    : [...(period ? [t("rows.foldedBy", { period })] : []), t("rows.folded")];
+  for (const hint of hints) {
+    const x = Math.min(rows.x + rows.head + INSET, end - 8 - textWidth(pen, hint, font(small)));
+    if (x < (rows.apart < 0 ? 4 : rows.x)) continue;
+    return void write(pen, hint, x, rows.y - 2.5 * em, { size: small, colour: colours.soft });
+  }
 }
 
 /**
@@ -101,24 +185,52 @@ export function drawRows(pen, scene, rows) {
 export function drawBands(pen, { figure, layout, colours }, rows, columns) {
   const order = [...Array(layout.count).keys()].filter((node) => node !== rows.apart);
   const away = Math.min(columns || layout.narrow ? 4 : 8, rows.gap / 2 - 0.5);
-  for (const { cells, size } of figure.parts.filter(({ kind }) => kind === "group")) {
+  for (const { cells, size, state } of figure.parts.filter(({ kind }) => kind === "group")) {
     if (size > 0 !== Boolean(columns)) continue;
     const { x, w } = columns?.find(({ at, to }) => at <= size && size <= to) ?? {
       x: rows.x - away,
       w: rows.w + 2 * away,
     };
     const isMember = order.map((node) => cells.some(({ at }) => at === node));
+    const colour = state === "open" ? colours.client : colours.append;
+    /** @type {number[][]} */
+    const bands = [];
     // Neighbours share a band.
     for (let first = isMember.indexOf(true), end = first; first >= 0; first = end = isMember.indexOf(true, end + 1)) {
       while (isMember[end + 1]) end++;
       const [top, bottom] = [rectOf(layout, order[first]), rectOf(layout, order[end])];
       roundRect(pen, x, top.y - away, w, bottom.y + bottom.h - top.y + 2 * away, columns ? 8 : 10 + away);
       pen.globalAlpha = columns ? 0.14 : 0.24;
-      paint(pen, colours.append);
+      paint(pen, colour);
       pen.globalAlpha = 1;
-      paint(pen, null, colours.append, 2.5);
+      paint(pen, null, colour, 2.5);
+      bands.push([top.y, bottom.y + bottom.h]);
     }
+    if (rows.margin > 0) drawBracket(pen, bands, rows.x + rows.w + BRACKET, colour);
   }
+}
+
+/**
+ * Joins the bands of a group beside the rows. It is dotted where it passes rows that are no members.
+ * @param {Context} pen
+ * @param {number[][]} bands the top and the bottom of each
+ * @param {number} x
+ * @param {string} colour
+ */
+function drawBracket(pen, bands, x, colour) {
+  bands.forEach(([top, bottom], place) => {
+    pen.beginPath();
+    pen.moveTo(x - 6, top);
+    pen.quadraticCurveTo(x, top, x, top + 6);
+    pen.lineTo(x, bottom - 6);
+    pen.quadraticCurveTo(x, bottom, x - 6, bottom);
+    paint(pen, null, colour, 2.5);
+    if (place === 0) return;
+    pen.beginPath();
+    pen.moveTo(x, bands[place - 1][1]);
+    pen.lineTo(x, top);
+    paint(pen, null, colour, 1.2, [1, 5]);
+  });
 }
 
 /** @param {Context} pen @param {Scene} scene @param {Rows} rows @param {Column[]} columns */
@@ -136,16 +248,27 @@ function drawHeadings(pen, { figure, layout: { small, em, narrow }, colours }, r
   if (!hasWords) write(pen, name, rows.x + rows.head - 4, y, { ...style, align: "right" });
   for (const { at, to, x, w } of columns) {
     const numbers = at === to ? String(to - lower) : `${at - lower}–${to - lower}`;
-    write(pen, hasWords ? `${name} ${numbers}` : numbers, x + w / 2, y, { ...style, align: "center", room: w - 2 });
+    const isSlim = to > at && textWidth(pen, numbers, font(small)) * 0.87 > w - 2;
+    write(pen, isSlim ? "…" : hasWords ? `${name} ${numbers}` : numbers, x + w / 2, y, {
+      ...style,
+      align: "center",
+      room: w - 2,
+    });
   }
 }
 
-/** @param {Context} pen @param {Scene} scene @param {Rows} rows @param {Column[]} columns */
+/**
+ * @param {Context} pen
+ * @param {Scene} scene
+ * @param {Rows} rows
+ * @param {Column[]} columns
+ * @returns {number} where the first of their names begins
+ */
 function drawMarks(pen, { figure, layout, colours }, rows, columns) {
   const { small, em } = layout;
   const marks = figure.parts.filter(({ kind }) => kind === "mark").sort((a, b) => a.size - b.size);
   const [top, h] = [rows.y - 3.3 * em, 1.6 * em];
-  let free = rows.x;
+  let [first, free] = [rows.x + rows.w, rows.x];
   for (const { name, size, state } of marks) {
     const before = columns.find(({ to }) => to >= size);
     const x = size === 0 || !before ? columns[0].x : before.x + before.w;
@@ -161,11 +284,12 @@ function drawMarks(pen, { figure, layout, colours }, rows, columns) {
     roundRect(pen, left, top, w, h, 6);
     paint(pen, isSolid ? colour : colours.bg, isSolid ? null : colour, 1.5, [4, 3]);
     write(pen, name, left + 8, top + h / 2, { size: small, weight: 700, colour: isSolid ? colours.bg : colour });
-    free = left + w + 4;
+    [first, free] = [Math.min(first, left), left + w + 4];
   }
   // A mark's note explains the dashed entries, which lie on its right.
   const note = marks.find((mark) => mark.note !== "")?.note ?? "";
   const isDashed = figure.tiles.some((tile) => partOfKind(tile, "log")?.cells.some(({ state }) => state === "open"));
-  if (isDashed && free + 6 + textWidth(pen, note, font(small)) <= layout.box.right)
+  if (isDashed && free + 6 + textWidth(pen, note, font(small)) <= rows.x + rows.w + rows.margin)
     write(pen, note, free + 6, top + h / 2, { size: small, colour: colours.soft });
+  return first;
 }

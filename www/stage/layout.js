@@ -32,7 +32,8 @@ import { STEP_SIGNS } from "./pen.js";
  * @property {Rect[]} [reserved] what labels keep out of, beside nodes and clients
  * @property {(layout: Layout, from: number, to: number) => import("./lanes.js").Lane | undefined} [route] in place of
  *   the usual bows
- * @property {(members: number[]) => Rect} [besideGroup] where the name of a group belongs, if not beside a member
+ * @property {(members: number[], isCallout?: boolean) => Rect | undefined} [besideGroup] where the name of a group or a
+ *   callout belongs, if not beside a member
  * @property {Box} [cutBox] where a partition's lines run: straight across, with their caption on the right
  * @property {ClientPlace[]} [clients] in place of the usual ones
  * @property {Box} [box]

@@ -6,6 +6,7 @@ import { drawTip } from "./draw-tip.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 import { bowed, endpointBox } from "./lanes.js";
 import { font, paint, textWidth, write } from "./pen.js";
+import { wordsOf } from "./row-words.js";
 import { laneAlong } from "./ways.js";
 
 /** The widths of a card, and the least room between two cards along the line and across it; in em. */
@@ -13,15 +14,20 @@ const WIDTH = { most: 16, least: 11.5 };
 const BETWEEN = { along: 4, down: 2.4, across: 4 };
 /** The height of the words below the ends, in em. */
 const ENDS = 3.4;
+/** A client beside the node apart, and its distance from that card. */
+const CLIENT = { r: 17, w: 132, h: 72, away: 215 };
 
 /**
  * @param {import("./layout.js").Room} room
  * @returns {import("./layout.js").Arranged | null}
  */
-function arrange({ figure, box, narrow, ems }) {
+function arrange({ figure, clients: clientCount, width, box: given, narrow, ems }) {
   const { tiles } = figure;
   const chain = tiles.filter(({ tier }) => tier > 0);
   const apart = tiles.find(({ tier }) => tier === 0);
+  // One or two clients stand beside the node apart, and leave the whole width to the line.
+  const areBeside = apart && clientCount <= 2 && width >= 900 && given.bottom - given.top >= 420;
+  const box = areBeside ? { ...given, left: width - given.right } : given;
   // Without a node apart the first node faces the clients, and their messages need room.
   const inset = !apart && !narrow && box.left > 40 && box.right - box.left > 900 ? 100 : 0;
   const [wide, whole] = [box.right - box.left - inset, box.bottom - box.top];
@@ -48,15 +54,48 @@ function arrange({ figure, box, narrow, ems }) {
       const places = chain.map(({ node }) => nodes[node]);
       // Any node may become an end.
       const reserved = below ? places.map((at) => ({ x: at.x - w / 2, y: at.y + h / 2, w, h: below })) : [];
+      const top = apart && !narrow ? nodes[apart.node] : undefined;
+      const border = top ? top.y + top.h / 2 + 1.4 * em : 0;
+      const hasBorder = top && areBeside && border + 3 * em < places[0].y - h / 2;
+      if (hasBorder) reserved.push({ x: box.left, y: border - 1.5 * em, w: 9 * em, h: 1.5 * em });
       /** @type {import("./layout.js").Draw} */
       const drawBehind = (pen, scene) => {
+        if (hasBorder) drawBorder(pen, scene, border);
         drawArrows(pen, scene);
         if (below) drawEnds(pen, scene, places[0].y + h / 2);
       };
-      return { nodes, em, lines, reserved, route: routeAlong(places), drawBehind };
+      const beside = top && areBeside ? { box, clients: clientsBeside(top, clientCount) } : {};
+      return { nodes, em, lines, reserved, route: routeAlong(places), drawBehind, ...beside };
     }
   }
   return null;
+}
+
+/**
+ * The first client on the left of a card, and the second on its right.
+ * @param {import("./layout.js").Place} card
+ * @param {number} count
+ * @returns {import("./layout.js").ClientPlace[]}
+ */
+function clientsBeside(card, count) {
+  const { r, w, h, away } = CLIENT;
+  return Array.from({ length: count }, (_, place) => {
+    const [x, y] = [card.x + (2 * place - 1) * (card.w / 2 + away), card.y - r];
+    return { x, y, r, left: x - w / 2, top: y - r, w, h };
+  });
+}
+
+/** The line between the node apart and the others. @param {import("./pen.js").Context} pen @param {import("./scene.js").Scene} scene @param {number} y */
+function drawBorder(pen, scene, y) {
+  const { box, small } = scene.layout;
+  pen.beginPath();
+  pen.moveTo(box.left, y);
+  pen.lineTo(box.right, y);
+  paint(pen, null, scene.colours.line, 2, [9, 7]);
+  write(pen, wordsOf(scene)("rows.outside"), box.left + 4, y - 0.9 * small, {
+    size: small,
+    colour: scene.colours.soft,
+  });
 }
 
 /**
@@ -75,6 +114,14 @@ const routeAlong = (places) => (layout, from, to) => {
       { x: x + r + 3, y },
       { x: card.x - card.w / 2, y: card.y + side },
     ].map((end) => ({ ...end, y: end.y + (a ? 5 : -5) }));
+    return laneAlong(a ? ends.reverse() : ends, 0);
+  }
+  const client = layout.clients[Math.max(from, to) - CLIENT_BASE];
+  const card = a ?? b;
+  // A client beside the node apart speaks straight across.
+  if (client && card && !places.includes(card) && client.left > layout.box.left && !layout.narrow) {
+    const [side, y] = [Math.sign(client.x - card.x), client.y + (a ? 6 : -6)];
+    const ends = [client.x - side * (client.r + 3), card.x + (side * card.w) / 2].map((x) => ({ x, y }));
     return laneAlong(a ? ends.reverse() : ends, 0);
   }
   // The node apart speaks from its lower edge, which leaves its side to the clients.

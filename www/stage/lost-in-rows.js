@@ -15,11 +15,18 @@ const STEPS = [0, -1, 1, -2, 2, -3, 3, -4, 4, -5, 5, -6, 6];
  * @type {typeof giveLabels}
  */
 export function labelLostLast(placed, input) {
-  const { layout, labelOf } = input;
+  const { layout } = input;
+  // In a narrow gutter a label ends before its details.
+  const room = layout.narrow ? layout.nodes[layout.count - 1].x - layout.nodes[layout.count - 1].w / 2 - 20 : 200;
+  const labelOf = (/** @type {number} */ id) => {
+    const label = input.labelOf(id);
+    const [brief] = /^.+\d(?=: |：)/.exec(label.short) ?? [];
+    return brief && input.measure(label.short) > room ? { ...label, short: brief } : label;
+  };
   // A dot stays one under the pointer: its label would stand elsewhere, and the click would miss.
   const lost = placed.filter((message) => message.lost).sort((a, b) => b.id - a.id);
   const others = placed.filter((message) => !message.lost);
-  const moved = giveLabels(others, input);
+  const moved = giveLabels(others, { ...input, labelOf });
   const labels = () => placed.filter(({ text }) => text !== "").map(pillOf);
 
   const newest = layout.narrow ? [] : lost.filter((one) => lost.find(({ to }) => to === one.to) === one);
@@ -38,11 +45,18 @@ export function labelLostLast(placed, input) {
   for (const dot of lost.filter(({ text }) => text === "").reverse()) {
     const lane = laneBetween(layout, dot.from, dot.to, dot.kind);
     if (!lane) continue;
+    // On its own piece of the way nobody takes it for the loss of another message.
+    const own = lane.way?.span(APART, APART);
     for (const step of STEPS) {
-      const part = dot.part + (step * APART) / lane.length;
+      const part = (own ? (own.start + own.end) / 2 : dot.part) + (step * APART) / lane.length;
       const point = pointAt(lane, part);
       const rect = pillOf({ ...point, w: APART - 3, h: APART - 3 });
-      if (part <= lane.start || part >= lane.end || taken.some((other) => touches(rect, other, 0))) continue;
+      if (
+        part <= lane.start ||
+        part >= lane.end - APART / 3 / lane.length ||
+        taken.some((other) => touches(rect, other, 0))
+      )
+        continue;
       Object.assign(dot, point, { part, alpha: 0.45 });
       taken.push(rect);
       break;

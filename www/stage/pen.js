@@ -182,15 +182,16 @@ export function roundRect(context, x, y, w, h, r) {
  * @param {number} most lines; the last one says where something is left out
  */
 export function wrap(pen, text, font, room, most) {
+  // Closing punctuation never begins a line.
   const pieces =
-    text.match(/[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]|[^\s\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]+|\s+/gu) ?? [];
+    text.match(
+      /(?:[\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]|[^\s\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef]+)[\u3001\u3002\uff01\uff09\uff0c\uff1a\uff1b\uff1f\u201d\u300d]*|\s+/gu,
+    ) ?? [];
   /** @type {string[]} */
   const lines = [];
   let line = "";
   for (const piece of pieces) {
-    // Closing punctuation never begins a line.
-    const isClosing = /^[\u3001\u3002\uff01\uff09\uff0c\uff1a\uff1b\uff1f\u201d\u300d]$/.test(piece);
-    if (line !== "" && !isClosing && textWidth(pen, (line + piece).trimEnd(), font) > room) {
+    if (line !== "" && textWidth(pen, (line + piece).trimEnd(), font) > room) {
       lines.push(line.trimEnd());
       line = piece.trimStart();
     } else {

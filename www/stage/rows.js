@@ -1,8 +1,10 @@
 // The arrangement in rows: one for each node, with the logs aligned by index, as in the figures of the Raft paper.
-// Messages go round the left ends of the rows. A node without a log stands apart, above their ways.
+// Messages go round the left ends of the rows, and beside many rows through a small circle of nodes. A node without a
+// log stands apart, above their ways.
 
 import { CLIENT_BASE } from "../core/types.js";
-import { drawBands, drawRows, RESULT_UNDER } from "./draw-rows.js";
+import { drawGround, labelIn, panelIn, routeIn } from "./beside-rows.js";
+import { BRACKET, drawBands, drawRows, RESULT_UNDER } from "./draw-rows.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 import { endpointBox } from "./lanes.js";
 import { labelLostLast } from "./lost-in-rows.js";
@@ -12,15 +14,20 @@ import { laneAlong } from "./ways.js";
 /**
  * @typedef {import("./layout.js").Place} Place
  * @typedef {NonNullable<import("./layout.js").Arranged["route"]>} Route
- * @typedef {import("./place.js").Rect & {head: number, gap: number, apart: number}} Rows the rows without the headings
- *   above them, the width of a row's head, the room between two rows, and the node that has none or -1
+ * @typedef {import("./place.js").Rect & {head: number, gap: number, apart: number, headings: number, margin: number,
+ *   panel?: import("./beside-rows.js").Panel}} Rows the rows without the headings above them; the width of a row's head,
+ *   the room between two rows, the node that has none or -1, and the room above and on the right
  */
 
 /** Heights in em: of a row, of one with arcs, and of the marks and headings above the rows. */
 const HIGH = { least: 1.9, good: 3.5, most: 5.4, arcs: 9.5, headings: 3.3 };
 const GAP = { least: 7, most: 20 };
 /** On the right, for the names of groups and for callouts: so many em and px. */
-const MARGIN = { em: 12.6, px: 26 };
+const MARGIN = { em: 12.6, px: 42 };
+/** The panel beside many rows: from how many, for how many nodes and clients, its width, and the margin before it. */
+const PANEL = { from: 7, most: 14, w: 272, margin: 204, em: 16 };
+/** Below rows without a margin, for the same words: on a phone, and elsewhere. */
+const BELOW = { narrow: 112, wide: 50 };
 /** The most width of two rows that face each other, in em. */
 const FACING = 58;
 
@@ -28,7 +35,7 @@ const FACING = 58;
  * @param {import("./layout.js").Room} room
  * @returns {import("./layout.js").Arranged | null}
  */
-function arrange({ figure, count, box, narrow, ems }) {
+function arrange({ figure, count, clients, box, narrow, ems }) {
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
   const tiles = figure.tiles.slice(0, count);
   const apart = count > 1 ? tiles.find((tile) => !partOfKind(tile, "log")) : undefined;
@@ -36,9 +43,14 @@ function arrange({ figure, count, box, narrow, ems }) {
   const hasResults = listed.some((tile) => partOfKind(tile, "table"));
   // Two replicas face each other, and their messages go straight across.
   const isFacing = hasResults && count === 2 && !apart && box.left < 40;
-  const margin = wide >= 1000 && !hasResults ? Math.round(MARGIN.em * ems[0]) + MARGIN.px : 0;
-  const below = margin || hasResults || high < 400 ? 0 : 50;
-  const gutter = isFacing ? 0 : narrow ? 92 : Math.max(130, Math.min(260, wide * 0.23));
+  const hasMargin = wide >= 1000 && !hasResults;
+  const hasPanel = hasMargin && high >= 380 && !apart && count >= PANEL.from && count + clients <= PANEL.most;
+  const panel = hasPanel
+    ? panelIn({ x: box.right - PANEL.w, y: box.top, w: PANEL.w, h: high }, count, clients)
+    : undefined;
+  const margin = panel ? PANEL.margin : hasMargin ? Math.round(MARGIN.em * ems[0]) + MARGIN.px : 0;
+  const below = margin || hasResults || high < 400 ? 0 : narrow && !apart ? BELOW.narrow : BELOW.wide;
+  const gutter = isFacing || panel ? 0 : narrow ? 92 : Math.max(130, Math.min(260, wide * 0.23));
   const isNamed = listed.some((tile) => partOfKind(tile, "log")?.name);
 
   const sized = (/** @type {number} */ em, /** @type {number} */ lines) => {
@@ -49,8 +61,10 @@ function arrange({ figure, count, box, narrow, ems }) {
   };
   const wanted = apart ? linesWanted([apart]) : 0;
   const sizes = [...new Set([wanted, 0])].flatMap((lines) => ems.map((em) => sized(em, lines)));
-  const { em, lines, card, headings, above, each } =
-    sizes.find((one) => one.each - GAP.least >= HIGH.good * one.em) ?? sized(Math.min(...ems), 0);
+  // The panel tells of a node what a head of one line leaves out.
+  const { em, lines, card, headings, above, each } = panel
+    ? sized(Math.min(PANEL.em, ems[0]), 0)
+    : (sizes.find((one) => one.each - GAP.least >= HIGH.good * one.em) ?? sized(Math.min(...ems), 0));
   const under = narrow && hasResults ? RESULT_UNDER : 0;
   const most = ((partOfKind(figure, "arcs") ? HIGH.arcs : isFacing ? 7 : HIGH.most) + under) * em;
   const spare = each - HIGH.good * em;
@@ -59,7 +73,7 @@ function arrange({ figure, count, box, narrow, ems }) {
   if (h < HIGH.least * em) return null;
 
   const aside = isFacing ? Math.max(0, wide - FACING * em) / 2 : 0;
-  const [left, right] = [box.left + gutter + aside, box.right - margin - aside];
+  const [left, right] = [box.left + gutter + aside, box.right - margin - aside - (panel ? PANEL.w : 0)];
   const tall = listed.length * (h + gap) - gap;
   const top = box.top + above + (high - above - below - 4 - tall) / 2;
   const cardW = Math.min(narrow ? wide : gutter - 12, 14 * em);
@@ -68,20 +82,44 @@ function arrange({ figure, count, box, narrow, ems }) {
       ? { x: box.left + cardW / 2, y: top - above + (card - 14) / 2, w: cardW, h: card - 14 }
       : { x: (left + right) / 2, y: Math.round(top + listed.indexOf(tile) * (h + gap) + h / 2), w: right - left, h },
   );
-  const head = (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults ? 7.6 : wide < 800 ? 9 : 10) * em;
-  const rows = { x: left, y: top, w: right - left, h: tall, head, gap, apart: apart?.node ?? -1 };
-  const all = { x: left, y: top - headings, w: rows.w, h: tall + headings };
+  const head = (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults ? 7.6 : wide < 800 || panel ? 9 : 10) * em;
+  const rows = {
+    x: left,
+    y: top,
+    w: right - left,
+    h: tall,
+    head,
+    gap,
+    apart: apart?.node ?? -1,
+    headings,
+    margin,
+    panel,
+  };
+  const all = { x: left, y: top - headings, w: rows.w + (margin && BRACKET - 6), h: tall + headings };
   return {
     nodes,
     em,
     lines,
     // A mark's note may reach into the margin.
-    reserved: [{ ...all, w: rows.w + margin, h: headings / 2 }, isFacing ? { ...all, h: headings } : all],
+    reserved: [
+      { ...all, w: rows.w + margin, h: headings / 2 },
+      isFacing ? { ...all, h: headings } : all,
+      ...(panel ? [panel.box] : []),
+    ],
     cutBox: { left: left - 4, right: Math.min(box.right, right + 4), top: box.top, bottom: box.bottom },
-    besideGroup: (members) => ({ x: right + 20, y: nodes[members[(members.length - 1) >> 1]].y, w: 0, h: 0 }),
-    route: isFacing ? across(nodes) : round(nodes, rows, box.left, tiles),
-    label: isFacing ? undefined : labelLostLast,
-    drawBehind: (pen, scene) => drawBands(pen, scene, rows),
+    besideGroup(members, isCallout) {
+      const node = members[(members.length - 1) >> 1];
+      if (isCallout && node === rows.apart) return undefined;
+      // Callouts keep away from the ways on the left.
+      if (isCallout && !margin) return { x: left, y: top + tall + 7, w: rows.w + 5, h: 0 };
+      return { x: right + 20, y: nodes[node].y, w: 0, h: 0 };
+    },
+    route: panel ? routeIn(panel) : isFacing ? across(nodes) : round(nodes, rows, box.left, tiles),
+    label: panel ? labelIn(panel) : isFacing ? undefined : labelLostLast,
+    drawBehind(pen, scene) {
+      if (panel) drawGround(pen, scene, panel);
+      drawBands(pen, scene, rows);
+    },
     drawNodes: (pen, scene) => drawRows(pen, scene, rows),
   };
 }

@@ -28,6 +28,7 @@ import { textWidth } from "./pen.js";
  * @property {{hovered: number, selected: number, node: number}} focus
  * @property {ReturnType<import("./motion.js").Motion["liveGhosts"]>} ghosts
  * @property {Look} look
+ * @property {import("./stage.js").Stage} [stage] for an arrangement with controls of its own; a saved picture has none
  * @property {import("../core/quorums.js").QuorumSets | null} quorums
  */
 
@@ -76,6 +77,7 @@ export function labelWidth(pen, layout) {
  */
 export function stageWords(t, sheet, isOpen = false) {
   return {
+    t,
     period: sheet.period,
     periodLetter: (sheet.letter ?? sheet.period.slice(0, 1)).toUpperCase(),
     down: t("node.down"),

@@ -287,6 +287,7 @@ export class Stage {
       focus: { hovered: this.hoveredMessage, selected: selectedMessage, node: this.hoveredNode },
       ghosts,
       look,
+      stage: this,
       quorums: this.#quorums,
     });
     return ghosts.length > 0 || moving !== undefined || (resting?.moving ?? false);

@@ -52,14 +52,14 @@ fn activity(node: &Node) -> Card {
     }
 }
 
-/// The term that a message is of.
+/// The term of the last entry that a message carries, or else the term that it is of.
 pub fn period_of(message: &Message) -> u64 {
     match message {
+        Message::AppendEntries { entries, term, .. } => entries.last().map_or(*term, |it| it.term),
         Message::PreVote { next_term: term, .. }
         | Message::PreVoteReply { term, .. }
         | Message::RequestVote { term, .. }
         | Message::RequestVoteReply { term, .. }
-        | Message::AppendEntries { term, .. }
         | Message::AppendReply { term, .. }
         | Message::TimeoutNow { term }
         | Message::InstallSnapshot { term, .. }

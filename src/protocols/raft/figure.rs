@@ -2,7 +2,7 @@
 //! with the race of the election timers.
 
 use super::state::Role;
-use super::{ELECTION, Raft, card};
+use super::{ELECTION, Node, Raft, card};
 use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::observation::Observation;
@@ -18,13 +18,10 @@ const CELLS_MAX: usize = 24;
 const GONE_STEPS: usize = 12;
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
-    let (mut leader, mut commit) = (None, 0);
+    let (leading, mut commit) = (leading(seen), 0);
+    let leader = leading.map(|node| node.id);
     for id in seen.ids() {
-        let Some(node) = seen.node(id) else { continue };
-        commit = commit.max(node.commit);
-        if node.is_leader() && leader.is_none_or(|other| seen.disk(other).term < node.disk.term) {
-            leader = Some(id);
-        }
+        commit = commit.max(seen.node(id).map_or(0, |node| node.commit));
     }
     let mut figure = Figure { summary: summary(seen, leader), ..Figure::default() };
     let has_data = seen.keys() > 0 || !seen.history().records().is_empty();
@@ -46,10 +43,28 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let mut mark = Part::new(PartKind::Mark, &mark, commit, Vec::new());
     mark.note.push_str("dashed: not known to be committed");
     figure.parts.push(mark);
-    if let Some(group) = leader.and_then(|leader| copies(seen, leader, commit)) {
-        figure.parts.push(group);
+    if let Some(leader) = leading {
+        match former_majority(seen, leader) {
+            Some(group) => figure.parts.push(group),
+            None if leader.disk.log.last_index() > commit => {
+                copies(seen, leader, &mut figure.parts)
+            }
+            None => {}
+        }
     }
     figure
+}
+
+/// The leader of the latest term.
+fn leading<'a>(seen: &Seen<'a>) -> Option<&'a Node> {
+    let mut leader: Option<&Node> = None;
+    for id in seen.ids() {
+        let Some(node) = seen.node(id) else { continue };
+        if node.is_leader() && leader.is_none_or(|other| other.disk.term < node.disk.term) {
+            leader = Some(node);
+        }
+    }
+    leader
 }
 
 fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
@@ -150,11 +165,10 @@ fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Cell> {
     cells
 }
 
-/// The nodes that have the leader's last entry, while that is not committed.
-fn copies(seen: &Seen<'_>, leader: NodeId, commit: u64) -> Option<Part> {
-    let disk = seen.disk(leader);
-    let (index, term) = (disk.log.last_index(), disk.log.last_term());
-    let configuration = seen.node(leader)?.configuration_up_to(u64::MAX).1;
+/// The nodes that have the leader's last entry, and whether they are a quorum.
+fn holders(seen: &Seen<'_>, leader: &Node) -> (Part, bool) {
+    let (index, term) = (leader.disk.log.last_index(), leader.disk.log.last_term());
+    let configuration = leader.configuration_up_to(u64::MAX).1;
     let (voters, mut holders) = (configuration.electorate(), NodeSet::default());
     for id in voters.iter() {
         if seen.disk(id).log.term_at(index) == Some(term) {
@@ -162,13 +176,57 @@ fn copies(seen: &Seen<'_>, leader: NodeId, commit: u64) -> Option<Part> {
         }
     }
     let name = worded!("on {0} of {1} logs", holders.len(), voters.len());
-    let mut group = Part::of_nodes(PartKind::Group, &name, index, holders);
-    group.note.push_str(match (configuration.is_quorum(holders), term == disk.term) {
+    (Part::of_nodes(PartKind::Group, &name, index, holders), configuration.is_quorum(holders))
+}
+
+/// The majority that had the last entry of the leader before, where this leader replaces that entry.
+fn former_majority(seen: &Seen<'_>, leader: &Node) -> Option<Part> {
+    let is_earlier = |node: &&Node| node.disk.term < leader.disk.term;
+    let (past, former) =
+        seen.backwards().find_map(|past| leading(&past).filter(is_earlier).map(|it| (past, it)))?;
+    let (mut group, is_quorum) = holders(&past, former);
+    let (index, log) = (group.size, &leader.disk.log);
+    let entry = former.disk.log.get(index)?;
+    let was_left_open = is_quorum && index > former.commit && entry.term < former.disk.term;
+    if !was_left_open || log.last_index() > index || log.term_at(index) == Some(entry.term) {
+        return None;
+    }
+    group.note = worded!(
+        "{0}, yet not committed: a leader counts only entries of its own term, and {1}’s was {2}.",
+        group.name,
+        former.id,
+        former.disk.term
+    );
+    group.name = worded!("a majority had {0}", card::text(entry));
+    group.state = CellState::Open;
+    Some(group)
+}
+
+/// The copies of the leader's last entry, which is not committed, and those that the leader knows of.
+fn copies(seen: &Seen<'_>, leader: &Node, parts: &mut Vec<Part>) {
+    let (mut group, is_quorum) = holders(seen, leader);
+    let is_own = leader.disk.log.last_term() == leader.disk.term;
+    group.note.push_str(match (is_quorum, is_own) {
         (false, _) => "not a majority yet",
         (true, true) => "a majority",
         (true, false) => "a majority, but of an earlier term",
     });
-    (index > commit && !holders.is_empty()).then_some(group)
+    // No single count decides in a joint configuration.
+    let configuration = leader.configuration_up_to(u64::MAX).1;
+    if let Role::Leader(state) = &leader.role
+        && is_own
+        && configuration.outgoing.is_empty()
+    {
+        let mut counted = NodeSet::default();
+        for id in configuration.voters.iter() {
+            if state.matched.get(id.index()) >= Some(&group.size) {
+                counted.insert(id);
+            }
+        }
+        let name = worded!("{0} has counted", leader.id);
+        parts.push(Part::of_nodes(PartKind::Tally, &name, majority(seen, leader.id), counted));
+    }
+    parts.push(group);
 }
 
 /// The election timers: as they stood when the latest term began, or else as they run now.
@@ -196,7 +254,7 @@ fn race(seen: &Seen<'_>) -> Part {
     let shown = winner.as_ref().map_or(seen, |(.., before)| before);
     for id in seen.ids() {
         let mut cell = Cell::new(String::new(), 0, CellState::Missing);
-        let is_leader = shown.node(id).is_some_and(super::Node::is_leader);
+        let is_leader = shown.node(id).is_some_and(Node::is_leader);
         if let Some((at, to)) = shown.timer(id, ELECTION).filter(|_| !is_leader) {
             let is_first = winner.as_ref().is_some_and(|(first, ..)| *first == id);
             cell.state = if is_first { CellState::Now } else { CellState::Open };

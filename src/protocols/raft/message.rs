@@ -205,7 +205,12 @@ impl Message {
                 let first = prev_index + 1;
                 let short = match entries.len() as u64 {
                     0 => "heartbeat".to_owned(),
-                    1 => worded!("append {0}", first),
+                    1 => match &entries[0].command {
+                        super::Command::Request(request) => {
+                            worded!("append {0}: {1}", first, request.operation.brief())
+                        }
+                        _ => worded!("append {0}", first),
+                    },
                     count => worded!("append {0}–{1}", first, prev_index + count),
                 };
                 let list = if entries.is_empty() { phrase!("none") } else { Phrase::list(entries) };

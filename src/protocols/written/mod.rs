@@ -333,7 +333,7 @@ impl Protocol for Written {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        super::arrows::with_all(figure::figure(seen), seen)
+        figure::with_arrows(figure::figure(seen), seen)
     }
 
     fn lane_additions(

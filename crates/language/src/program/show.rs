@@ -13,9 +13,9 @@ use stdx::worded;
 /// Fields that may be shown in a way of their own, by the words of `show(…)`.
 pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
 /// The further words, which describe a figure.
-const DRAWN: [&str; 17] = [
+const DRAWN: [&str; 18] = [
     "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need",
-    "group", "mark", "matrix", "name", "first", "arcs", "ends",
+    "group", "mark", "matrix", "name", "first", "arcs", "ends", "track",
 ];
 /// The words that put something on the lanes of a space-time diagram.
 const ON_LANES: [&str; 7] = ["stamp", "vector", "span", "during", "phase", "quorums", "coins"];

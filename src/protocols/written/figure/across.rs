@@ -1,4 +1,4 @@
-//! The parts that span nodes: the marks and arcs of rows, and the order of a line.
+//! The parts that span nodes: the marks and arcs of rows, the order of a line, and a track.
 
 use super::super::view;
 use super::sources::{Call, Sources, field_at};
@@ -19,6 +19,16 @@ pub fn line(sources: &Sources<'_>, call: Call<'_>, at: NodeId, mut order: Vec<Ce
         }
     }
     Part::new(PartKind::Order, "", 0, order)
+}
+
+/// The most steps of a track.
+const STEPS_MAX: usize = 6;
+
+/// The steps above the nodes.
+pub fn track(sources: &Sources<'_>, at: NodeId) -> Option<Part> {
+    let steps = sources.value(sources.calls("track").next()?.1, at)?.first(STEPS_MAX);
+    let cells: Vec<Cell> = steps.iter().map(tile::described).collect();
+    (!cells.is_empty()).then(|| Part::new(PartKind::Track, "", 0, cells))
 }
 
 /// For each node, arrows from the last entries of its log to those that they name.
@@ -76,11 +86,19 @@ pub fn marks(
     };
     let parts = &mut figure.tiles[usize::from(leader.0)].parts;
     let mut log = parts.iter_mut().find(|part| part.kind == PartKind::Log);
+    let field = tile::log_source(sources).and_then(|(_, log)| sources.field(log));
+    let longest = field.map(|place| {
+        let lengths =
+            seen.backwards().filter_map(|past| Some(field_at(&past, leader, place)?.len()));
+        lengths.max().unwrap_or(0) as u64
+    });
     for index in length(leader) + 1..=former {
         mark.state = CellState::Bad;
         if let Some(log) = log.as_mut().filter(|log| log.cells.iter().all(|cell| cell.at != index))
         {
-            log.cells.push(Cell::entry(index, "missing".to_owned(), 0, CellState::Missing));
+            let text =
+                if longest.is_some_and(|it| it < index) { "never had it" } else { "missing" };
+            log.cells.push(Cell::entry(index, text.to_owned(), 0, CellState::Missing));
         }
     }
     // A new leader that has the entries only lags in knowing: nothing was undone.

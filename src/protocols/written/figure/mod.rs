@@ -2,6 +2,7 @@
 //! A value of the wrong type, or a function that fails, shows less and does no harm.
 
 mod across;
+mod arrows;
 mod datum;
 pub(super) mod label;
 pub(super) mod lanes;
@@ -13,6 +14,7 @@ mod tile;
 
 use crate::model::figure::{Arrangement, Cell, Figure, Part, PartKind, Tile};
 use crate::model::ids::NodeId;
+pub use arrows::with_arrows;
 use sources::{Call, Seen, Sources};
 use stdx::meter::Meter;
 
@@ -76,6 +78,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     for (call, source) in sources.calls("mark") {
         across::marks(sources, call.text("name").unwrap_or(source), source, leader, &mut figure);
     }
+    figure.parts.extend(across::track(sources, authority));
     figure
 }
 

@@ -59,6 +59,27 @@ fn wrong_values_and_endless_functions_show_less() {
 }
 
 #[test]
+fn a_write_is_not_called_lost_while_a_log_has_it() {
+    for figure in shipped("unclean-election") {
+        let is_there = |part: &Part| {
+            part.cells.iter().any(|it| it.text == "payment" && it.state != CellState::Gone)
+        };
+        let is_called_lost = figure.arrows.iter().any(|it| it.text == "was told ok");
+        assert!(!(is_called_lost && figure.tiles.iter().flat_map(|it| &it.parts).any(is_there)));
+    }
+}
+
+#[test]
+fn a_track_shows_whose_turn_it_is_and_a_wrong_value_shows_none() {
+    let track =
+        |figure: &Figure| figure.parts.iter().find(|it| it.kind == PartKind::Track).cloned();
+    let turns = track(&shipped("next-in-turn")[10]).unwrap();
+    assert_eq!(texts(&turns), ["view 0: n1", "view 1: n2", "view 2: n3"]);
+    assert_eq!((turns.cells[1].state, &*turns.cells[1].note), (CellState::Now, "view change"));
+    assert_eq!(track(&own("memory(a = 3)\nshow(track = 'a')")), None);
+}
+
+#[test]
 fn an_unclean_election_shows_the_truncated_record_and_the_former_watermark() {
     let last = shipped("unclean-election").pop().unwrap();
     let names: Vec<&str> = last.parts.iter().map(|part| &*part.name).collect();
@@ -72,7 +93,10 @@ fn an_unclean_election_shows_the_truncated_record_and_the_former_watermark() {
         (rows(truncated), truncated.cells[0].state),
         (vec![("payment", "truncated")], CellState::Gone)
     );
-    assert_eq!(texts(leading), ["missing"]);
+    assert_eq!(texts(leading), ["never had it"]);
+    let arrows: Vec<_> =
+        last.arrows.iter().map(|it| (it.at, it.to, &*it.text, &*it.note)).collect();
+    assert_eq!(arrows, [(2, 1, "empty log", ""), (1000, 1000, "was told ok", "append payment")]);
     assert_eq!(
         last.tiles.iter().map(|tile| tile.tier).collect::<Vec<_>>(),
         [0, 0, 1],
@@ -134,7 +158,7 @@ fn the_ends_of_a_chain_follow_its_rules_and_its_length() {
     let lone = figures("protocol written craq\nnodes 1\npace by-hand\n").remove(0);
     assert_eq!(texts(&lone.parts[0]), ["HEAD · TAIL"]);
     let head = &shipped("read-at-every-node")[6].tiles[0].parts[0];
-    assert_eq!(rows(head), [("v0 empty", "clean"), ("v1 x = tea", "dirty")]);
+    assert_eq!(rows(head), [("v0 x = absent", "clean"), ("v1 x = tea", "dirty")]);
 }
 
 #[test]
@@ -176,7 +200,7 @@ fn a_write_is_dirty_until_the_tail_has_it() {
     let roles = statuses(&all[0]);
     assert_eq!(
         (all[0].arrangement, roles),
-        (Arrangement::Line, vec!["master", "head", "middle", "tail"])
+        (Arrangement::Line, vec!["configuration master", "head", "middle", "tail"])
     );
 }
 

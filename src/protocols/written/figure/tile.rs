@@ -17,12 +17,13 @@ const GONE_STEPS: usize = 24;
 const ROWS: usize = 3;
 /// The most characters of a row that fit on a card.
 const ROW_CHARS_MAX: usize = 18;
-const STATES: [(&str, CellState); 5] = [
+const STATES: [(&str, CellState); 6] = [
     ("open", CellState::Open),
     ("missing", CellState::Missing),
     ("gone", CellState::Gone),
     ("bad", CellState::Bad),
     ("locked", CellState::Locked),
+    ("now", CellState::Now),
 ];
 
 /// What a function returns for a cell: a value, or `(text, note, state, colour)` or a beginning of that.

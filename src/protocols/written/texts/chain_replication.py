@@ -83,7 +83,7 @@ def always_reads_are_kept(nodes):
 show(message = "Ask", label = "request_label")
 show(message = "Read", label = "read {key}?")
 show(message = "Write", label = "write {key}={value}")
-show(message = "Log", label = "log_label")
+show(message = "Log", label = "log_label", colour = 1)
 show(message = "Repair", label = "remove {removed}")
 
 def request_label(value):
@@ -108,7 +108,7 @@ def configuration():
 def position(nodes):
     live = [a.id for a in nodes[1:] if a.id not in nodes[0].removed]
     if me not in live:
-        return "master" if me == 0 else "removed"
+        return "configuration master" if me == 0 else "removed"
     return " and ".join(["head"] * (me == live[0]) + ["tail"] * (me == live[-1])) or "middle"
 
 def version(log, number):
@@ -120,9 +120,10 @@ def versions(nodes):
         return None
     logs = [a.log for a in nodes[1:] if a.id not in nodes[0].removed]
     clean = len([pair for pair in zip(my.log, logs[-1]) if pair[0] == pair[1]])
-    rows = [(version(my.log, clean), "clean", "", 3)]
+    before = ("v0 {} = absent", logs[0][0][0]) if logs[0] and clean == 0 else version(my.log, clean)
+    rows = [(before, "clean", "", 3)]
     if len(my.log) > clean:
         rows.append((version(my.log, len(my.log)), "dirty", "open", 1))
     elif len(logs[0]) > clean and me not in nodes[0].removed:
-        rows.append((version(logs[0], clean + 1), "not here", "missing"))
+        rows.append(("v%d" % (clean + 1), "not here yet", "missing"))
     return rows

@@ -56,7 +56,7 @@ def always_reads_are_everywhere(nodes):
 # The labels of messages. Nothing from here on changes a run.
 
 show(message = "Write", label = "put {key} {value}")
-show(message = "Log", label = "log_label")
+show(message = "Log", label = "log_label", colour = 1)
 show(message = "Committed", label = "ack {count}")
 show(message = "Ask", label = "version?")
 show(message = "Count", label = "version {count}")
@@ -81,9 +81,11 @@ def version(log, number):
 def versions(nodes):
     """The newest version that the node knows to be committed, and the newest one beyond it."""
     clean = min(my.committed, len(my.log))
-    rows = [(version(my.log, clean), "clean", "", 3)]
+    first = nodes[0].log
+    before = ("v0 {} = absent", first[0][1]) if first and clean == 0 else version(my.log, clean)
+    rows = [(before, "clean", "", 3)]
     if len(my.log) > clean:
         rows.append((version(my.log, len(my.log)), "dirty", "open", 1))
     elif len(nodes[0].log) > clean:
-        rows.append((version(nodes[0].log, clean + 1), "not here", "missing"))
+        rows.append(("v%d" % (clean + 1), "not here yet", "missing"))
     return rows

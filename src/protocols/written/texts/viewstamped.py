@@ -116,10 +116,14 @@ show(message = "Record", label = "request_label")
 show(message = "Log", label = "log_label")
 show(message = "Has", label = "has {count}")
 show(message = "Next", label = "view {view}?")
-show(message = "Mine", label = "my log")
+show(message = "Mine", label = "mine_label")
 
 def request_label(value):
     return "get {key}" if value == None else "append {key} {value}"
+
+def mine_label(log):
+    values = [entry[2] or entry[1] for entry in log]
+    return ("my log: {}" if len(log) == 1 else "my log: …, {}", values[-1]) if log else "my log: empty"
 
 def log_label(view, log, committed):
     if len(log) > committed and log[-1][0] < view:
@@ -130,10 +134,25 @@ def log_label(view, log, committed):
 
 show(arrange = "rows", role = "duty", log = "log", name = "op")
 show(mark = "committed", name = "commit number")
-show(group = "reporters", name = "gave their logs to the new primary")
+show(group = "reporters", name = "logs that the new primary has collected")
+show(track = "turns")
 
 def duty():
-    return "primary" if my.role == "leader" else "view change" if my.normal < my.view else "backup"
+    if my.role != "leader" and my.normal < my.view:
+        return "takes over" if leader() == me else "view change"
+    return "primary" if my.role == "leader" else "backup"
+
+def turns(nodes):
+    """The latest view between its neighbours, each with the node whose turn it is."""
+    view = max([a.view for a in nodes])
+    primary = nodes[view % node_count()]
+    now = "primary" if primary.view == view and primary.normal == view else "view change"
+    steps = []
+    for turn in range(max(0, view - 1), max(3, view + 2)):
+        text = ("view {}: {}", turn, "n%d" % (turn % node_count() + 1))
+        note = "over" if turn < view else now if turn == view else "next in turn" if turn == view + 1 else ""
+        steps.append((text, note, "now" if turn == view else "missing"))
+    return steps
 
 def reporters(nodes):
     view = max([a.view for a in nodes])

@@ -1,0 +1,150 @@
+// The panel beside many rows, whose ways would be a tangle: the messages travel in a small circle of nodes. Below it
+// stand the figure's tally and the summary of one node.
+
+import { CLIENT_BASE } from "../core/types.js";
+import { partOfKind } from "./figure.js";
+import { circle, paint, roundRect, write } from "./pen.js";
+import { giveLabels, pillOf } from "./place.js";
+import { laneAlong } from "./ways.js";
+
+/**
+ * @typedef {import("./pen.js").Context} Context
+ * @typedef {import("./place.js").Rect} Rect
+ * @typedef {import("./scene.js").Scene} Scene
+ * @typedef {{endpoint: number, x: number, y: number, rect: Rect}} Dot
+ * @typedef {{box: Rect, dots: Dot[], r: number}} Panel
+ */
+
+const PAD = 10;
+/** The heights of the tally and of the summary. */
+const [TALLY, SUMMARY] = [62, 76];
+/** The two directions of a link lie so far beside its middle. */
+const ASIDE = 3;
+/** With more messages than this, only the next one and those that are pointed at have a label. */
+const LABELS_MAX = 3;
+
+/**
+ * @param {Rect} box
+ * @param {number} nodes
+ * @param {number} clients
+ * @returns {Panel}
+ */
+export function panelIn(box, nodes, clients) {
+  const size = Math.min(box.w, box.h - TALLY - SUMMARY - PAD) - 2 * PAD;
+  const r = Math.min(19, size / (nodes + clients + 2));
+  const dots = Array.from({ length: nodes + clients }, (_, place) => {
+    const [angle, reach] = [(2 * Math.PI * place) / (nodes + clients), size / 2 - r];
+    const [x, y] = [box.x + box.w / 2 + reach * Math.sin(angle), box.y + PAD + size / 2 - reach * Math.cos(angle)];
+    const endpoint = place < nodes ? place : CLIENT_BASE + place - nodes;
+    return { endpoint, x, y, rect: pillOf({ x, y, w: 2 * r, h: 2 * r }) };
+  });
+  return { box, dots, r };
+}
+
+/** @param {Panel} panel @returns {NonNullable<import("./layout.js").Arranged["route"]>} */
+export const routeIn =
+  ({ dots, r }) =>
+  (_, from, to) => {
+    const [a, b] = [from, to].map((end) => /** @type {Dot} */ (dots.find(({ endpoint }) => endpoint === end)));
+    // A message to oneself goes towards the middle and back.
+    const aim = a === b ? dots[(dots.indexOf(a) + (dots.length >> 1)) % dots.length] : b;
+    const angle = Math.atan2(aim.y - a.y, aim.x - a.x);
+    const point = (/** @type {Dot} */ { x, y }, /** @type {number} */ along, aside = ASIDE) => ({
+      x: x + along * Math.cos(angle) - aside * Math.sin(angle),
+      y: y + along * Math.sin(angle) + aside * Math.cos(angle),
+    });
+    return laneAlong([point(a, r), ...(a === b ? [point(a, 4 * r, 0), point(a, r, -ASIDE)] : [point(b, -r)])], 0);
+  };
+
+/** @param {Panel} panel @returns {typeof giveLabels} */
+export const labelIn =
+  ({ dots }) =>
+  (placed, input) => {
+    const arriving = placed.filter(({ lost }) => !lost);
+    const isFew = arriving.length <= LABELS_MAX;
+    const named = arriving.filter(({ id, isNext }) => isFew || isNext || input.wanted.has(id));
+    const others = placed.filter((one) => !named.includes(one)).map((one) => pillOf({ ...one, w: 6, h: 6 }));
+    const kept = input.obstacles.filter((rect) => !input.layout.reserved?.includes(rect));
+    const obstacles = [...kept, ...dots.map(({ rect }) => rect)];
+    // A label covers a dot only where it has no other place.
+    const moved = giveLabels(named, { ...input, obstacles: [...obstacles, ...others] });
+    const taken = named.filter(({ text }) => text !== "").map(pillOf);
+    const bare = named.filter(({ text }) => text === "");
+    return new Map([...moved, ...giveLabels(bare, { ...input, obstacles: [...obstacles, ...taken] })]);
+  };
+
+/** The panel's ground, which lies under the ways. @param {Context} pen @param {Scene} scene @param {Panel} panel */
+export function drawGround(pen, { colours }, { box }) {
+  roundRect(pen, box.x, box.y, box.w, box.h, 12);
+  paint(pen, colours.panel, colours.line, 1.5);
+}
+
+/** A node's entries that are in conflict. @param {import("./figure.js").Tile} tile */
+const conflictsOf = (tile) => partOfKind(tile, "log")?.cells.filter(({ state }) => state === "bad") ?? [];
+
+/** The node that the user points at, or else one with a conflict, or else a hub. @param {Scene} scene */
+export function focusOf({ figure: { tiles }, look }) {
+  const chosen = [look.hoveredNode, look.selectedNode].find((node) => node >= 0 && node < tiles.length);
+  return (
+    chosen ?? (tiles.find((tile) => conflictsOf(tile).length > 0) ?? tiles.find(({ tier }) => tier > 0))?.node ?? 0
+  );
+}
+
+/** @param {Context} pen @param {Scene} scene @param {Panel} panel */
+export function drawPanel(pen, scene, { box, dots, r }) {
+  const { frame, figure, layout, colours } = scene;
+  const focus = focusOf(scene);
+  for (const { endpoint, x, y } of dots) {
+    const node = frame.nodes[endpoint];
+    const isDown = node?.status === "down";
+    const leads = node && !isDown && (figure.tiles[endpoint].leads ?? node.view.shape === "double");
+    circle(pen, x, y, r);
+    const line = endpoint === focus ? colours.append : node && !isDown ? colours.ink : colours.soft;
+    paint(pen, leads ? colours.ink : colours.panel, line, endpoint === focus ? 3.5 : 1.4, isDown ? [4, 4] : []);
+    const { name } = node ?? frame.clients[endpoint - CLIENT_BASE];
+    const colour = leads ? colours.bg : isDown ? colours.bad : colours.ink;
+    write(pen, name, x, y, { size: layout.small, weight: 700, colour, align: "center", room: 2 * r - 4 });
+  }
+  const summary = { x: box.x + PAD, y: box.y + box.h - PAD - SUMMARY, w: box.w - 2 * PAD, h: SUMMARY };
+  const tally = partOfKind(figure, "tally");
+  if (tally) drawCount(pen, scene, tally, { ...summary, y: summary.y - TALLY - 6, h: TALLY });
+  drawSummary(pen, scene, focus, summary);
+}
+
+/** @param {Context} pen @param {Scene} scene @param {import("./figure.js").Part} tally @param {Rect} box */
+function drawCount(pen, { frame, layout: { small }, colours, look }, { name, size, cells }, { x, y, w }) {
+  const colour = cells.length >= size ? colours.ok : colours.client;
+  const count = look.words.t("rows.count", { count: cells.length, of: size });
+  const counted = write(pen, count, x + w - 4, y + 12, { size: small, weight: 700, colour, align: "right" });
+  write(pen, name, x + 4, y + 12, { size: small, colour: colours.ink, room: w - counted - 16 });
+  const places = Math.max(size, cells.length);
+  const apart = Math.min(35, w / places);
+  for (let place = 0; place < places; place++) {
+    const [cell, at] = [cells[place], x + w / 2 + (place - (places - 1) / 2) * apart];
+    circle(pen, at, y + 42, apart / 2 - 2);
+    paint(pen, cell ? colour : null, cell ? null : colours.soft, 1.3, [2, 3]);
+    const style = { size: small - 1, weight: 700, colour: colours.bg, room: apart - 6 };
+    if (cell) write(pen, frame.nodes[cell.at].name, at, y + 42, { ...style, align: "center" });
+  }
+}
+
+/** @param {Context} pen @param {Scene} scene @param {number} node @param {Rect} box */
+function drawSummary(pen, { frame, figure, layout: { small }, colours, look: { words } }, node, { x, y, w, h }) {
+  const { name, status, view, card } = frame.nodes[node];
+  const tile = figure.tiles[node];
+  const conflicts = conflictsOf(tile);
+  const lower = partOfKind(tile, "log")?.size ?? 0;
+  const range = [...new Set([conflicts[0]?.at, conflicts.at(-1)?.to ?? 0])].map((index) => index - lower).join("–");
+  const activity = status === "down" ? "" : (tile.status ?? card.activity);
+  roundRect(pen, x, y, w, h, 9);
+  paint(pen, null, colours.append, 2.5);
+  [
+    `${name} ${status === "down" ? words.down : view.role}`,
+    view.badges.slice(0, 3).join(" · "),
+    conflicts.length > 0 ? words.t("rows.conflict", { range }) : activity === view.role ? "" : activity,
+  ].forEach((text, line) => {
+    const colour = line < 2 ? colours.ink : conflicts.length > 0 ? colours.bad : colours.soft;
+    const style = { size: small, weight: line === 0 ? 700 : 400, colour, room: w - 2 * PAD };
+    write(pen, text, x + PAD, y + h / 2 + ((line - 1) * (h - 10)) / 3, style);
+  });
+}
