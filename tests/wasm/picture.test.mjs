@@ -260,7 +260,7 @@ test("the picture in the manual is what its command writes today", () => {
   assert.equal(readFileSync(new URL("docs/figure-8.svg", root), "utf8"), now, fix);
 });
 
-test("a callout that names an index outlines that entry, and one that names none outlines nothing", async () => {
+test("a callout that names an index points at that entry, and one that names none only at the row", async () => {
   const text = readFileSync(new URL("scenarios/raft/figure-8.txt", root), "utf8");
   const drawn = async (target) => {
     const playground = openText(text.replaceAll("@n5[2]", target));
@@ -274,5 +274,5 @@ test("a callout that names an index outlines that entry, and one that names none
   assert.equal(await drawn("@n5[99]"), node);
   assert.equal(new Set([node, first, second]).size, 3);
   const count = (svg) => [...elements(svg).values()].reduce((sum, one) => sum + one);
-  assert.equal(count(second), count(node) + 2, "an outline and a line");
+  assert.equal(count(second), count(node) + 1, "a tip");
 });

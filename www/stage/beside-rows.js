@@ -30,11 +30,12 @@ const LABELS_MAX = 3;
  * @returns {Panel}
  */
 export function panelIn(box, nodes, clients) {
-  const size = Math.min(box.w, box.h - TALLY - SUMMARY - PAD) - 2 * PAD;
+  const high = box.h - TALLY - SUMMARY - PAD;
+  const size = Math.min(box.w, high) - 2 * PAD;
   const r = Math.min(19, size / (nodes + clients + 2));
   const dots = Array.from({ length: nodes + clients }, (_, place) => {
     const [angle, reach] = [(2 * Math.PI * place) / (nodes + clients), size / 2 - r];
-    const [x, y] = [box.x + box.w / 2 + reach * Math.sin(angle), box.y + PAD + size / 2 - reach * Math.cos(angle)];
+    const [x, y] = [box.x + box.w / 2 + reach * Math.sin(angle), box.y + high / 2 - reach * Math.cos(angle)];
     const endpoint = place < nodes ? place : CLIENT_BASE + place - nodes;
     return { endpoint, x, y, rect: pillOf({ x, y, w: 2 * r, h: 2 * r }) };
   });

@@ -115,7 +115,7 @@ fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
     let node = seen.node(id).filter(|_| !voters.is_empty());
     let all = node.map_or(0, |node| node.configuration_up_to(u64::MAX).1.electorate().len());
     let mut tally = Part::of_nodes(PartKind::Tally, name, all.into(), voters);
-    if node.is_some_and(super::Node::is_leader) {
+    if node.is_some_and(Node::is_leader) {
         tally.state = CellState::Now;
     }
     if has_traces {
@@ -229,7 +229,8 @@ fn copies(seen: &Seen<'_>, leader: &Node, parts: &mut Vec<Part>) {
             }
         }
         let name = worded!("{0} has counted", leader.id);
-        parts.push(Part::of_nodes(PartKind::Tally, &name, majority(seen, leader.id), counted));
+        let majority = configuration.voters.len() / 2 + 1;
+        parts.push(Part::of_nodes(PartKind::Tally, &name, majority.into(), counted));
     }
     parts.push(group);
 }

@@ -195,7 +195,7 @@ fn a_write_is_dirty_until_the_tail_has_it() {
         last.map(|cell| cell.note.clone()).collect()
     };
     let all = shipped("chain");
-    assert!(all.iter().any(|figure| notes(figure) == ["dirty", "dirty", "not here"]));
+    assert!(all.iter().any(|figure| notes(figure) == ["dirty", "dirty", "not here yet"]));
     assert!(all.iter().any(|figure| notes(figure) == ["clean"; 3]));
     let roles = statuses(&all[0]);
     assert_eq!(
