@@ -1,19 +1,19 @@
 // Every step of every built-in scenario, as large as it is seen on a laptop and a phone, and some steps in other sizes:
 // nothing on the stage covers anything else, and every letter can be read.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { calloutsOf, translate } from "../../www/i18n/i18n.js";
 import { frameOf } from "../../www/core/frame.js";
 import { momentOf, sceneOf } from "../../www/features/share/picture.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { arrowsOf } from "../../www/stage/draw-arrows.js";
-import { partOfKind } from "../../www/stage/figure.js";
+import { isPlaceholder, partOfKind } from "../../www/stage/figure.js";
 import { crosses, endpointBox, laneBetween, pointAt } from "../../www/stage/lanes.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
 import { pictureOf } from "../../www/stage/space-time/picture.js";
-import { CLIENT_BASE, MESSAGE_STRIDE } from "../../www/core/types.js";
+import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../../www/core/types.js";
 import { coloursOf, measure, openPlayground, openText } from "../../xtask/picture.mjs";
 import { IS_QUICK, sample, scaled } from "./sample.mjs";
 
@@ -66,11 +66,17 @@ function faults(pen, scene) {
     const lane = laneBetween(layout, from, to, kind);
     const { x, y } = pointAt(lane, 0.5);
     if (x < 0 || y < 0 || x > layout.width || y > layout.height) found.push(`the way ${from} → ${to} leaves the stage`);
-    // A curve cannot pass a full tier between two others, nor all cards of a small stage.
-    if (layout.width < LAPTOP[0] || (scene.figure.tiers.length > 2 && layout.count > 3)) continue;
+    // A curve cannot pass a full tier between two others, nor all cards of a crowded tier or of a small stage.
+    const most = [Infinity, Infinity, 5][scene.figure.tiers.length] ?? 3;
+    if (layout.width < LAPTOP[0] || (layout.count > most && (most === 3 || scene.figure.arrangement === "tiers")))
+      continue;
     const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
     for (const tile of layout.nodes.keys())
-      if (!own.includes(tile) && crosses(lane, endpointBox(layout, tile), 0))
+      if (
+        !own.includes(tile) &&
+        !isPlaceholder(layout.nodes[tile].w, layout) &&
+        crosses(lane, endpointBox(layout, tile), 0)
+      )
         found.push(`the way ${from} → ${to} goes under ${tile}`);
   }
   const texts = pen.drawn.filter(({ tag }) => tag === "text");
@@ -136,6 +142,7 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
   const found = new Map();
   let labelled = 0,
     bare = 0,
+    faint = 0,
     pictures = 0;
   for (const id of sample(ids)) {
     const playground = openPlayground(id);
@@ -159,12 +166,15 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
         if (pictureOf(scene.layout)?.ways[0]?.isNamed) continue;
         const shared = scene.placed.reduce((sum, { text, count }) => sum + (text === "" ? 0 : count), 0);
         labelled += shared;
-        bare += scene.placed.length - shared;
+        bare += scene.placed.filter(({ isFaint }) => !isFaint).length - shared;
+        faint += scene.placed.filter(({ isFaint }) => isFaint).length;
       }
     }
     playground.free();
   }
-  context.diagnostic(`${pictures} pictures; on a laptop ${labelled} messages with a label, ${bare} without`);
+  context.diagnostic(
+    `${pictures} pictures; on a laptop ${labelled} messages with a label, ${bare} without, ${faint} faint`,
+  );
   assert.deepEqual([...found.values()].slice(0, 150), [], `${found.size} faults`);
   assert.ok(labelled > scaled(1000), `${labelled} messages with a label`);
   // The bound is on all scenarios together, not on a sample.
@@ -235,6 +245,9 @@ test("a count on a label stands for messages to one receiver", () => {
 test("a figure says what its idea turns on, and no more than a node knows", () => {
   for (const [id, index, said, unsaid = /undefined/] of [
     ["paxos_commit/commit", 8, /n2: yes accepted|accepted n2: yes/, /chosen/],
+    ["paxos_commit/leader-crash", 5, /accepted/, /chosen/],
+    ["paxos_commit/leader-crash", 14, /every vote is chosen/],
+    ["raft/who-leads", 7, /3 of 5/],
     ["three_phase_commit/commit", 7, /commit quorum/],
     ["two_phase_commit/coordinator-crash-blocks", 18, /commit logged/],
     ["quorum/quorums-overlap", 12, /in both R \+ W > N/, /kept/],
@@ -413,7 +426,35 @@ test("a trace gives way to messages in flight, and a client's arrow to its reque
 
 test("Raft's votes leave traces, and its heartbeats none", () => {
   assert.deepEqual(arrowsAt("raft/who-leads", 6), ["4→0 settled"]);
+  assert.deepEqual(arrowsAt("raft/who-leads", 7), ["2→0 settled", "4→0 settled"]);
   assert.deepEqual(arrowsAt("raft/who-leads", 40), []);
+});
+
+test("messages beside the point are faint, and get their label back when they are chosen", () => {
+  for (const [id, index, count, label] of [
+    ["raft/who-leads", 7, 4, /^append/],
+    ["quorum/quorums-overlap", 12, 1, /^what is x/],
+    ["paxos_commit/commit", 8, 2, /yes$/],
+    ["two_phase_commit/coordinator-crash-blocks", 18, 2, /decided\?$/],
+    ["raft/who-leads", 30, 0],
+    ["quorum/quorums-overlap", 11, 0],
+  ]) {
+    const faint = at(id, index).scene.placed.filter(({ isFaint }) => isFaint);
+    assert.equal(faint.length, count, `${id} @${index}`);
+    for (const message of faint) {
+      assert.equal(message.text, "");
+      const { placed } = at(id, index, LAPTOP, { selection: { type: "message", id: message.id } }).scene;
+      assert.match(placed.find((other) => other.id === message.id).text, label);
+    }
+  }
+});
+
+test("on a phone the landing run's callouts stand beside the candidate, off the ways of the votes", () => {
+  for (const index of [1, 7]) {
+    const { annotations, layout } = at("raft/who-leads", index, PHONE).scene;
+    const [{ rect }, card] = [annotations[0], rectOf(layout, 0)];
+    assert.ok(rect.x + rect.w < card.x || rect.x > card.x + card.w, `at step ${index}`);
+  }
 });
 
 test("labels say the accepted value, the number of a step, and that an answer is stale", () => {
@@ -431,4 +472,65 @@ test("Paxos's acceptors stay where they are while proposers come and go", () => 
     return JSON.stringify(nodes.map(({ x, y }) => [x, y]));
   });
   assert.equal(new Set(places).size, 1);
+});
+
+/** A subject on so many nodes, after the first request of each client and the commands of its pictured scenario. */
+function begun(id, nodes) {
+  const lines = readFileSync(new URL(`${id}.txt`, folder), "utf8").split("\n");
+  const head = [...lines.filter((line) => /^(protocol|clients) /.test(line)), `nodes ${nodes}`];
+  const clients = new Set();
+  const requests = lines
+    .filter((line) => /^command /.test(line) || (/^invoke /.test(line) && clients.size < clients.add(line[7]).size))
+    .map((line) => line.replace(/\bn(\d)\b/g, (_, number) => `n${((number - 1) % nodes) + 1}`));
+  for (let count = Math.min(4, requests.length); count >= 0; count--) {
+    try {
+      return openText([...head, ...requests.slice(0, count)].join("\n"));
+    } catch (error) {
+      // The protocol refuses this request, or this number of nodes.
+      if (error instanceof WebAssembly.RuntimeError) throw error;
+    }
+  }
+  return null;
+}
+
+test("every subject stays legible with one to nine nodes while the user interferes", (context) => {
+  const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
+  const found = new Map();
+  let [state, pictures, faultsDone] = [1, 0, 0];
+  const below = (count) => (state = (state * 48271) % 2147483647) % count;
+  for (const { picture } of sample(families.flatMap(({ subjects }) => subjects))) {
+    for (let nodes = 1; nodes <= 9; nodes++) {
+      const playground = begun(picture.scenario, nodes);
+      if (!playground) continue;
+      for (let round = 0; round < 8; round++) {
+        for (let step = below(3 * nodes); step >= 0; step--) playground.forward();
+        const { messages } = frameOf(playground);
+        const message = messages[below(messages.length / MESSAGE_STRIDE || 1) * MESSAGE_STRIDE + MESSAGE.id] ?? 0;
+        const node = below(nodes);
+        const actions = [
+          ...["drop", "duplicate", "deliver"].map((type) => ({ type, message })),
+          ...["crash", "restart", "pause"].map((type) => ({ type, node })),
+          { type: "partition", side: [...new Set([node, below(nodes)])] },
+        ];
+        const action = actions[below(actions.length)];
+        if (playground.can(action) === null) {
+          playground.act(action);
+          faultsDone++;
+        }
+        for (const size of [LAPTOP, PHONE]) {
+          const { pen, scene } = draw(playground, size);
+          pictures++;
+          for (const fault of faults(pen, scene)) {
+            const key = `${picture.scenario} at ${size.join("×")}: ${fault.replace(/\d+/g, "N")}`;
+            if (!found.has(key))
+              found.set(key, `${picture.scenario}, ${nodes} nodes, round ${round}, ${size[0]}: ${fault}`);
+          }
+        }
+      }
+      playground.free();
+    }
+  }
+  context.diagnostic(`${pictures} pictures after ${faultsDone} interventions`);
+  assert.deepEqual([...found.values()], []);
+  assert.ok(faultsDone > scaled(1000), `${faultsDone} interventions`);
 });
