@@ -98,9 +98,9 @@ function faults(pen, scene) {
 
 /** Beside rows: each mark stands between the headings of its index and the next, and callouts keep off the ways. */
 function faultsOfRows(pen, { figure, layout, annotations, frame }) {
-  if (figure.arrangement !== "rows" || !layout.drawNodes) return [];
-  const found = [];
   const rows = figure.tiles.filter((tile) => partOfKind(tile, "log"));
+  if (figure.arrangement !== "rows" || !layout.drawNodes || rows.length === 0) return [];
+  const found = [];
   const [top, lower] = [rectOf(layout, rows[0].node), partOfKind(rows[0], "log").size];
   const headings = pen.drawn.flatMap(({ text = "", attributes: { x, y } }) => {
     const [, at, to = at] = /^(?:[a-z]+ )?(\d+)(?:–(\d+))?$/.exec(text) ?? [];
