@@ -14,6 +14,8 @@ pub(crate) struct Lanes {
     pub first: u64,
     /// The number of steps from there on that the caller has already.
     pub known: u64,
+    /// The first step, where the caller has it only as a later step of the page before.
+    pub opening: Option<LaneEvent>,
     /// The steps after those. The first step of all holds the messages in flight and the state at that step.
     pub events: Vec<LaneEvent>,
 }
@@ -62,6 +64,8 @@ pub(crate) struct Arrow {
     pub period: u64,
     /// True if a Byzantine node sent it.
     pub is_forged: bool,
+    /// True if it carries the figure's idea, false if others do; `None` where all messages count alike.
+    pub is_main: Option<bool>,
     /// Its phase: a name, a remark, and at `at` the number that sorts the phases.
     pub phase: Option<Cell>,
 }
@@ -89,9 +93,9 @@ pub(crate) struct LaneMark {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum LaneMarkKind {
-    /// A value at an event.
+    /// A value at an event. One that is `Gone` says that the event's message was refused.
     Stamp,
-    /// A vector clock, in `numbers`.
+    /// A vector clock, in `numbers`; the note names its event.
     Vector,
     /// A state that lasts.
     Span,
@@ -115,6 +119,9 @@ pub struct LaneAdditions {
     pub(crate) marks: Vec<LaneMark>,
     /// The phase of each message that was sent.
     pub(crate) phases: Vec<Option<Cell>>,
+    /// If only some messages carry the figure's idea: for each that was sent and does, its colour, or 0 to
+    /// keep that of its period.
+    pub(crate) main: Option<Vec<Option<u64>>>,
 }
 
 impl LaneMark {

@@ -32,6 +32,8 @@ pub(crate) struct RecentSteps<'a> {
     pub(crate) steps: &'a [&'a dyn Observed],
     /// The number of keys that the scenario's clients use, up to three.
     pub(crate) keys: u64,
+    /// True if nothing happens unless the user or a scenario makes it happen.
+    pub(crate) is_manual: bool,
 }
 
 /// A cluster at one step, with the steps before it.
@@ -108,6 +110,11 @@ impl<'a, P: Protocol> Observation<'a, P> {
     /// The number of keys that the scenario's clients use, up to three. It is the same at every step.
     pub(crate) fn keys(&self) -> u64 {
         self.recent.keys
+    }
+
+    /// True if nothing happens unless the user or a scenario makes it happen.
+    pub(crate) fn is_manual(&self) -> bool {
+        self.recent.is_manual
     }
 
     /// All node ids.

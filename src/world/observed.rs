@@ -31,11 +31,16 @@ impl World {
         let messages: Vec<_> = sent.iter().filter_map(between_nodes).collect();
         let steps: Vec<&dyn Observed> =
             before.into_iter().chain([self]).map(|it| it as &dyn Observed).collect();
-        let mut additions =
-            self.machine.lane_additions(RecentSteps { steps: &steps, keys: 0 }, &messages)?;
+        let mut additions = self
+            .machine
+            .lane_additions(RecentSteps { steps: &steps, keys: 0, is_manual: false }, &messages)?;
         let mut phases = additions.phases.into_iter();
         additions.phases =
             sent.iter().map(|id| between_nodes(id).and_then(|_| phases.next()?)).collect();
+        additions.main = additions.main.map(|main| {
+            let mut main = main.into_iter();
+            sent.iter().map(|id| between_nodes(id).and_then(|_| main.next()?)).collect()
+        });
         Some(additions)
     }
 }

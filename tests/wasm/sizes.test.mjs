@@ -27,7 +27,7 @@ const CEILINGS = {
   "protocol_raft.wasm": 56,
   "protocol_shared_memory.wasm": 36,
   "protocol_three_phase_commit.wasm": 39,
-  "protocol_total_order.wasm": 38,
+  "protocol_total_order.wasm": 41,
   "protocol_two_phase_commit.wasm": 39,
   "protocol_written.wasm": 205,
 };

@@ -11,6 +11,7 @@ import { arrowsOf } from "../../www/stage/draw-arrows.js";
 import { crosses, endpointBox, laneBetween, pointAt } from "../../www/stage/lanes.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
+import { glideTo, settled } from "../../www/stage/space-time/glide.js";
 import { pictureOf } from "../../www/stage/space-time/picture.js";
 import { CLIENT_BASE, MESSAGE_STRIDE } from "../../www/core/types.js";
 import { coloursOf, measure, openPlayground, openText } from "../../xtask/picture.mjs";
@@ -171,12 +172,17 @@ test("any run can be drawn in lanes, with every message in flight on the stage",
 test("the figures in lanes have the words of their idea, and none of a later step", () => {
   for (const [id, index, words, later] of [
     ["past-and-future", 9, ["causal past", "concurrent", "causal future", "held back", "<", ">"], []],
+    ["past-and-future", 9, ["question", "answer", "until [1, 0, 0] is delivered"], ["write"]],
+    ["pbft-three-phases", 18, ["n1 proposes “tea”", "needs 2f + 1 = 3"], []],
+    ["pbft-three-phases", 1, ["pre-prepare"], ["n1 proposes “tea”"]],
+    ["later-write-wins", 16, ["max(0, 61)", "61 + 1: writes milk", "x=tea, time 61"], ["put x tea"]],
+    ["wait-until-past", 18, ["timestamp 13", "13 is past", "commit at 13"], ["13 past?"]],
     ["money-counted", 3, ["records", "so far"], ["✓ as expected", "in channel: 1"]],
     ["money-counted", 9, ["1 coin", "in channel: 1", "✓ as expected", "30"], []],
     ["pbft-three-phases", 18, ["pre-prepare", "✓ prepared", "2 of 3", "prepare milk", "Byzantine"], []],
     ["pbft-three-phases", 4, ["prepare"], ["✓ prepared", "prepare milk", "tea"]],
-    ["late-holder", 15, ["paused", "expired", "✕ refused"], []],
-    ["late-holder", 5, ["token 1"], ["expired", "✕ refused"]],
+    ["late-holder", 15, ["paused for 400 ms", "lease 1 expires", "refused: 1 < 2"], []],
+    ["late-holder", 5, ["token 1"], ["paused for 400 ms", "lease 1 expires", "refused: 1 < 2"]],
   ]) {
     const { texts } = at(`written/${id}`, index);
     for (const word of words) assert.ok(texts.includes(word), `${id}: “${word}” is not among ${texts.join("|")}`);
@@ -190,6 +196,56 @@ test("an event keeps its place in the lanes while a recorded run plays", () => {
     return JSON.stringify([ways[0].from, ways[0].to]);
   });
   assert.equal(new Set(places).size, 1);
+});
+
+test("a time axis is even, or says that it is not", () => {
+  const { pen, texts } = at("written/late-holder", 16);
+  const xs = [0, 100, 200, 300, 400].map((ms) => pen.drawn.find(({ text }) => text === `${ms} ms`).attributes.x);
+  for (const place of [2, 3, 4]) assert.ok(Math.abs(xs[place] - xs[place - 1] - (xs[1] - xs[0])) < 0.1, `${xs}`);
+  assert.ok(!texts.includes("not to scale"));
+  assert.ok(at("total_order/clock-diverges", 11, LAPTOP, { view: "lanes" }).texts.includes("not to scale"));
+});
+
+test("messages that wait are stubs without dots, and each has a place of its own to be clicked", () => {
+  for (const size of [LAPTOP, PHONE]) {
+    const { placed } = at("written/past-and-future", 9, size).scene;
+    assert.deepEqual(
+      placed.map(({ alpha }) => alpha),
+      [0, 0, 0, 0, 0, 0],
+    );
+    for (const one of placed)
+      assert.ok(placed.every((other) => other === one || Math.hypot(one.x - other.x, one.y - other.y) >= 11));
+  }
+});
+
+test("in lanes a new arrow grows and an old one glides, unless motion is to be reduced", (context) => {
+  context.after(() => delete globalThis.matchMedia);
+  const playground = openText(
+    "protocol written lamport-clocks\nnodes 5\npace by-hand\nclients 2\ninvoke A put x tea to n1\ninvoke B put x milk to n1",
+  );
+  const deliver = () => playground.act({ type: "deliver", message: frameOf(playground).messages[0] });
+  const pictureNow = () => pictureOf(draw(playground, LAPTOP).scene.layout);
+  playground.seek(0, 2);
+  deliver();
+  deliver();
+  deliver();
+  const before = pictureNow();
+  while (frameOf(playground).messages.length > 0) deliver();
+  const after = pictureNow();
+  const tips = ({ layers }) => layers[1].filter(({ hasTip }) => hasTip).map(({ points }) => points.at(-1).x);
+  const [[, , was], [, , old, fresh]] = [tips(settled(before)), tips(settled(after))];
+  for (const matches of [false, true]) {
+    globalThis.matchMedia = () => ({ matches });
+    const pen = {};
+    const shown = (picture, wallMs) => glideTo(picture, { pen, source: { playground }, wallMs });
+    shown(before, 0);
+    const early = shown(after, 1000);
+    assert.equal(early.glides, !matches);
+    const [, , first, second] = tips(early);
+    if (matches) assert.deepEqual([first, second], [old, fresh]);
+    else assert.ok((first - old) * (was - first) > 0 && second < fresh - 20, `${[was, first, old, second, fresh]}`);
+    assert.deepEqual(shown(after, 2000), settled(after));
+  }
 });
 
 test("a count on a label stands for messages to one receiver", () => {

@@ -61,13 +61,9 @@ export const FOR_PEOPLE = {
     ...within("tiles.parts", PART),
     ...within("parts", PART),
   ],
-  lanes: within("events", [
-    "cause",
-    "sent.text",
-    ...within("sent.phase", CELL),
-    "marks.name",
-    ...within("marks.cell", CELL),
-  ]),
+  lanes: ["opening", "events"].flatMap((name) =>
+    within(name, ["cause", "sent.text", ...within("sent.phase", CELL), "marks.name", ...within("marks.cell", CELL)]),
+  ),
   inspect: [...within("now", VIEW), ...within("before", VIEW)],
   label: ["short", "fields.name", "fields.value"],
   last: ["text"],

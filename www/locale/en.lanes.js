@@ -12,5 +12,7 @@ export default {
   "lanes.partition": "partition",
   "lanes.violation": "violation",
   "lanes.count": "{count} of {of}",
+  "lanes.lasted": "{what} for {ms} ms",
+  "lanes.uneven": "not to scale",
   "lanes.ms": "{ms} ms",
 };

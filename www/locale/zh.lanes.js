@@ -13,5 +13,7 @@ export default {
   "lanes.partition": "分区",
   "lanes.violation": "违反",
   "lanes.count": "{count}/{of}",
+  "lanes.lasted": "{what} {ms} 毫秒",
+  "lanes.uneven": "未按比例",
   "lanes.ms": "{ms} 毫秒",
 };

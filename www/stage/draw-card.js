@@ -109,12 +109,12 @@ export function drawHead(pen, tile, box, scene, tally) {
   const rowY = (/** @type {number} */ row) => box.y + box.h / 2 + (row - (rows - 1) / 2) * step;
 
   let x = left + write(pen, node.name, left, rowY(0), { size: em * 1.2, weight: 700, colour: ink, room: right - left });
-  const sign = (/** @type {string} */ name, colour = ink) => {
+  const sign = (/** @type {string} */ name, colour = ink, size = 1.1 * em) => {
     if (x + 1.3 * em > right) return;
-    drawIcon(pen, name, x + 0.8 * em, rowY(0), 1.1 * em, colour, 1.8);
-    x += 1.3 * em;
+    drawIcon(pen, name, x + 0.25 * em + size / 2, rowY(0), size, colour, size / 10);
+    x += size + 0.2 * em;
   };
-  if (isByzantine) sign("mask");
+  if (isByzantine) sign("mask", ink, Math.min(2.3 * em, right - x));
   else if (leads) sign("crown");
   if (isDown && rows === 1) sign("cross", colours.bad);
   if (node.status === "paused") sign("pause");

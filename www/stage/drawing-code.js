@@ -13,7 +13,10 @@ const MODULES = {
 /** After a failure, so long until the next attempt. */
 const RETRY_MS = 5000;
 
-/** @typedef {{[Name in keyof typeof MODULES]?: Awaited<ReturnType<(typeof MODULES)[Name]>>["default"]}} DrawingCode */
+/**
+ * @typedef {{[Name in keyof typeof MODULES]?: Awaited<ReturnType<(typeof MODULES)[Name]>>["default"]} &
+ *   {laneEvents?: true}} DrawingCode `laneEvents` is the core's part for lanes
+ */
 
 /** @type {DrawingCode} */
 export const loadedCode = {};
@@ -26,13 +29,14 @@ export const codeListeners = new Set();
  * A module; undefined while it is on its way, and null if it cannot be fetched.
  * @template {keyof DrawingCode} Name
  * @param {Name} name
+ * @param {() => Promise<{default: unknown}>} [load]
  * @returns {DrawingCode[Name] | null}
  */
-export function drawingCode(name) {
+export function drawingCode(name, load = MODULES[/** @type {keyof typeof MODULES} */ (name)]) {
   if (loadedCode[name]) return loadedCode[name];
   if (!requests.has(name)) {
     requests.set(name, false);
-    MODULES[name]()
+    load()
       .then(
         (module) => void Object.assign(loadedCode, { [name]: module.default }),
         (error) => {

@@ -54,8 +54,8 @@ function steps(most) {
  * @param {number} input.next the message that arrives next
  * @param {import("./cuts.js").CutShape[]} input.cuts
  * @param {Rect[]} input.obstacles
- * @returns {{placed: Placed[], moved: Map<number, number>}} in the order of the picture; and for the next time by how
- *   much labels were moved
+ * @returns {{placed: Placed[], moved: Map<number, number>, glides?: boolean}} in the order of the picture; for the next
+ *   time by how much labels were moved; and whether an arrangement that places them itself still moves
  */
 export function placeMessages(input) {
   const { messages, layout, nowMs, progress, labelOf, next, cuts } = input;

@@ -257,12 +257,13 @@ export class Stage {
       cuts: this.cuts,
       obstacles: this.#annotated.obstacles,
     };
-    const { placed, moved } = (layout.place ?? placeMessages)(input, {
+    const { placed, moved, glides } = (layout.place ?? placeMessages)(input, {
       source: /** @type {any} */ (source),
       pen: context,
       t: (key, values) => page.t(key, values),
       language: page.language,
-      onCode: this.#onCode,
+      fetchCode: drawingCode,
+      wallMs,
       node: look.hoveredNode < 0 ? look.selectedNode : look.hoveredNode,
     });
     this.placed = placed;
@@ -289,7 +290,7 @@ export class Stage {
       look,
       quorums: this.#quorums,
     });
-    return ghosts.length > 0 || moving !== undefined || (resting?.moving ?? false);
+    return glides || ghosts.length > 0 || moving !== undefined || (resting?.moving ?? false);
   }
 
   #remember() {

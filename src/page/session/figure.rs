@@ -6,7 +6,7 @@ use crate::model::action::ActionKind;
 use crate::model::figure::Figure;
 use crate::model::ids::NodeId;
 use crate::protocol::observation::{Observed, RecentSteps};
-use crate::scenario::{Scenario, Step};
+use crate::scenario::{Pace, Scenario, Step};
 use crate::timeline::BranchId;
 use crate::world::World;
 
@@ -55,7 +55,8 @@ impl Session {
         for world in worlds.iter() {
             steps.push(world);
         }
-        let mut figure = world.figure(RecentSteps { steps: &steps, keys: recent.keys });
+        let is_manual = timeline.scenario().pace == Pace::ByHand;
+        let mut figure = world.figure(RecentSteps { steps: &steps, keys: recent.keys, is_manual });
         for node in (0..world.config().nodes).filter(|node| world.is_liar(NodeId(*node))) {
             figure.byzantine.push(node);
         }

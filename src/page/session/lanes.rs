@@ -23,8 +23,8 @@ const ARROWS_MAX: usize = 200;
 
 impl Session {
     /// At most `most` steps, of which the present one is one: all of a run that is short enough. Longer
-    /// runs are
-    /// shown in pages that overlap by half. The caller has `known` steps from `known_first` on already.
+    /// runs are shown in pages that overlap by half. The caller has `known` steps from `known_first` on
+    /// already, and those are not replayed.
     pub(crate) fn lanes(&self, most: u64, known_first: u64, known: u64) -> Lanes {
         let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
         let length = timeline.length(cursor.branch);
@@ -35,8 +35,12 @@ impl Session {
         let behind = if length > span { cursor.index.saturating_sub(half + 1) } else { 0 };
         let first = behind / half * half;
         let last = length.min(first + span);
-        let known = if known_first == first && known <= last - first + 1 { known } else { 0 };
-        let mut lanes = Lanes { first, known, events: Vec::new() };
+        let overlap =
+            first.checked_sub(known_first).map_or(0, |turned| known.saturating_sub(turned));
+        let known = if overlap <= last - first + 1 { overlap } else { 0 };
+        let is_turned = known > 0 && known_first < first;
+        let opening = is_turned.then(|| event(None, &timeline.world_at(cursor.branch, first)));
+        let mut lanes = Lanes { first, known, opening, events: Vec::new() };
         if first + known > last {
             return lanes;
         }
@@ -92,6 +96,10 @@ fn event(step: Option<(&World, &ActionKind)>, world: &World) -> LaneEvent {
         for (arrow, phase) in event.sent.iter_mut().zip(additions.phases) {
             arrow.phase = phase;
         }
+        for (arrow, colour) in event.sent.iter_mut().zip(additions.main.unwrap_or_default()) {
+            arrow.is_main = Some(colour.is_some());
+            arrow.period = colour.filter(|it| *it > 0).unwrap_or(arrow.period);
+        }
     }
     event
 }
@@ -135,6 +143,7 @@ fn arrow(world: &World, id: MessageId) -> Option<Arrow> {
         text: world.message_label(id)?.short,
         period: world.message_period(id),
         is_forged: info.from.node().is_some_and(|node| world.is_liar(node)),
+        is_main: None,
         phase: None,
     })
 }

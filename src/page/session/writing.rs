@@ -16,6 +16,7 @@ use serde::Serialize;
 
 use super::opening::DONE;
 use super::{ANSWER_WORK_MAX, Session, SessionError};
+use crate::model::lanes::LaneMarkKind;
 use crate::protocol::{Definition, Fault, Name, Sheet, Source};
 use crate::protocols::{self, WRITTEN};
 use crate::scenario::{Pace, Scenario, Step, text};
@@ -96,9 +97,9 @@ impl Session {
     /// recorded its state, or 0 if it has not. Empty unless the protocol's text says `show(cut = …)`.
     pub fn snapshot_cut(&self) -> Vec<u32> {
         let (config, end) = (self.world().config(), self.branch_end());
-        let Some(cut) = config.definition.as_ref().and_then(|it| it.cut.as_deref()) else {
+        if config.definition.as_ref().is_none_or(|it| it.cut.is_none()) {
             return Vec::new();
-        };
+        }
         let mut world = self.timeline.world_at(end.branch, 0);
         let mut moments = vec![0; usize::from(config.nodes)];
         // The page waits for this, so a costly run is looked at only as far as it is cheap.
@@ -111,9 +112,8 @@ impl Session {
             let Some(node) = world.last().touched.filter(|node| moments[node.index()] == 0) else {
                 continue;
             };
-            let view = world.node_view(node);
-            let mut fields = view.durable.iter().chain(&view.volatile);
-            if fields.any(|field| field.name == cut && field.value != "None") && meter::left() > 0 {
+            let marks = world.lane_additions(None, &[]).unwrap_or_default().marks;
+            if marks.iter().any(|mark| mark.kind == LaneMarkKind::Cut && mark.node == node.0) {
                 moments[node.index()] = world.step() as u32;
             }
         }

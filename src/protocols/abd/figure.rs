@@ -17,34 +17,27 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let size = seen.keys().max(1);
     let mut on_disks = seen.ids().flat_map(|id| seen.disk(id).registers.keys());
     let keys = copies::shown_keys(seen.history(), &mut on_disks, size);
+    let keys: Vec<_> = keys.iter().map(|key| (key, latest(seen, key))).collect();
     let (rounds, mut figure) =
         (rounds(seen), Figure { arrangement: Arrangement::Lanes, ..Figure::default() });
     for id in seen.ids() {
-        let rows = keys.iter().map(|key| copy(seen, id, key)).collect();
+        let rows = keys.iter().map(|(key, latest)| copy(seen, id, key, *latest)).collect();
         figure.tiles.push(copies::replica(id, "replica", parts::table(size, rows), &rounds));
     }
-    figure.summary = match keys.iter().find(|key| highest(seen, key) > 0) {
-        Some(key) => {
-            worded!(
-                "{0} of {1} replicas hold the latest {2}.",
-                highest(seen, key),
-                seen.node_count(),
-                key
-            )
+    figure.summary = match keys.iter().find(|(_, nodes)| !nodes.is_empty()) {
+        Some((key, nodes)) => {
+            worded!("{0} of {1} replicas hold the latest {2}.", nodes.len(), seen.node_count(), key)
         }
         None => "No replica holds a value.".to_owned(),
     };
     figure
 }
 
-/// The number of replicas that hold a key with its highest tag.
-fn highest(seen: &Seen<'_>, key: &Text) -> usize {
-    let tags = || {
-        seen.ids()
-            .filter_map(|id| Some(seen.disk(id).registers.get(key)?.tag.compared(seen.rules(id))))
-    };
-    let most = tags().max();
-    tags().filter(|tag| Some(tag) == most.as_ref()).count()
+/// The replicas that hold a key with its highest tag.
+fn latest(seen: &Seen<'_>, key: &Text) -> NodeSet {
+    let tag = |id| Some(seen.disk(id).registers.get(key)?.tag.compared(seen.rules(id)));
+    let highest = seen.ids().filter_map(tag).max();
+    seen.ids().filter(|id| highest.is_some() && tag(*id) == highest).collect()
 }
 
 /// On a node's lane: the round that it coordinates, and each value that it stores.
@@ -76,17 +69,15 @@ pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
             marks.push(LaneMark::new(LaneMarkKind::Stamp, id.0, 0, Cell { note, ..cell }));
         }
     }
-    LaneAdditions { marks, phases: Vec::new() }
+    LaneAdditions { marks, ..LaneAdditions::default() }
 }
 
-fn copy(seen: &Seen<'_>, id: NodeId, key: &Text) -> Cell {
-    let compared = |other| Some(seen.disk(other).registers.get(key)?.tag.compared(seen.rules(id)));
-    let highest = seen.ids().filter_map(compared).max();
+fn copy(seen: &Seen<'_>, id: NodeId, key: &Text, latest: NodeSet) -> Cell {
     let Some(own) = seen.disk(id).registers.get(key) else {
-        return copies::no_copy(key, highest.is_some());
+        return copies::no_copy(key, !latest.is_empty());
     };
     let tag = worded!("tag {0}", own.tag);
-    copies::copy(key, Some(&own.value), &tag, own.tag.counter, compared(id) < highest)
+    copies::copy(key, Some(&own.value), &tag, own.tag.counter, !latest.contains(id))
 }
 
 /// The answers that a node needs in a query, or in a store.

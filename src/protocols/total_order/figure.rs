@@ -1,4 +1,5 @@
 //! The figure of total order broadcast: the sequence at every replica, delivered or held back.
+//! A manual run is drawn in lanes, which show the order of arrival; where time passes, heartbeats would fill them.
 
 use super::{Node, Role, TotalOrder, card, rules};
 use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
@@ -13,7 +14,9 @@ type Seen<'a> = Observation<'a, TotalOrder>;
 const ARRIVALS_MAX: u64 = 3;
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
-    let mut figure = Figure { arrangement: Arrangement::Rows, ..Figure::default() };
+    let arrangement = if seen.is_manual() { Arrangement::Lanes } else { Arrangement::Rows };
+    let mut figure = Figure { arrangement, ..Figure::default() };
+    figure.tiers.resize(if seen.is_manual() { 2 } else { 0 }, String::new());
     let (stable_quorum, collect_quorum) = rules::quorums(seen.node_count(), seen.settings());
     let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
     let sequencer =
@@ -31,7 +34,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
             Part::new(PartKind::Log, "number", 0, sequence(seen, id, sequencer.map(|it| it.1)));
         let arrivals = if status == "replica" { arrivals(seen, id) } else { None };
         let status = Some(arrivals.unwrap_or_else(|| status.to_owned()));
-        figure.tiles.push(Tile { status, ..Tile::of(id, vec![tally, log]) });
+        // The lane of the first sequencer lies between the others, so that its messages leave to both sides.
+        let tier = u16::from(seen.is_manual() && !(1..=seen.node_count() / 2).contains(&id.0));
+        figure.tiles.push(Tile { tier, status, ..Tile::of(id, vec![tally, log]) });
     }
     let stable = running().map(|(_, node)| node.stable).max().unwrap_or(0);
     if stable > 0 {

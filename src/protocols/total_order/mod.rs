@@ -46,6 +46,7 @@ mod delivery;
 mod epoch;
 mod figure;
 mod invariants;
+mod lanes;
 mod log;
 mod message;
 mod numbers;
@@ -67,6 +68,7 @@ use crate::model::card::Card;
 use crate::model::figure::Figure;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{
     APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, PUT, STAMP, TRANSFER, UNLOCK,
 };
@@ -307,6 +309,14 @@ impl Protocol for TotalOrder {
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
         super::arrows::with_all(figure::figure(seen), seen)
+    }
+
+    fn lane_additions(
+        &self,
+        seen: &Observation<'_, Self>,
+        sent: &mut dyn Iterator<Item = (NodeId, &Message)>,
+    ) -> Option<LaneAdditions> {
+        Some(lanes::additions(seen, sent))
     }
 
     fn period_of(&self, message: &Message) -> u64 {

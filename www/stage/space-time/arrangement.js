@@ -24,10 +24,13 @@ addWords(words, () => import("../../locale/zh.lanes.js"));
 /** The room of a client's lane, in parts of a node's. */
 const CLIENT_SHARE = 0.62;
 /** In em: the room for titles above the lanes and for times below them, and the widths of a head. */
-const [TITLES, TIMES, HEAD] = [3.3, 1.2, { wide: 9.2, slim: 6.6, phone: 7.5, least: 2.4 }];
+const [TITLES, TIMES, HEAD] = [3.3, 1.2, { wide: 9.2, slim: 6.6, name: 4.4, phone: 7.5, least: 2.4 }];
 const EDGE = 8;
 /** On a narrower stage heads are slim, and a client's words stand on its arrows alone. */
 const SLIM_BELOW = 900;
+
+/** A slim head holds a status of so many Latin letters. */
+const SLIM_LETTERS = 10;
 
 /**
  * @param {import("../layout.js").Room} room
@@ -36,15 +39,17 @@ const SLIM_BELOW = 900;
 function arrange({ figure, count, clients: clientCount, width, height, narrow, ems }) {
   const shares = count + CLIENT_SHARE * clientCount;
   const order = [...figure.tiles.slice(0, count).keys()].sort((a, b) => figure.tiles[a].tier - figure.tiles[b].tier);
-  for (const lines of [0, -1]) {
+  // Heads are as large as their words need; those of clients are long, and a Chinese character is two letters wide.
+  const letters = figure.tiles.map(({ status }) => status?.replace(/[\u2e80-\uffef]/g, "..").length ?? Infinity);
+  const longest = clientCount > 0 ? Infinity : Math.max(...letters);
+  const head = longest === 0 ? HEAD.name : width < SLIM_BELOW || longest <= SLIM_LETTERS ? HEAD.slim : HEAD.wide;
+  for (const lines of longest === 0 ? [-1] : [0, -1]) {
     for (const em of ems) {
       const [least, most] = narrow ? [2, width - 2] : [4, height - 4];
       const [from, to] = narrow ? [least, most] : [least + (height < 400 ? 2.2 : TITLES) * em, most - TIMES * em];
       const apart = (to - from) / shares;
       const h = cardHeight(null, { em, lines });
-      const w = Math.round(
-        narrow ? Math.min(HEAD.phone * em, apart - 5) : (width < SLIM_BELOW ? HEAD.slim : HEAD.wide) * em,
-      );
+      const w = Math.round(narrow ? Math.min((longest === 0 ? head : HEAD.phone) * em, apart - 5) : head * em);
       const fits = narrow ? w >= (lines < 0 ? HEAD.least : HEAD.slim - 0.8) * em : apart >= h + 6;
       if (!fits || (clientCount > 0 && CLIENT_SHARE * apart < 22) || figure.tiles.length < count) continue;
       // Clients stand first, as in the papers.

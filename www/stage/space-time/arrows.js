@@ -16,7 +16,9 @@ import { between } from "./board.js";
  * @property {boolean} [isOrphan] true if it crosses a cut backwards
  * @property {boolean} [isMarker] true if its sender recorded its state as it sent it
  * @property {boolean} [isUncounted] true if its receiver's tally leaves it out
- * @property {boolean} [isStub] true if it only points towards the receiver
+ * @property {boolean} [isRefused] true if its receiver has refused it
+ * @property {Point} [whole] given for a stub, which only points towards the receiver: a point on that one's lane
+ * @property {number} [unseen] the part of its colour that a new way does not have yet
  * @property {number} [crossing] the part of its way at which it crosses a snapshot's cut
  */
 
@@ -28,6 +30,10 @@ const FEW = 36;
 const CROWD_LABELS = 8;
 /** Up to so many arrows, each gets a label. */
 const ALL_LABELLED = 6;
+/** On a phone, of messages that count alike, only so many of the latest get a label. */
+const PHONE_LABELS = 4;
+/** A message that is not counted ends so many px short of its receiver's tally. */
+const UNCOUNTED_SHORT = 30;
 const LABEL_PLACES = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82];
 const CURVE_PIECES = 14;
 const ZIGZAG = { along: 7, aside: 3.5 };
@@ -79,29 +85,70 @@ function zigzag(from, to) {
  */
 export function addArrows(board, ways, now) {
   const ended = ways.filter(({ arrow }) => arrow.ended <= now);
-  const isCrowd = ended.length > (ended[0]?.isNamed ? 2 : 1) * FEW;
-  for (const way of ended) {
-    const { arrow, from, colour, isFaint, crossing } = way;
-    const reach = arrow.isLost ? LOST_REACH : 1;
-    const end = pointOn(way, reach);
-    const isBold = arrow.ended === now || Boolean(crossing) || arrow.isForged;
-    board.layers.lines.push({
-      points: arrow.isForged ? zigzag(from, end) : pieceOf(way, 0, reach),
-      stroke: arrow.isLost || arrow.isForged || way.isOrphan ? "bad" : crossing ? "client" : colour,
-      width: isBold ? 2.6 : isCrowd ? 1 : 1.5,
-      alpha: isFaint ? 0.35 : isCrowd && !isBold ? 0.5 : 1,
-      dash: way.isMarker ? [7, 5] : [],
-      hasTip: !arrow.isLost && !way.isUncounted,
-    });
-    if (arrow.isLost || way.isUncounted) board.dot(end, isCrowd ? 5 : 9, { icon: "cross", stroke: "bad" });
-  }
-  /** Among many, one label names all that a node sent in one step. @type {Set<string>} */
+  const isCrowd = ended.length > (ended[0]?.isNamed ? (board.plot.isDown ? 0.5 : 2) : 1) * FEW;
+  for (const way of ended) board.about(`way ${way.arrow.id}`, () => addArrow(board, way, now, isCrowd));
+  addLabels(
+    board,
+    ended.filter(({ arrow }, place) => !isCrowd || arrow.isForged || place >= ended.length - CROWD_LABELS),
+    now,
+  );
+}
+
+/**
+ * @param {Board} board
+ * @param {Way} way
+ * @param {number} now
+ * @param {boolean} isCrowd
+ */
+function addArrow(board, way, now, isCrowd) {
+  const { arrow, from, to, colour, crossing, isUncounted, isRefused } = way;
+  const short = Math.min(0.25, UNCOUNTED_SHORT / Math.hypot(to.x - from.x, to.y - from.y));
+  const reach = arrow.isLost ? LOST_REACH : isUncounted ? 1 - short : 1;
+  const end = pointOn(way, reach);
+  const isBad = arrow.isLost || arrow.isForged || way.isOrphan || isRefused;
+  const isQuiet = way.isFaint || (arrow.isMain === false && !isBad && arrow.ended < now);
+  const isLatest = arrow.ended === now && arrow.isMain !== false;
+  const isBold = isLatest || Boolean(crossing) || isRefused || (arrow.isForged && !board.plot.isDown);
+  const points = arrow.isForged ? zigzag(from, end) : pieceOf(way, 0, reach);
+  if (arrow.isMain && arrow.period && !isBad && !isCrowd)
+    board.layers.ground.push({ points, stroke: arrow.period, width: 8, grows: true });
+  board.layers.lines.push({
+    points,
+    stroke: isBad ? "bad" : crossing ? "client" : colour,
+    width: isBold ? 2.6 : isCrowd || arrow.isMain === false ? 1 : 1.5,
+    alpha: isQuiet ? 0.3 : isCrowd && !isBold && !arrow.isForged ? 0.5 : 1,
+    dash: way.isMarker ? [7, 5] : [],
+    hasTip: !arrow.isLost && !isUncounted,
+    grows: true,
+  });
+  if (!arrow.isLost && !isUncounted) return;
+  const r = isCrowd ? 5 : board.plot.isDown ? 8 : 12;
+  if (isUncounted) board.dot(end, r, { fill: "bg", stroke: "bad", width: 1.5 });
+  board.dot(end, r, { icon: "cross", stroke: "bad", width: Math.max(2.4, r / 4) });
+}
+
+/**
+ * @param {Board} board
+ * @param {Way[]} ended
+ * @param {number} now
+ */
+function addLabels(board, ended, now) {
+  const { isDown } = board.plot;
+  /** Among many, one label names all that a node sent in one step; on a phone, all that read alike. @type {Set<string>} */
   const named = new Set();
-  const rank = (/** @type {Way} */ { arrow, crossing }) => (crossing || arrow.isForged ? 0 : 1);
-  for (const way of ended.slice(isCrowd ? -CROWD_LABELS : 0).sort((a, b) => rank(a) - rank(b))) {
+  const rank = (/** @type {Way} */ { arrow, crossing, isRefused }) =>
+    crossing || arrow.isForged || arrow.isMain || isRefused ? 0 : 1;
+  // The latest come first on a phone. Of main messages the longest arrow does, whose label hides least.
+  const lengthOf = (/** @type {Way} */ { arrow }) => (arrow.isMain ? arrow.ended - arrow.sent : 0);
+  const ranked = ended.toSorted(
+    (a, b) => rank(a) - rank(b) || lengthOf(b) - lengthOf(a) || (isDown ? b.arrow.ended - a.arrow.ended : 0),
+  );
+  for (const way of ranked) {
     const { arrow, isNamed, crossing } = way;
-    const key = `${arrow.sent} ${arrow.text} ${ended.length > ALL_LABELLED || arrow.to}`;
+    const isOneOfMany = ended.length > ALL_LABELLED;
+    const key = isDown && isOneOfMany ? arrow.text : `${arrow.sent} ${arrow.text} ${isOneOfMany || arrow.to}`;
     if (named.has(key) || (isNamed && !arrow.isForged)) continue;
+    if (rank(way) > 0 && (arrow.isMain === false ? arrow.ended < now : isDown && named.size >= PHONE_LABELS)) continue;
     const all = LABEL_PLACES.map((part) => pointOn(way, part * (arrow.isLost ? LOST_REACH * 0.8 : 1)));
     // On a lane, a label would seem to be that node's.
     const points = [...(crossing ? [pointOn(way, crossing)] : []), ...all.filter((at) => !board.isOnLane(at)), ...all];
@@ -113,6 +160,7 @@ export function addArrows(board, ways, now) {
           ? { fill: "mark", stroke: "client", weight: 700 }
           : { fill: arrow.period || "bg", stroke: arrow.isLost ? "bad" : "soft", colour: arrow.isLost ? "bad" : "ink" };
     const texts = way.isOrphan ? [`${arrow.text} · ${board.t("lanes.orphan")}`, arrow.text] : [arrow.text];
-    if (texts.some((text) => board.say(text, points, { ...style, yields: true }))) named.add(key);
+    const say = () => texts.some((text) => board.say(text, points, { ...style, yields: true }));
+    if (board.about(`label ${arrow.id}`, say)) named.add(key);
   }
 }

@@ -1,7 +1,7 @@
-// The places of a run's steps along the lanes. Events keep their order; each gets the room that its state needs, and
-// where time passes the distance between them grows with it.
+// The places of a run's steps along the lanes. Where the run allows it, they stand at their times on an even axis.
+// Otherwise they keep their order; each gets the room that its state needs, and the distances grow with time.
 
-import { boxSize, isBoxed, spanLength } from "./stamps.js";
+import { roomsOf, rowsOf, spanLength, sumOf } from "./stamps.js";
 
 /**
  * @typedef {import("./board.js").Board} Board
@@ -11,6 +11,10 @@ import { boxSize, isBoxed, spanLength } from "./stamps.js";
 
 /** The least distances, in em: between any two events, two on one lane, and the ends of a message. */
 const LEAST = { step: 0.45, lane: 0.9, flight: 3.4 };
+/** The same for a message that carries the figure's idea, and for one that leaves that to others. */
+const FLIGHT = { main: 8, minor: 1.2 };
+/** On an even axis the shortest flight must be so many em long. */
+const EVEN_FLIGHT = 0.4;
 /** A short run is stretched by at most this much. */
 const STRETCH_MAX = 4;
 /** The shares of its due that time gets, tried in this order. */
@@ -19,46 +23,85 @@ const TIME_WEIGHTS = [1, 0.8, 0.6, 0.4, 0.2];
 const [PAUSE_MAX, SPAN_LEAST_MS] = [0.3, 60];
 
 /**
- * The `u` of every event, and the length of a message whose end is not recorded.
+ * The `u` of every event, the length of a message whose end is not recorded, and the room after the last event. An
+ * even axis has `perMs`.
  * @param {Board} board
  * @param {Record} record
+ * @returns {{us: number[], flight: number, tail: number, perMs?: number}}
  */
-export function axis(board, { events, arrows, marks }) {
+export function axis(board, record) {
+  const { events, arrows, marks } = record;
   const { em, plot } = board;
   const room = plot.end - plot.start - em;
   const [halves, lengths] = [events.map(() => 0), events.map(() => /** @type {Mark[]} */ ([]))];
-  for (const mark of marks) {
-    if (isBoxed(mark)) halves[mark.step] = Math.max(halves[mark.step], board.along(boxSize(board, mark)) / 2);
-    else if (mark.kind === "span" || mark.kind === "fault") lengths[mark.until]?.push(mark);
+  for (const row of rowsOf(marks)) halves[row[0].step] = Math.max(halves[row[0].step], sumOf(roomsOf(board, row)) / 2);
+  for (const mark of marks) if (mark.kind === "span" || mark.kind === "fault") lengths[mark.until]?.push(mark);
+  const isOpen = [...arrows.values()].some(({ ended }) => ended === Infinity);
+  const flight = 1.6 * LEAST.flight * em;
+  const lead = Math.max(em, ...halves.slice(0, 3).map((half) => half + 0.6 * em));
+  const tail = Math.max(em, ...halves.slice(-3).map((half) => half + 0.4 * em), isOpen ? flight : 0);
+  // The time that passes after the last thing that happened gets no room.
+  const lastMs =
+    events.findLast(({ at, taken, isCut }, step) => at !== null || taken !== null || isCut !== events[step - 1]?.isCut)
+      ?.ms ?? 0;
+  const spanMs = lastMs - (events[0]?.ms ?? 0);
+  if (spanMs > 0) {
+    const perMs =
+      (plot.end - plot.start - lead - Math.max(tail, plot.isDown ? 0 : 3.5 * em)) / Math.max(SPAN_LEAST_MS, spanMs);
+    const us = events.map(({ ms }) => Math.min(plot.end, plot.start + lead + (ms - events[0].ms) * perMs));
+    if (hasRoom(board, record, us, halves, lengths)) return { us, flight, tail, perMs };
   }
-  const lastMs = events.findLast(({ at, taken }) => at !== null || taken !== null)?.ms ?? 0;
-  const perMs = (0.9 * room) / Math.max(SPAN_LEAST_MS, lastMs - (events[0]?.ms ?? 0));
+  const perMs = (0.9 * room) / Math.max(SPAN_LEAST_MS, spanMs);
+  const flightOf = (/** @type {import("./record.js").Arrow} */ { isMain }) =>
+    isMain === false ? FLIGHT.minor : isMain && !plot.isDown ? FLIGHT.main : LEAST.flight;
   const spaced = (/** @type {number} */ weight) => {
     /** @type {Map<number | null, number>} */
     const free = new Map();
     /** @type {number[]} */
     const us = [];
-    events.forEach(({ at, taken, ms }, step) => {
+    events.forEach(({ at, taken, sent, ms }, step) => {
       const passed = step === 0 ? 0 : Math.max(0, Math.min(ms, lastMs) - events[step - 1].ms);
       const arrow = arrows.get(taken ?? -1);
       const u = Math.max(
         step === 0 ? 0 : us[step - 1] + Math.max(LEAST.step * em, Math.min(PAUSE_MAX * room, passed * perMs * weight)),
         (free.get(at) ?? (step === 0 ? 0 : us[0] + halves[0] + LEAST.lane * em)) + halves[step],
-        arrow ? us[arrow.sent] + LEAST.flight * em : 0,
+        arrow ? us[arrow.sent] + flightOf(arrow) * em : 0,
         ...lengths[step].map((mark) => us[mark.step] + spanLength(board, mark)),
       );
       us.push(u);
-      if (at !== null) free.set(at, u + halves[step] + LEAST.lane * em);
+      const isMain = !plot.isDown && (arrow?.isMain || sent.some((it) => it.isMain));
+      if (at !== null) free.set(at, u + Math.max(halves[step] + LEAST.lane * em, isMain ? (FLIGHT.main * em) / 2 : 0));
     });
     return us;
   };
   // Time gives way where the events need the room.
-  const tries = TIME_WEIGHTS.map(spaced);
-  const us = tries.find((some) => some[some.length - 1] <= 1.05 * room) ?? tries[tries.length - 1];
-  const isOpen = [...arrows.values()].some(({ ended }) => ended === Infinity);
-  const flight = 1.6 * LEAST.flight * em;
-  const lead = Math.max(em, ...halves.slice(0, 3).map((half) => half + 0.6 * em));
-  const tail = Math.max(em, ...halves.slice(-3).map((half) => half + 0.4 * em), isOpen ? flight : 0);
+  /** @type {number[]} */
+  let us = [];
+  for (const weight of TIME_WEIGHTS) {
+    us = spaced(weight);
+    if (us[us.length - 1] <= 1.05 * room) break;
+  }
   const scale = Math.min(STRETCH_MAX, (plot.end - plot.start - lead - tail) / Math.max(1, (us.at(-1) ?? 0) - us[0]));
   return { us: us.map((u) => plot.start + lead + (u - us[0]) * scale), flight, tail };
+}
+
+/**
+ * True if at these places every message is seen to take time, and boxes and the words of bars have room.
+ * @param {Board} board
+ * @param {Record} record
+ * @param {number[]} us
+ * @param {number[]} halves of the boxes at each step
+ * @param {Mark[][]} ending the bars that end at each step
+ */
+function hasRoom(board, { events, arrows }, us, halves, ending) {
+  /** The end of the last box on each lane. @type {Map<number | null, number>} */
+  const free = new Map();
+  return events.every(({ at, taken, isLost }, step) => {
+    const [u, half, arrow] = [us[step], halves[step], arrows.get(taken ?? -1)];
+    if (arrow && !isLost && u - us[arrow.sent] < EVEN_FLIGHT * board.em) return false;
+    if (ending[step].some((mark) => u - us[mark.step] < spanLength(board, mark) - 0.6 * board.em)) return false;
+    if (half === 0) return true;
+    if (u - half < (free.get(at) ?? free.get(null) ?? 0) + 3) return false;
+    return Boolean(free.set(at, u + half));
+  });
 }

@@ -2,8 +2,8 @@
 // in their layers. Words are placed only where they are free, so none is ever written over another.
 
 import { CLIENT_BASE } from "../../core/types.js";
-import { font, textWidth } from "../pen.js";
-import { rectOf, touches } from "../place.js";
+import { font, textWidth, wrap } from "../pen.js";
+import { endRects, touches } from "../place.js";
 
 /**
  * @typedef {import("../place.js").Rect} Rect
@@ -17,6 +17,8 @@ import { rectOf, touches } from "../place.js";
  * @property {number[]} [dash]
  * @property {number} [alpha]
  * @property {boolean} [hasTip]
+ * @property {boolean} [grows] true if it grows from its beginning when it is new
+ * @property {string} [about] what it belongs to, by which it is found again in the picture of another step
  * @typedef {{text: string, x: number, y: number, size: number, weight?: number, colour: Ink,
  *   align?: CanvasTextAlign}} Text
  * @typedef {object} Box a rounded box, with words or an icon
@@ -30,6 +32,7 @@ import { rectOf, touches } from "../place.js";
  * @property {Text[]} [texts]
  * @property {string} [icon] in the colour of the stroke
  * @property {boolean} [yields] true if the label of a message in flight may take its place
+ * @property {string} [about]
  * @typedef {Outline | Box} Shape
  */
 
@@ -57,11 +60,27 @@ export class Board {
     this.plot = { .../** @type {import("./arrangement.js").Plot} */ (layout.plot) };
     this.em = layout.em;
     this.small = layout.small;
-    const ends = [...layout.nodes.keys(), ...layout.clients.map((_, client) => CLIENT_BASE + client)];
-    this.firm.push(
-      ...ends.map((end) => rectOf(layout, end)),
-      ...obstacles.filter((it) => !layout.reserved?.includes(it)),
-    );
+    this.firm.push(...endRects(layout), ...obstacles.filter((it) => !layout.reserved?.includes(it)));
+  }
+
+  /**
+   * Says what the shapes that a function adds belong to.
+   * @template Result
+   * @param {string} about
+   * @param {() => Result} add
+   */
+  about(about, add) {
+    const { ground, lines, bars, boxes } = this.layers;
+    const [inGround, inLines, inBars, inBoxes] = [ground.length, lines.length, bars.length, boxes.length];
+    const result = add();
+    const tag = (/** @type {Shape[]} */ shapes, /** @type {number} */ from) => {
+      for (let at = from; at < shapes.length; at++) shapes[at].about = about;
+    };
+    tag(ground, inGround);
+    tag(lines, inLines);
+    tag(bars, inBars);
+    tag(boxes, inBoxes);
+    return result;
   }
 
   /** The `v` of a node's or a client's lane. @param {number} endpoint */
@@ -105,9 +124,13 @@ export class Board {
    * @returns {Rect | undefined}
    */
   take({ w, h }, points, yields = false) {
-    const rect = points.map(({ x, y }) => ({ x: x - w / 2, y: y - h / 2, w, h })).find((it) => this.isFree(it));
-    if (rect) (yields ? this.#yielding : this.firm).push(rect);
-    return rect;
+    for (const { x, y } of points) {
+      const rect = { x: x - w / 2, y: y - h / 2, w, h };
+      if (!this.isFree(rect)) continue;
+      (yields ? this.#yielding : this.firm).push(rect);
+      return rect;
+    }
+    return undefined;
   }
 
   /**
@@ -127,6 +150,25 @@ export class Board {
     return rect;
   }
 
+  /**
+   * Writes a few lines beside a lane, on a phone, where one line would cross the other lanes.
+   * @param {string} text
+   * @param {number} u
+   * @param {number} v
+   * @param {Ink} colour
+   */
+  sayWrapped(text, u, v, colour) {
+    const [size, room] = [this.small, this.plot.apart - 20];
+    const lines = wrap(this.#pen, text, font(size, 600), room, 4);
+    if (lines.some((line) => line.endsWith("…"))) return;
+    const box = { w: Math.max(...lines.map((line) => this.width(line, 600))) + 4, h: 1.2 * size * lines.length };
+    const rect = this.take(box, this.beside(u, v, 6, box), true);
+    if (!rect) return;
+    const look = { x: middleOf(rect).x, size, weight: 600, colour };
+    const texts = lines.map((line, row) => ({ ...look, text: line, y: rect.y + 1.2 * size * (row + 0.5) }));
+    this.layers.boxes.push({ rect, radius: 3, fill: "bg", texts, yields: true });
+  }
+
   /** Keeps the words that come later off an area. @param {Rect} rect */
   cover(rect) {
     this.#yielding.push(rect);
@@ -143,11 +185,11 @@ export class Board {
    * @param {number} v
    * @param {number} away from the lane to the words' edge
    * @param {{w: number, h: number}} size
-   * @param {number} [side] the sign of the side that is tried first
+   * @param {number} [side] the sign of the side that is tried first; 0 if arrows leave on both, so that words stand back
    */
-  beside(u, v, away, size, side = this.plot.isDown ? 1 : -1) {
-    const by = side * (away + this.across(size) / 2 + 3);
-    const shifts = [0, 0.45 * this.along(size), -0.45 * this.along(size)];
+  beside(u, v, away, size, side) {
+    const by = (side || (this.plot.isDown ? 1 : -1)) * (away + this.across(size) / 2 + 3);
+    const shifts = (side === 0 ? [-0.4, 0, 0.45] : [0, 0.45, -0.45]).map((part) => part * this.along(size));
     return shifts.flatMap((shift) => [by, -by].map((to) => this.point(u + shift, v + to)));
   }
 

@@ -2,10 +2,12 @@
 
 import { colourOfPeriod } from "../../lib/theme.js";
 import { drawCard } from "../draw-card.js";
+import { traceTip } from "../draw-tip.js";
 import { drawIcon, paint, roundRect, write } from "../pen.js";
 import { pillOf, touches } from "../place.js";
 import { pieceOf } from "./arrows.js";
 import { middleOf } from "./board.js";
+import { settled, shownBy } from "./glide.js";
 import { pictureOf } from "./picture.js";
 
 /**
@@ -13,84 +15,122 @@ import { pictureOf } from "./picture.js";
  * @typedef {import("./board.js").Point} Point
  */
 
+/** So many lines are a crowd. */
+const CROWD = 36;
+
 /**
  * @param {Pen} pen
  * @param {import("./board.js").Shape} shape
  * @param {import("../pen.js").Colours} colours
  */
 function drawShape(pen, shape, colours) {
-  const ink = (/** @type {import("./board.js").Ink | undefined} */ name) =>
-    name === undefined ? null : typeof name === "number" ? colourOfPeriod(colours, name) : colours[name];
-  const [fill, stroke] = [ink(shape.fill), ink(shape.stroke)];
+  const [fill, stroke] = [inkOf(colours, shape.fill), inkOf(colours, shape.stroke)];
   pen.globalAlpha = shape.alpha ?? 1;
   if ("points" in shape) {
+    pen.beginPath();
     trace(pen, shape.points);
     paint(pen, fill, stroke, shape.width, shape.dash);
     if (shape.hasTip) {
-      trace(pen, tipOf(shape.points.slice(-2), 6 + 2 * (shape.width ?? 1)));
+      pen.beginPath();
+      traceTipOf(pen, shape);
       paint(pen, stroke);
     }
   } else if (shape.icon) {
     const { x, y } = middleOf(shape.rect);
-    drawIcon(pen, shape.icon, x, y, shape.rect.w, stroke ?? colours.ink, 2.4);
+    drawIcon(pen, shape.icon, x, y, shape.rect.w, stroke ?? colours.ink, shape.width ?? 2.4);
   } else {
     const { x, y, w, h } = shape.rect;
     roundRect(pen, x, y, w, h, shape.radius ?? 0);
     paint(pen, fill, stroke, shape.width, shape.dash);
     for (const { text, x: at, y: line, colour, ...style } of shape.texts ?? [])
-      write(pen, text, at, line, { align: "center", ...style, colour: ink(colour) ?? colours.ink });
+      write(pen, text, at, line, { align: "center", ...style, colour: inkOf(colours, colour) ?? colours.ink });
   }
   pen.globalAlpha = 1;
 }
 
+/**
+ * A crowd's thin arrows are the most of a frame's work, so those that look alike are one path, and their tips another.
+ * @param {Pen} pen
+ * @param {import("./board.js").Shape[]} shapes
+ * @param {import("../pen.js").Colours} colours
+ */
+function drawLines(pen, shapes, colours) {
+  /** @type {Map<string, import("./board.js").Outline[]>} */
+  const crowds = new Map();
+  for (const shape of shapes) {
+    if (!("points" in shape) || !shape.hasTip || shape.width !== 1 || shape.dash?.length || shapes.length < CROWD) {
+      drawShape(pen, shape, colours);
+      continue;
+    }
+    const look = `${shape.stroke} ${Math.round(20 * (shape.alpha ?? 1))}`;
+    if (!crowds.get(look)?.push(shape)) crowds.set(look, [shape]);
+  }
+  for (const crowd of crowds.values()) {
+    const stroke = inkOf(colours, crowd[0].stroke);
+    pen.globalAlpha = crowd[0].alpha ?? 1;
+    pen.beginPath();
+    for (const { points } of crowd) trace(pen, points);
+    paint(pen, null, stroke);
+    pen.beginPath();
+    for (const line of crowd) traceTipOf(pen, line);
+    paint(pen, stroke);
+  }
+  pen.globalAlpha = 1;
+}
+
+/** @param {import("../pen.js").Colours} colours @param {import("./board.js").Ink} [name] */
+const inkOf = (colours, name) =>
+  name === undefined ? null : typeof name === "number" ? colourOfPeriod(colours, name) : colours[name];
+
+/** @param {Pen} pen @param {import("./board.js").Outline} line */
+function traceTipOf(pen, { points, width = 1 }) {
+  const [from, to] = [points[points.length - 2], points[points.length - 1]];
+  traceTip(pen, to.x, to.y, Math.atan2(to.y - from.y, to.x - from.x), 4.5 + 2.6 * width);
+}
+
 /** @param {Pen} pen @param {Point[]} points */
 function trace(pen, points) {
-  pen.beginPath();
   points.forEach(({ x, y }, place) => (place === 0 ? pen.moveTo(x, y) : pen.lineTo(x, y)));
 }
 
-/** The tip of an arrow. @param {Point[]} line @param {number} long */
-function tipOf([from, to], long) {
-  const angle = Math.atan2(to.y - from.y, to.x - from.x);
-  const corner = (/** @type {number} */ turn) => ({
-    x: to.x - long * Math.cos(angle + turn),
-    y: to.y - long * Math.sin(angle + turn),
-  });
-  return [to, corner(0.4), corner(-0.4)];
+/**
+ * The way of a message in flight: a line as far as it has come, and dots from there.
+ * @param {import("./arrows.js").Way} way
+ * @param {import("../place.js").Placed} message
+ * @param {boolean} inFocus
+ * @returns {import("./board.js").Outline[]}
+ */
+function flightOf(way, { part, lost }, inFocus) {
+  const isQuiet = !inFocus && (way.isFaint || way.arrow.isMain === false);
+  const alpha = (isQuiet ? 0.35 : 1) * (1 - (way.unseen ?? 0));
+  const look = {
+    stroke: way.arrow.isForged ? /** @type {const} */ ("bad") : way.colour,
+    width: inFocus ? 2.6 : 1.5,
+    alpha,
+  };
+  const ahead = { ...look, dash: [0.5, 5.5], hasTip: true };
+  if (way.whole && inFocus) return [{ ...ahead, points: [way.from, way.to, way.whole] }];
+  if (way.whole) return [{ ...ahead, points: [way.from, way.to], stroke: "soft", width: 1, dash: [2, 3] }];
+  return [{ ...look, points: pieceOf(way, 0, part) }, ...(lost ? [] : [{ ...ahead, points: pieceOf(way, part, 1) }])];
 }
 
 /** @type {import("../layout.js").Draw} */
 export function drawSpaceTime(pen, { layout, colours, placed, focus }) {
   const picture = pictureOf(layout);
   if (!picture) return;
-  const { board, ways } = picture;
+  const { layers, ways } = shownBy(pen) ?? settled(picture);
+  const [ground, lines, bars, boxes] = layers;
   const draw = (/** @type {import("./board.js").Shape} */ shape) => drawShape(pen, shape, colours);
   pen.lineCap = pen.lineJoin = "round";
-  board.layers.ground.forEach(draw);
-  board.layers.lines.forEach(draw);
-  const byId = new Map(ways.map((way) => [way.arrow.id, way]));
+  ground.forEach(draw);
+  drawLines(pen, lines, colours);
   for (const message of placed) {
-    const way = /** @type {import("./arrows.js").Way} */ (byId.get(message.id));
-    const inFocus = message.id === focus.hovered || message.id === focus.selected;
-    const look = {
-      stroke: way.arrow.isForged ? "bad" : way.colour,
-      width: inFocus ? 2.6 : 1.5,
-      alpha: way.isFaint ? 0.35 : 1,
-    };
-    draw(/** @type {import("./board.js").Outline} */ ({ ...look, points: pieceOf(way, 0, message.part) }));
-    if (!message.lost)
-      draw(
-        /** @type {import("./board.js").Outline} */ ({
-          ...look,
-          points: pieceOf(way, message.part, 1),
-          dash: [0.5, 5.5],
-          hasTip: true,
-        }),
-      );
+    const way = /** @type {import("./arrows.js").Way} */ (ways.get(message.id));
+    flightOf(way, message, message.id === focus.hovered || message.id === focus.selected).forEach(draw);
   }
-  board.layers.bars.forEach(draw);
+  bars.forEach(draw);
   const labels = placed.filter(({ text }) => text !== "").map(pillOf);
-  for (const shape of board.layers.boxes)
+  for (const shape of boxes)
     if (!("yields" in shape && shape.yields && labels.some((label) => touches(label, shape.rect, 2)))) draw(shape);
 }
 

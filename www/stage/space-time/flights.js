@@ -3,6 +3,7 @@
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 import { pillHeight, pillOf, pillWidth, touches } from "../place.js";
 import { LOST_REACH, pointOn } from "./arrows.js";
+import { glideTo, noteFlights } from "./glide.js";
 import { compose } from "./picture.js";
 
 /** A message stays clear of the lanes at its ends. */
@@ -10,10 +11,15 @@ const CLEAR = 0.14;
 /** The distances of a label from its message that are tried, in parts of the way. */
 const OFFSETS = [0, 0.08, -0.08, 0.16, -0.16, 0.26, -0.26, 0.38, -0.38];
 const LABELS_MAX = 40;
+/** Among more messages than this, a phone labels only the newest. */
+const PHONE_LABELS = 2;
+/** The part of a stub at which its message stands. */
+const ON_STUB = 0.75;
 
 /** @type {NonNullable<import("../layout.js").Arranged["place"]>} */
 export function placeFlights({ messages, layout, nowMs, progress, measure, wanted, next, cuts, obstacles }, viewer) {
-  const { board, ways, cutFrom } = compose(layout, viewer, obstacles);
+  const picture = compose(layout, viewer, obstacles, progress !== null);
+  const [{ board, cutFrom }, { ways, glides }] = [picture, glideTo(picture, viewer)];
   // A partition parts the lanes only from the step at which it began.
   const [along, since] = [layout.narrow ? "y" : "x", Math.min(cutFrom, board.plot.end - 6 * layout.em)];
   for (const cut of cuts)
@@ -22,7 +28,6 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
         ...point,
         [along]: Math.max(since, layout.narrow ? point.y : point.x),
       }));
-  const byId = new Map(ways.map((way) => [way.arrow.id, way]));
   const flights = [];
   for (let at = 0, row = 0; at < messages.length; at += MESSAGE_STRIDE, row++) {
     const [id, sentMs, lost] = [
@@ -31,12 +36,16 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
       messages[at + MESSAGE.lost] !== 0,
     ];
     const done = progress ? progress[row] : (nowMs - sentMs) / Math.max(1, messages[at + MESSAGE.dueMs] - sentMs);
-    const way = byId.get(id);
+    const way = ways.get(id);
     if (!way) continue;
-    const part = Math.min(lost ? LOST_REACH : 1, CLEAR + (1 - 2 * CLEAR) * Math.max(0, Math.min(1, done)));
+    const flown = way.whole ? ON_STUB : CLEAR + (1 - 2 * CLEAR) * Math.max(0, Math.min(1, done));
+    const part = Math.min(lost ? LOST_REACH : 1, flown);
+    const isWanted = id === next || wanted.has(id) || way.arrow.isForged;
     const { from, to, period } = way.arrow;
     const [kind, dead] = [messages[at + MESSAGE.kind], messages[at + MESSAGE.dead] !== 0];
-    const look = { text: "", count: 1, w: 0, h: pillHeight(layout), alpha: 1, isNext: id === next };
+    // A stub can be clicked, but has a dot only while it is pointed at.
+    const alpha = way.whole && !isWanted && !lost ? 0 : 1 - (way.unseen ?? 0);
+    const look = { text: "", count: 1, w: 0, h: pillHeight(layout), alpha, isNext: id === next };
     const message = {
       id,
       from,
@@ -50,12 +59,15 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
       ...look,
       ...pointOn(way, part),
     };
-    flights.push({ way, message, isWanted: id === next || wanted.has(id) || way.arrow.isForged });
+    flights.push({ way, message, isWanted });
   }
   /** @type {import("../place.js").Rect[]} */
   const taken = [...board.firm];
+  const isAllLabelled = !layout.narrow || flights.length <= PHONE_LABELS;
   const labelled = flights.filter(
-    ({ way, isWanted }) => isWanted || (!way.isNamed && !way.isStub && flights.length <= LABELS_MAX),
+    ({ way, isWanted }) =>
+      isWanted ||
+      (!way.isNamed && !way.whole && flights.length <= LABELS_MAX && (isAllLabelled || way.arrow.sent === picture.now)),
   );
   for (const { way, message } of labelled.sort((a, b) => Number(b.isWanted) - Number(a.isWanted))) {
     const { text } = way.arrow;
@@ -71,5 +83,7 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
       break;
     }
   }
-  return { placed: flights.map(({ message }) => message), moved: new Map() };
+  const placed = flights.map(({ message }) => message);
+  noteFlights(viewer.pen, placed);
+  return { placed, moved: new Map(), glides };
 }

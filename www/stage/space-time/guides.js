@@ -6,28 +6,73 @@
  */
 
 /**
- * Round times, each where it lies between the events around it.
+ * A time at the figure's edge, if there is room.
  * @param {Board} board
- * @param {Record["events"]} events
+ * @param {number} ms
+ * @param {number} u
+ */
+function addTime(board, ms, u) {
+  const [{ plot, small }, text] = [board, board.t("lanes.ms", { ms })];
+  const half = 5 + board.width(text) / 2;
+  const points = plot.isDown
+    ? [half, plot.most - half].map((x) => ({ x, y: u }))
+    : [{ x: u, y: plot.most - 0.6 * small }];
+  return board.say(text, points, { colour: "soft", fill: "bg", yields: true });
+}
+
+/** The round number of milliseconds that parts a time into at most eight. @param {number} spanMs */
+function roundStep(spanMs) {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, spanMs / 8)));
+  return power * ([1, 2, 5].find((times) => times * power >= spanMs / 8) ?? 10);
+}
+
+/**
+ * An even axis: a line across the lanes at each round time.
+ * @param {Board} board
+ * @param {number} fromMs the time at `start`
+ * @param {number} start
+ * @param {number} perMs
+ */
+export function addEvenTimes(board, fromMs, start, perMs) {
+  const { plot, small } = board;
+  const spanMs = (plot.end - start) / perMs;
+  const every = roundStep(spanMs);
+  const foot = plot.most - 1.4 * small;
+  const line = (/** @type {import("./board.js").Point[]} */ ...points) =>
+    board.layers.ground.push({ points, stroke: "line", width: 1 });
+  for (let ms = Math.ceil(fromMs / every) * every; ms <= fromMs + spanMs; ms += every) {
+    const u = start + (ms - fromMs) * perMs;
+    board.about(`time ${ms}`, () => {
+      addTime(board, ms, u);
+      line(...(plot.isDown ? [plot.least, plot.most] : [plot.least + 2 * small, foot]).map((v) => board.point(u, v)));
+    });
+  }
+  if (!plot.isDown)
+    board.layers.ground.push({ points: [start, plot.end].map((x) => ({ x, y: foot })), stroke: "soft", about: "axis" });
+}
+
+/**
+ * An uneven axis has no scale: it says so, and gives the times of some events.
+ * @param {Board} board
+ * @param {Record["events"]} past
  * @param {number[]} us
  */
-export function addTimes(board, events, us) {
+export function addEventTimes(board, past, us) {
   const { plot, small } = board;
-  const [from, to] = [events[0].ms, events[events.length - 1].ms];
-  const rough = (to - from) / 7;
-  const power = 10 ** Math.floor(Math.log10(Math.max(1, rough)));
-  const every = power * ([1, 2, 5].find((times) => times * power >= rough) ?? 10);
-  for (let ms = Math.ceil(from / every) * every; ms <= to && to > from; ms += every) {
-    const after = events.findIndex((event) => event.ms >= ms);
-    const before = Math.max(0, after - 1);
-    const part = (ms - events[before].ms) / Math.max(1, events[after].ms - events[before].ms);
-    const u = us[before] + (us[after] - us[before]) * part;
-    const text = board.t("lanes.ms", { ms });
-    const at = plot.isDown ? { x: 5 + board.width(text) / 2, y: u } : { x: u, y: plot.most - 0.6 * small };
-    if (!board.say(text, [at], { colour: "soft", fill: "bg", yields: true })) continue;
-    const vs = plot.isDown ? [6 + board.width(text), plot.most] : [plot.least + 2 * small, plot.most - 1.4 * small];
-    board.layers.ground.push({ points: vs.map((v) => board.point(u, v)), stroke: "line", width: 1 });
-  }
+  if (past[0].ms === past[past.length - 1].ms) return;
+  const text = board.t("lanes.uneven");
+  const corner = { x: 6 + board.width(text) / 2 + 3, y: plot.isDown ? plot.end : plot.most - 0.6 * small };
+  board.say(text, [corner], { colour: "soft", fill: "bg", yields: true });
+  const every = roundStep(past[past.length - 1].ms - past[0].ms);
+  past.forEach(({ ms }, step) => {
+    if (step > 0 && Math.floor(ms / every) === Math.floor(past[step - 1].ms / every)) return;
+    board.about(`time ${ms}`, () => {
+      const rect = addTime(board, ms, us[step]);
+      if (!rect) return;
+      const vs = plot.isDown ? [rect.x - 5, rect.x + rect.w + 6] : [rect.y - 8, rect.y - 1];
+      board.layers.ground.push({ points: vs.map((v) => board.point(us[step], v)), stroke: "soft", width: 1 });
+    });
+  });
 }
 
 /** The extent of lines across all lanes. @param {Board} board */

@@ -4,7 +4,7 @@
 import { addArrows, toEdge } from "./arrows.js";
 import { middleOf } from "./board.js";
 import { standing } from "./record.js";
-import { boxSize, stamp } from "./stamps.js";
+import { boxSize, stamp, sumOf } from "./stamps.js";
 
 /**
  * @typedef {import("./board.js").Board} Board
@@ -63,9 +63,6 @@ function columnsOf(board, { arrows, marks }, end) {
   return null;
 }
 
-/** @param {number[]} numbers */
-const sumOf = (numbers) => numbers.reduce((sum, one) => sum + one, 0);
-
 /** A stamp with a name stands in a last column; the others stand where they happen. @param {Mark} mark */
 const isAtEvent = ({ kind, name }) => kind === "stamp" && name === "";
 
@@ -91,6 +88,23 @@ function addBand(board, { from, to, colour }, title) {
     : { x: from + 1, y: plot.least, w: to - from - 2, h: 1.7 * small };
   board.layers.bars.push({ rect: strip, fill: colour });
   if (2 * half <= strip.w + 8) board.say(title, [middleOf(strip)], { colour: "bg", weight: 700 });
+}
+
+/**
+ * The remark below a column's title: what its messages so far say, and short of room only up to the comma.
+ * @param {Board} board
+ * @param {Column} column
+ * @param {string[]} notes more than one where a Byzantine node has told different things
+ */
+function addRemark(board, { from, to, colour }, notes) {
+  const { plot, small } = board;
+  const room = plot.isDown ? 0.7 * (plot.most - plot.least) : to - from - 4;
+  const whole = notes.join(" · ");
+  const note =
+    [whole, ...(notes.length === 1 ? [whole.split(/, |，/)[0]] : [])].find((it) => board.width(it) < room) ?? "";
+  const below = { x: (from + to) / 2, y: plot.least + 2.5 * small };
+  const right = { x: plot.most - board.width(note) / 2 - 4, y: from + 0.8 * small };
+  board.say(note, [plot.isDown ? right : below], { colour, fill: plot.isDown ? "bg" : undefined });
 }
 
 /**
@@ -160,23 +174,22 @@ export function alongPhases(board, record, now, frame) {
   if (!found) return null;
   const { columns, lead, title } = found;
   const columnOf = (/** @type {number | undefined} */ at) => columns.find(({ phase }) => phase.at === at);
+  const sent = [...record.arrows.values()].filter((arrow) => arrow.sent <= now);
+  const tallies = standing(record, "tally", now);
   columns.forEach((column, place) => {
-    const { text, note } = column.phase;
+    const { text, at } = column.phase;
     if (columns[place - 1]?.phase.text !== text) {
       const next = columns.findIndex((other, later) => later > place && other.phase.text !== text);
       addBand(board, { ...column, to: columns[(next < 0 ? columns.length : next) - 1].to }, text);
     }
-    const below = { x: (column.from + column.to) / 2, y: plot.least + 2.5 * small };
-    const right = { x: plot.most - board.width(note) / 2 - 4, y: column.from + 0.8 * small };
-    if (plot.isDown || board.width(note) < column.to - column.from)
-      board.say(note, [plot.isDown ? right : below], { colour: column.colour, fill: plot.isDown ? "bg" : undefined });
+    addRemark(board, column, [...new Set(sent.flatMap(({ phase }) => (phase?.at === at ? phase.note : [])))]);
   });
   const end = columns[columns.length - 1].to;
   if (last > 0) addBand(board, { from: end, to: end + last, colour: "ok" }, outcomes[0].name);
 
-  for (const mark of standing(record, "tally", now)) {
+  for (const mark of tallies) {
     const column = columnOf(mark.slot);
-    if (column?.tally) addQuorum(board, mark, column);
+    if (column?.tally) board.about(`tally ${mark.node} ${mark.slot}`, () => addQuorum(board, mark, column));
   }
   const startOf = (/** @type {Column} */ { from }) => from + title + Math.max(0.5 * em, lead / 2 + 3);
   /** The latest stamp of each node in each column. @type {Map<string, {mark: Mark, u: number}>} */
@@ -186,7 +199,27 @@ export function alongPhases(board, record, now, frame) {
     const u = isAtEvent(mark) ? column && startOf(column) : end + (last + title) / 2;
     if (u && !frame.figure?.byzantine.includes(mark.node)) stamps.set(`${u} ${mark.node}`, { mark, u });
   }
-  const boxes = new Map([...stamps].map(([key, { mark, u }]) => [key, stamp(board, mark, u)]));
+  const boxes = new Map(
+    [...stamps].map(([key, { mark, u }]) => [
+      key,
+      board.about(`stamp ${mark.node} ${mark.step}`, () => stamp(board, mark, u)),
+    ]),
+  );
+  // An outcome that is still to come has an empty place.
+  plot.nodes.forEach((v, node) => {
+    const u = end + (last + title) / 2;
+    if (last === 0 || stamps.has(`${u} ${node}`) || frame.figure?.byzantine.includes(node)) return;
+    const rect = board.take(boxSize(board, outcomes[0]), [board.point(u, v)]);
+    if (rect?.w)
+      board.layers.boxes.push({
+        rect,
+        radius: 6,
+        fill: "panel",
+        stroke: "soft",
+        dash: [2, 4],
+        about: `outcome ${node}`,
+      });
+  });
 
   for (const node of frame.figure?.byzantine ?? []) {
     const [v, half] = [board.lane(node), Math.min(0.9 * em, plot.apart / 3)];
@@ -196,29 +229,25 @@ export function alongPhases(board, record, now, frame) {
       alpha: 0.16,
     });
   }
-  const ways = [...record.arrows.values()]
-    .filter(({ sent }) => sent <= now)
-    .map((arrow) => {
-      const column = /** @type {Column} */ (columnOf(arrow.phase?.at));
-      const from = board.point(startOf(column), board.lane(arrow.from));
-      const to = board.point(column.to - column.tally - 0.2 * em, board.lane(arrow.to));
-      const box = boxes.get(`${startOf(column)} ${arrow.from}`);
-      if (!box) board.dot(from, 4, { fill: arrow.isForged ? "bad" : column.colour });
-      const counted = standing(record, "tally", now).find(
-        ({ node, slot }) => node === arrow.to && slot === column.phase.at,
-      );
-      const isUncounted = arrow.isForged && counted !== undefined && !counted.numbers.includes(arrow.from);
-      const isFaint = frame.figure?.byzantine.includes(arrow.to);
-      return {
-        arrow,
-        from: toEdge(to, from, box),
-        to: toEdge(from, to, undefined),
-        colour: column.colour,
-        isNamed: true,
-        isUncounted,
-        isFaint,
-      };
-    });
+  const ways = sent.map((arrow) => {
+    const column = /** @type {Column} */ (columnOf(arrow.phase?.at));
+    const from = board.point(startOf(column), board.lane(arrow.from));
+    const to = board.point(column.to - column.tally - 0.2 * em, board.lane(arrow.to));
+    const box = boxes.get(`${startOf(column)} ${arrow.from}`);
+    if (!box) board.dot(from, 4, { fill: arrow.isForged ? "bad" : column.colour });
+    const counted = tallies.find(({ node, slot }) => node === arrow.to && slot === column.phase.at);
+    const isUncounted = arrow.isForged && counted !== undefined && !counted.numbers.includes(arrow.from);
+    const isFaint = frame.figure?.byzantine.includes(arrow.to);
+    return {
+      arrow,
+      from: toEdge(to, from, box),
+      to: toEdge(from, to, undefined),
+      colour: column.colour,
+      isNamed: true,
+      isUncounted,
+      isFaint,
+    };
+  });
   addArrows(board, ways, now);
   return { ways, reached: end + last, cutFrom: plot.start };
 }

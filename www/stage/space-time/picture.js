@@ -11,7 +11,8 @@ import { addSum } from "./sum.js";
  * @property {import("./arrows.js").Way[]} ways of all messages that have been sent
  * @property {number} reached how far along the lanes the run has come
  * @property {number} cutFrom where the present partition began
- * @typedef {Composed & {board: Board}} Picture
+ * @typedef {Composed & {board: Board, now: number, byId: Map<number, import("./arrows.js").Way>}} Picture `now` is
+ *   the place of its step among the events
  *
  * @typedef {object} Viewer what a space-time figure needs beside the messages
  * @property {import("./record.js").RunSource} source
@@ -19,7 +20,9 @@ import { addSum } from "./sum.js";
  * @property {import("../../locale/keys.js").Translate} t
  * @property {string} language
  * @property {number} node the one that is pointed at or selected, or -1
- * @property {(error?: unknown) => void} [onCode] called when code that was missing has come, or with the reason why not
+ * @property {(name: "laneEvents", load: () => Promise<{default: true}>) => unknown} [fetchCode] fetches code that is
+ *   missing, and draws again when it has come
+ * @property {number} [wallMs] given where changes are animated
  */
 
 /** The last picture of each layout. @type {WeakMap<object, {from: unknown[], picture: Picture}>} */
@@ -29,13 +32,14 @@ const pictures = new WeakMap();
  * @param {import("../layout.js").Layout} layout
  * @param {Viewer} viewer
  * @param {import("../place.js").Rect[]} obstacles
+ * @param {boolean} isManual true if messages wait until they are delivered
  * @returns {Picture}
  */
-export function compose(layout, viewer, obstacles) {
+export function compose(layout, viewer, obstacles, isManual) {
   const { source, pen, t, node } = viewer;
-  const record = recordOf(viewer);
+  const record = recordOf(viewer, layout.narrow);
   const now = Math.min(source.frame.cursor.index - record.first, record.events.length - 1);
-  const from = [record, now, node, t("lanes.past"), JSON.stringify(obstacles)];
+  const from = [record, now, node, isManual, t("lanes.past"), JSON.stringify(obstacles)];
   const last = pictures.get(layout);
   if (last?.from.every((value, place) => value === from[place])) return last.picture;
   const board = new Board(
@@ -46,18 +50,21 @@ export function compose(layout, viewer, obstacles) {
     source.frame.nodes.map(({ name }) => name),
   );
   addSum(board, record, now);
-  const composed = alongPhases(board, record, now, source.frame) ?? alongSteps(board, record, now, node, source.sheet);
+  const composed =
+    alongPhases(board, record, now, source.frame) ??
+    alongSteps(board, record, now, { focus: node, sheet: source.sheet, isManual });
   const { start, end, nodes, clients } = board.plot;
   for (const v of [...nodes, ...clients]) {
     const line = (/** @type {number[]} */ ...us) => us.map((u) => board.point(u, v));
     board.layers.ground.push({ points: line(start, end), stroke: "soft", width: 1, dash: [2, 5] });
     board.layers.ground.push({
       points: line(start, composed.reached),
-      stroke: "soft",
+      stroke: source.frame.figure?.byzantine.includes(nodes.indexOf(v)) ? "bad" : "soft",
+      about: "lane",
       width: nodes.includes(v) ? 2 : 1,
     });
   }
-  const picture = { ...composed, board };
+  const picture = { ...composed, board, now, byId: new Map(composed.ways.map((way) => [way.arrow.id, way])) };
   pictures.set(layout, { from, picture });
   return picture;
 }

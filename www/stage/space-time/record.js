@@ -19,30 +19,28 @@ import { fetchWords } from "../../i18n/i18n.js";
  * @property {import("../figure.js").View} [view]
  */
 
-/** The most steps that are shown together: in a protocol's own figure, in one with phases, and when asked for. */
-const STEPS = { figure: 64, phases: 256, lanes: 512 };
+/** The most steps that are shown together: in a protocol's own figure, there on a phone, along phases, and when asked for. */
+const STEPS = { figure: 64, phone: 20, phases: 256, lanes: 512 };
 
 /** @param {number} first @returns {Record} */
 const empty = (first) => ({ first, events: [], arrows: new Map(), marks: [], slots: new Map() });
 const EMPTY = empty(0);
 /** @type {WeakMap<object, {key: string, moment: string, hasPhases: boolean, record: Record}>} */
 const kept = new WeakMap();
-/** Those who wait for the core's code. @type {Set<unknown>} */
-const waiting = new Set();
-/** After a failure, so long until the next attempt. */
-const RETRY_MS = 5000;
 
 /**
  * The steps around the present one; none while the core's code for them is on its way.
  * @param {import("./picture.js").Viewer} viewer
+ * @param {boolean} isPhone
  * @returns {Record}
  */
-export function recordOf(viewer) {
+export function recordOf(viewer, isPhone) {
   const { source, language } = viewer;
   const { playground, frame, view } = source;
   const { branch, index, length } = frame.cursor;
   const former = kept.get(playground);
-  const most = view === "lanes" ? STEPS.lanes : former?.hasPhases ? STEPS.phases : STEPS.figure;
+  const usual = isPhone ? STEPS.phone : STEPS.figure;
+  const most = view === "lanes" ? STEPS.lanes : former?.hasPhases ? STEPS.phases : usual;
   const [key, moment] = [`${branch} ${most} ${language} ${Boolean(playground.translator)}`, `${index} ${length}`];
   if (former?.key === key && former.moment === moment) return former.record;
   const old = former?.key === key ? former.record : EMPTY;
@@ -51,29 +49,17 @@ export function recordOf(viewer) {
     lanes = playground.lanes(most, old.first, old.events.length);
   } catch (error) {
     if (/** @type {{kind?: string}} */ (error)?.kind !== "part") throw error;
-    fetchCode(viewer);
+    const words = () => fetchWords(/** @type {"en"} */ (language)).catch(() => {});
+    viewer.fetchCode?.("laneEvents", () => Promise.all([fetchPart("lanes"), words()]).then(() => ({ default: true })));
     return EMPTY;
   }
-  const isSame = lanes.known > 0 && lanes.events.length === 0;
-  const record = isSame ? old : followed(lanes.known > 0 ? old : empty(lanes.first), lanes.events);
+  const { first, known, opening, events } = lanes;
+  const overlap = opening ? [opening, ...old.events.slice(first - old.first + 1)] : [];
+  const goesOn = known > 0 && !opening;
+  const record = goesOn && events.length === 0 ? old : followed(goesOn ? old : empty(first), [...overlap, ...events]);
   const hasPhases = former?.hasPhases || [...record.arrows.values()].some(({ phase }) => phase);
   kept.set(playground, { key, moment, hasPhases, record });
-  return hasPhases && most === STEPS.figure ? recordOf(viewer) : record;
-}
-
-/** @param {import("./picture.js").Viewer} viewer */
-function fetchCode({ language, onCode }) {
-  if (waiting.has(onCode)) return;
-  waiting.add(onCode);
-  Promise.all([fetchPart("lanes"), fetchWords(/** @type {"en"} */ (language)).catch(() => {})])
-    .then(
-      () => void waiting.delete(onCode),
-      (error) => {
-        setTimeout(() => waiting.delete(onCode), RETRY_MS);
-        return error;
-      },
-    )
-    .then(onCode);
+  return hasPhases && most === usual ? recordOf(viewer, isPhone) : record;
 }
 
 /**

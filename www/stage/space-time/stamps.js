@@ -19,13 +19,43 @@ const BAR = { em: 1.75, thin: 10 };
 export const isBoxed = ({ kind, name }) =>
   kind === "stamp" || kind === "cut" || (kind === "vector" && name === OWN_EVENT);
 
+/** True for a stamp which says that the message of its event was refused. @param {Mark} mark */
+export const isRefusal = ({ kind, cell }) => kind === "stamp" && cell.state === "gone";
+
+/** Between the boxes of one event, in px. */
+const BOX_GAP = 5;
+
+/** The marks in boxes. Those of one node at one step are a row. @param {Mark[]} marks */
+export function rowsOf(marks) {
+  /** @type {Map<string, Mark[]>} */
+  const rows = new Map();
+  for (const mark of marks.filter(isBoxed)) {
+    // A cut passes through its box, which must stand at the event itself.
+    const key = `${mark.step} ${mark.node} ${mark.kind}`;
+    rows.set(key, [...(rows.get(key) ?? []), mark]);
+  }
+  return [...rows.values()];
+}
+
+/** The room along the lanes of each box in a row: beside another, its note needs room too. @param {Board} board @param {Mark[]} row */
+export const roomsOf = (board, row) =>
+  row.map((mark) => {
+    const box = board.along(boxSize(board, mark));
+    if (row.length > 1 && board.plot.isDown) return box + BOX_GAP;
+    return row.length === 1 ? box : BOX_GAP + Math.max(box, board.width(mark.cell.note, 600) + 6);
+  });
+
+/** @param {number[]} numbers */
+export const sumOf = (numbers) => numbers.reduce((sum, one) => sum + one, 0);
+
 /** The size of the words in a box. @param {Board} board */
 const sizeIn = ({ plot, em, small }) =>
   plot.isDown || plot.apart < 5 * em ? small : plot.apart < 7 * em ? em : Math.round(1.15 * em);
 
 /** @param {Board} board @param {Mark} mark */
-export function boxSize(board, { kind, cell, numbers }) {
-  const size = sizeIn(board);
+export function boxSize(board, mark) {
+  const [{ kind, cell, numbers }, size] = [mark, sizeIn(board)];
+  if (isRefusal(mark)) return { w: 1.5 * size, h: 1.5 * size };
   if (kind !== "vector") {
     const w = board.width(cell.text, 700, size) + size;
     return w > WIDEST * board.em ? { w: 0, h: 0 } : { w: Math.max(w, 1.8 * size), h: 1.8 * size };
@@ -46,15 +76,17 @@ function lookOf({ state, colour }) {
  * @param {Board} board
  * @param {Mark} mark
  * @param {number} u
- * @param {{away?: number, side?: number, chosen?: number[]}} [how] `away` keeps it off a bar, on that `side`; `chosen` is the vector that all are
+ * @param {{away?: number, side?: number, chosen?: number[], isTerse?: boolean}} [how] `isTerse` leaves out the note;
+ *   `away` keeps it off a bar, on that `side`; `chosen` is the vector that all are
  *   compared with
  * @returns {import("../place.js").Rect | undefined} its room, if that is on the lane
  */
-export function stamp(board, mark, u, { away = 0, side, chosen } = {}) {
+export function stamp(board, mark, u, { away = 0, side, chosen, isTerse } = {}) {
+  if (isRefusal(mark)) return refusal(board, mark, u, side);
   const [size, v, letters] = [boxSize(board, mark), board.lane(mark.node), sizeIn(board)];
   const hasRoomBeside = board.plot.apart > 2 * board.across(size) + 2 * away;
   const beside = hasRoomBeside
-    ? board.beside(u, v, Math.max(away, 0.4 * board.across(size)), size, side).slice(0, 2)
+    ? board.beside(u, v, Math.max(away, 0.4 * board.across(size)), size, side || undefined).slice(0, 2)
     : [];
   const on = board.point(u, v);
   const rect = size.w > 0 ? board.take(size, away > 0 ? [...beside, on] : [on, ...beside]) : undefined;
@@ -73,7 +105,7 @@ export function stamp(board, mark, u, { away = 0, side, chosen } = {}) {
   board.layers.boxes.push(box);
   const isOnLane = Math.hypot(middle.x - on.x, middle.y - on.y) < 1;
   if (!isOnLane) board.layers.lines.push({ points: [on, middle], stroke: "soft", width: 1 });
-  const note = mark.kind === "cut" ? board.t("lanes.records") : mark.cell.note;
+  const note = isTerse ? "" : mark.kind === "cut" ? board.t("lanes.records") : mark.cell.note;
   const colour = ink === "bg" ? "bad" : ink;
   const [at, from] = board.plot.isDown ? [middle.y, middle.x] : [middle.x, middle.y];
   const line = board.sizeOf(note, 600);
@@ -83,12 +115,29 @@ export function stamp(board, mark, u, { away = 0, side, chosen } = {}) {
     [...(board.plot.isDown ? below : []), ...board.beside(at, from, board.across(size) / 2, line, side)],
     {
       colour,
-      weight: 600,
-      fill: "bg",
+      weight: mark.kind === "vector" ? 700 : 600,
+      fill: mark.kind === "vector" && !board.plot.isDown ? undefined : "bg",
       yields: true,
     },
   );
   return isOnLane ? rect : undefined;
+}
+
+/**
+ * A cross at the tip of a refused message, and the reason beside it.
+ * @param {Board} board
+ * @param {Mark} mark
+ * @param {number} u
+ * @param {number} [side]
+ */
+function refusal(board, mark, u, side) {
+  const [v, { text }] = [board.lane(mark.node), mark.cell];
+  const rect = board.take(boxSize(board, mark), [board.point(u, v)]);
+  if (!rect) return undefined;
+  board.layers.boxes.push({ rect, radius: rect.w, fill: "bad" }, { rect, icon: "cross", stroke: "bg" });
+  const points = board.beside(u, v, rect.w / 2 + 2, board.sizeOf(text, 700), side);
+  board.say(text, points, { colour: "bad", weight: 700, fill: "bg" });
+  return rect;
 }
 
 /**
@@ -149,26 +198,35 @@ export function bar(board, { kind, node, cell }, us, isAside) {
 }
 
 /**
- * The words of a bar: in it where they fit, else beside it.
+ * The words of a bar: in it where they fit, else beside it. Of a bad state the note says most.
  * @param {Board} board
  * @param {Mark} mark
  * @param {import("../place.js").Rect} rect
+ * @param {number} lastedMs 0 while it lasts
  */
-export function barWords(board, { kind, cell }, rect) {
-  const colour = cell.state === "bad" ? "bad" : kind === "fault" ? "soft" : "ink";
-  const [from, length] = board.plot.isDown ? [rect.y, rect.h] : [rect.x, rect.w];
-  const v = board.plot.isDown ? rect.x + rect.w / 2 : rect.y + rect.h / 2;
+export function barWords(board, { kind, cell }, rect, lastedMs) {
+  const { isDown, apart } = board.plot;
+  const colour = cell.state === "bad" ? "bad" : "ink";
+  const [from, length] = isDown ? [rect.y, rect.h] : [rect.x, rect.w];
+  const v = isDown ? rect.x + rect.w / 2 : rect.y + rect.h / 2;
   const isThin = barThickness(board) === BAR.thin;
-  for (const text of [[cell.text, cell.note].filter(Boolean).join(" · "), cell.text]) {
+  const [short, note] = cell.state === "bad" && cell.note ? [cell.note, ""] : [cell.text, cell.note];
+  const timed = kind === "fault" && lastedMs > 0 ? board.t("lanes.lasted", { what: short, ms: lastedMs }) : "";
+  const say = (/** @type {string} */ text) => {
     const size = board.sizeOf(text, 700);
     const spare = length - board.along(size) - 8;
-    if (board.plot.isDown && size.w > board.plot.apart && text !== cell.text) continue;
-    if (spare < 0 && !(isThin && text === cell.text && length > 12)) continue;
+    if (isDown && size.w > (text === short ? 1.3 : 0.8) * apart) return false;
+    if (spare < 0 && !(isThin && text === short && length > 12)) return false;
     const us = [0.5, 0, 1, 0.25, 0.75].map((part) => from + length / 2 + (part - 0.5) * Math.max(0, spare));
     const on = us.map((u) => board.point(u, v));
-    const points =
-      !isThin || board.plot.isDown ? on : us.flatMap((u) => board.beside(u, v, BAR.thin / 2, size).slice(0, 2));
-    const pill = isThin && board.plot.isDown ? { fill: /** @type {const} */ ("panel"), stroke: colour } : {};
-    if (board.say(text, points, { colour, weight: 700, .../** @type {{}} */ (pill) })) return;
-  }
+    const points = !isThin || isDown ? on : us.flatMap((u) => board.beside(u, v, BAR.thin / 2, size).slice(0, 2));
+    const pill = isThin && isDown ? { fill: /** @type {const} */ ("panel"), stroke: colour } : {};
+    return board.say(text, points, { colour, weight: 700, .../** @type {{}} */ (pill) });
+  };
+  if ((timed || note) && say(timed || `${short} · ${note}`)) return;
+  const rest = say(short) ? note : cell.state === "bad" ? short : "";
+  if (!rest || (isThin && !isDown)) return;
+  const middle = from + length / 2;
+  if (!isDown) board.say(rest, board.beside(middle, v, rect.h / 2, board.sizeOf(rest), 1), { colour, yields: true });
+  else if (short === rest) board.sayWrapped(rest, middle, v, colour);
 }

@@ -2,7 +2,7 @@
 
 import { toEdge } from "./arrows.js";
 import { crossingOf, sideOfCut } from "./regions.js";
-import { barThickness, boxSize, isBoxed } from "./stamps.js";
+import { barThickness, boxSize, isBoxed, isRefusal } from "./stamps.js";
 
 /**
  * @typedef {import("./board.js").Board} Board
@@ -10,22 +10,24 @@ import { barThickness, boxSize, isBoxed } from "./stamps.js";
  * @typedef {import("./record.js").Record} Record
  */
 
-/** Among more messages than this whose end is not recorded, the older ones are stubs. */
+/** Among more messages than this that wait to be delivered, the older ones are stubs. */
 const WAITING_MAX = 4;
+/** The sizes of stubs, in em. */
+const STUB = { long: 1.25, lean: 0.5, apart: 0.85 };
 /** Among more arrows than this, all are straight. */
 const BENDS_MAX = 60;
 
 /**
  * A straight arrow through a box on a third lane would seem to touch that node, so it goes round the box.
  * @param {Board} board
- * @param {Record} record
+ * @param {import("./record.js").Mark[]} boxed
  * @param {import("./record.js").Arrow} arrow
  * @param {number[]} ends their `u`
  * @param {number[]} us
  */
-function bendOf(board, { marks, arrows }, { from, to }, [start, end], us) {
+function bendOf(board, boxed, { from, to }, [start, end], us) {
   const [a, b] = [board.lane(from), board.lane(to)];
-  for (const mark of arrows.size > BENDS_MAX ? [] : marks.filter(isBoxed)) {
+  for (const mark of boxed) {
     const [part, size] = [(board.lane(mark.node) - a) / (b - a), boxSize(board, mark)];
     if (!(part > 0 && part < 1)) continue;
     const slope = Math.abs((end - start) / (b - a));
@@ -39,16 +41,19 @@ function bendOf(board, { marks, arrows }, { from, to }, [start, end], us) {
 }
 
 /**
- * Writes a stub's receiver beyond its tip.
+ * The ends of a stub. Those of one event stand side by side, so that each can be clicked.
  * @param {Board} board
- * @param {number} receiver
- * @param {Point} tip
- * @param {number} side the sign of its direction across the lanes
+ * @param {number[]} event its `u` and `v`
+ * @param {number} side the sign of the direction across the lanes
+ * @param {number} rank among the event's stubs on that side
+ * @param {number} edge from the lane to the edge of what stands at the event
  */
-function nameReceiver(board, receiver, { x, y }, side) {
-  const name = board.names[receiver] ?? "";
-  const by = side * (board.across(board.sizeOf(name)) / 2 + 2);
-  board.say(name, [board.plot.isDown ? { x: x + by, y } : { x, y: y + by }], { colour: "soft", yields: true });
+function stubOf({ point, em }, [u, v], side, rank, edge) {
+  const [along, across] = [u + rank * STUB.apart * em, v + side * (edge + 3)];
+  return {
+    from: point(edge > 5 ? along : u, across),
+    to: point(along + STUB.lean * em, across + side * STUB.long * em),
+  };
 }
 
 /**
@@ -56,11 +61,11 @@ function nameReceiver(board, receiver, { x, y }, side) {
  * @param {Board} board
  * @param {Record} record
  * @param {number} now
- * @param {{us: number[], flight: number, boxes: Map<string, import("../place.js").Rect>,
+ * @param {{us: number[], flight: number, isManual: boolean, boxes: Map<string, import("../place.js").Rect>,
  *   barAt: (node: number, step: number) => unknown}} places those of the events, and what stands on the lanes there
  * @returns {import("./arrows.js").Way[]}
  */
-export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
+export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt }) {
   const { plot } = board;
   const cuts = record.marks.filter(({ kind, step }) => kind === "cut" && step <= now);
   /** A node records before it sends its markers, and before the marker that it takes counts as received. */
@@ -68,27 +73,32 @@ export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
     const cut = cuts.find((it) => it.step === step && it.node === node);
     return cut && us[step] + board.along(boxSize(board, cut)) / 2 + board.em;
   };
-  const waiting = [...record.arrows.values()].filter(({ sent, ended }) => sent <= now && ended === Infinity);
+  const waiting = [...record.arrows.values()].filter(({ ended }) => ended === Infinity);
+  const boxed = record.arrows.size > BENDS_MAX ? [] : record.marks.filter(isBoxed);
+  const refusals = new Set(record.marks.filter(isRefusal).map(({ step, node }) => `${step} ${node}`));
+  const sideOf = (/** @type {import("./record.js").Arrow} */ { from, to }) =>
+    Math.sign(board.lane(to) - board.lane(from));
   return [...record.arrows.values()]
     .filter(({ sent }) => sent <= now)
     .map((arrow) => {
       const { sent, ended } = arrow;
       const [a, b] = [board.lane(arrow.from), board.lane(arrow.to)];
-      const isStub = ended === Infinity && waiting.length > WAITING_MAX && sent < now;
-      const open = isStub
-        ? us[sent] + flight * (Math.abs(b - a) > 1.5 * plot.apart ? 0.25 : 1.1)
-        : us[us.length - 1] + flight * (0.55 + 0.15 * (arrow.id % 4));
-      const end = us[ended] ?? Math.min(plot.end - 4, open);
-      // A stub leans more steeply towards a receiver that is further away.
-      const across = isStub
-        ? a + Math.sign(b - a) * plot.apart * Math.min(0.7, 0.25 + (0.2 * Math.abs(b - a)) / plot.apart)
-        : b;
+      if (isManual && ended === Infinity && waiting.length > WAITING_MAX && sent < now) {
+        const side = sideOf(arrow);
+        const rank = waiting
+          .filter((it) => it.sent === sent && it.from === arrow.from && sideOf(it) === side)
+          .indexOf(arrow);
+        const box = boxes.get(`${sent} ${arrow.from}`);
+        const edge = box ? board.across(box) / 2 : barAt(arrow.from, sent) ? barThickness(board) / 2 : 3;
+        const whole = board.point(Math.min(plot.end - 4, us[us.length - 1] + flight / 2), b);
+        return { arrow, ...stubOf(board, [us[sent], a], side, rank, edge), whole, colour: "ink" };
+      }
+      const end = us[ended] ?? Math.min(plot.end - 4, us[us.length - 1] + flight * (0.55 + 0.15 * (arrow.id % 4)));
       const [start, arrival] = [
         behindCut(sent, arrow.from) ?? (sent === 0 ? plot.start : us[sent]),
         behindCut(ended, arrow.to) ?? end,
       ];
-      const [from, to] = [board.point(start, a), board.point(arrival, across)];
-      if (isStub) nameReceiver(board, arrow.to, to, Math.sign(b - a));
+      const [from, to] = [board.point(start, a), board.point(arrival, b)];
       /** An arrow's end: at the edge of its event's box, or on the side of a bar. */
       const anchor = (
         /** @type {number} */ step,
@@ -105,7 +115,7 @@ export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
         const side = (Math.sign(plot.isDown ? other.x - at.x : other.y - at.y) * (barThickness(board) + 2)) / 2;
         return plot.isDown ? { x: at.x + side, y: at.y } : { x: at.x, y: at.y + side };
       };
-      const bend = isStub ? undefined : bendOf(board, record, arrow, [us[sent], end], us);
+      const bend = bendOf(board, boxed, arrow, [us[sent], end], us);
       // A message that its receiver holds back has not been delivered.
       const isOrphan = sideOfCut(cuts, arrow) < 0 && !barAt(arrow.to, ended);
       const ends = [
@@ -120,8 +130,10 @@ export function waysOf(board, record, now, { us, flight, boxes, barAt }) {
         from: anchor(sent, arrow.from, from, bend ?? to),
         to: anchor(ended, arrow.to, to, bend ?? from),
         bend,
-        isStub,
+        isRefused: refusals.size > 0 && ended <= now && refusals.has(`${ended} ${arrow.to}`),
         isOrphan,
+        // Its sending is not among the steps that are shown.
+        isFaint: sent === 0 && record.first > 0 && ended < now,
         isMarker,
         colour,
         crossing,

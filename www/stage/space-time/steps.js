@@ -3,9 +3,9 @@
 import { plain } from "../../core/names.js";
 import { addArrows } from "./arrows.js";
 import { axis } from "./axis.js";
-import { addAlarm, addFaults, addTimes } from "./guides.js";
+import { addAlarm, addEvenTimes, addEventTimes, addFaults } from "./guides.js";
 import { addCone, addCut, chosenVector } from "./regions.js";
-import { bar, barThickness, barWords, isBoxed, spanLength, stamp } from "./stamps.js";
+import { bar, barThickness, barWords, roomsOf, rowsOf, spanLength, stamp, sumOf } from "./stamps.js";
 import { waysOf } from "./step-ways.js";
 
 /**
@@ -16,35 +16,40 @@ import { waysOf } from "./step-ways.js";
  */
 
 /**
- * The side of its lane on which an event has fewer arrows.
+ * The side of its lane on which an event has fewer arrows; 0 if it sends as many to either side.
  * @param {Board} board
  * @param {Record} record
  * @param {number} step
  */
 function freeSide(board, { events, arrows }, step) {
   const { at, sent, taken } = events[step];
-  const others = [...sent.map(({ to }) => to), arrows.get(taken ?? -1)?.from ?? []].flat();
+  const ending = arrows.get(taken ?? -1);
+  const others = [
+    ...sent.flatMap(({ to, isMain }) => (isMain === false ? [] : to)),
+    ...(ending && ending.isMain !== false ? [ending.from] : []),
+  ];
   const lean = at === null ? 0 : others.reduce((sum, other) => sum + Math.sign(board.lane(other) - board.lane(at)), 0);
-  return -Math.sign(lean) || undefined;
+  return -Math.sign(lean) || (others.length > 0 ? 0 : undefined);
 }
 
 /**
  * @param {Board} board
  * @param {Record} record
  * @param {number} now the place of the present step among the events
- * @param {number} focus the node whose latest vector is chosen, or -1
- * @param {import("../../core/types.js").Sheet} sheet
+ * @param {{focus: number, sheet: import("../../core/types.js").Sheet, isManual: boolean}} run `focus` is the node whose
+ *   latest vector is chosen, or -1
  * @returns {import("./picture.js").Composed}
  */
-export function alongSteps(board, record, now, focus, sheet) {
+export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   const { plot, em } = board;
-  const { us, flight, tail } = axis(board, record);
+  const { us, flight, tail, perMs } = axis(board, record);
   const past = record.events.slice(0, now + 1);
   const marks = record.marks.filter(({ step }) => step <= now);
   const chosen = chosenVector(record, now, focus);
   const spans = record.marks.filter(({ kind }) => kind === "span" || kind === "fault");
-  const bars = marks
-    .filter((mark) => spans.includes(mark))
+  const aboutOf = (/** @type {Mark} */ { kind, step, node, slot }) => `${kind} ${record.first + step} ${node} ${slot}`;
+  const bars = spans
+    .filter(({ step }) => step <= now)
     .map((mark) => {
       const open = Math.max(us[now] + 0.6 * em, us[mark.step] + spanLength(board, mark));
       const end = Math.min(mark.until <= now ? us[mark.until] : open, us[mark.until] ?? plot.end);
@@ -53,7 +58,8 @@ export function alongSteps(board, record, now, focus, sheet) {
       const isAside = spans.some(
         (other) => other.node === mark.node && goesFirst(other) && other.step < mark.until && mark.step < other.until,
       );
-      return { mark, isAside, rect: bar(board, mark, [us[mark.step], Math.max(end, us[mark.step] + 3)], isAside) };
+      const ends = [us[mark.step], Math.max(end, us[mark.step] + 3)];
+      return { mark, isAside, rect: board.about(aboutOf(mark), () => bar(board, mark, ends, isAside)) };
     });
   const onLanes = plot.nodes.map((_, node) => bars.filter(({ mark, isAside }) => !isAside && mark.node === node));
   const barAt = (/** @type {number} */ node, /** @type {number} */ step) =>
@@ -61,52 +67,67 @@ export function alongSteps(board, record, now, focus, sheet) {
 
   /** The boxes on the lanes, by step and node. @type {Map<string, Rect>} */
   const boxes = new Map();
+  /** @type {Set<string>} */
+  const noted = new Set();
   const rank = (/** @type {Mark} */ mark) => (mark === chosen || mark.kind === "cut" || mark.step === now ? 0 : 1);
-  for (const mark of marks.filter(isBoxed).sort((a, b) => rank(a) - rank(b))) {
-    const away = mark.kind === "stamp" && barAt(mark.node, mark.step) ? barThickness(board) / 2 : 0;
-    const rect = stamp(board, mark, us[mark.step], {
-      away,
-      side: freeSide(board, record, mark.step),
-      chosen: chosen?.numbers,
+  for (const row of rowsOf(marks).sort((a, b) => rank(a[0]) - rank(b[0]))) {
+    const [{ kind, node, step }, rooms] = [row[0], roomsOf(board, row)];
+    const away = kind === "stamp" && barAt(node, step) ? barThickness(board) / 2 : 0;
+    const how = { away, side: freeSide(board, record, step), chosen: chosen?.numbers };
+    const rects = row.map((mark, place) => {
+      const u = us[step] - sumOf(rooms) / 2 + sumOf(rooms.slice(0, place)) + rooms[place] / 2;
+      // On a phone a note is written once, and a row leaves no room for any.
+      const isTerse = plot.isDown && (row.length > 1 || noted.has(mark.cell.note)) && kind !== "cut";
+      if (!isTerse) noted.add(mark.cell.note);
+      return board.about(aboutOf(mark), () => stamp(board, mark, u, { ...how, isTerse }));
     });
-    if (rect) boxes.set(`${mark.step} ${mark.node}`, rect);
+    const [first, last] = [rects[0], rects.at(-1)];
+    if (first && last)
+      boxes.set(`${step} ${node}`, { ...first, w: last.x + last.w - first.x, h: last.y + last.h - first.y });
   }
-  for (const { mark, rect } of bars) barWords(board, mark, rect);
+  for (const { mark, rect } of bars) {
+    // A bar that was there before the first step shown has lasted longer than is known here.
+    const lastedMs = mark.until <= now && mark.step > 0 ? past[mark.until].ms - past[mark.step].ms : 0;
+    board.about(aboutOf(mark), () => barWords(board, mark, rect, lastedMs));
+  }
   for (const { mark, rect } of bars) {
     board.cover(rect);
-    // What goes wrong on one lane has its cause on another.
-    if (mark.cell.state === "bad") addAlarm(board, mark.cell.text, us[mark.step]);
+    // A line joins what goes wrong on one lane with the timer or command that causes it on another.
+    const { at, cause } = past[mark.step];
+    if (mark.cell.state === "bad" && cause && at !== mark.node) addAlarm(board, mark.cell.text, us[mark.step]);
   }
   const horizon = now === us.length - 1 ? plot.end : Math.min(plot.end, us[now] + Math.max(tail, 2.5 * em));
   addFaults(board, past, us);
   if (chosen) addCone(board, marks, chosen, us, horizon);
   addCut(board, marks, us, horizon);
 
-  const ways = waysOf(board, record, now, { us, flight, boxes, barAt });
+  const ways = waysOf(board, record, now, { us, flight, isManual, boxes, barAt });
   addArrows(board, ways, now);
 
   const r = Math.max(1.5, Math.min(4.5, (plot.end - plot.start) / us.length / 2));
-  past.forEach(({ at, cause: id }, step) => {
+  // A figure that names its events needs no names of commands.
+  const hasNames = record.marks.some(({ kind, cell }) => kind === "vector" && cell.note);
+  const addEvent = (
+    /** @type {Record["events"][number]} */ { at, cause: id, taken, sent },
+    /** @type {number} */ step,
+  ) => {
     if (at === null || step === 0) return;
-    const [box, onBar] = [boxes.get(`${step} ${at}`), barAt(at, step)];
-    if (!box && !onBar) board.dot(board.point(us[step], board.lane(at)), r, { fill: "ink" });
-    if (step === now && !box && !onBar)
-      board.dot(board.point(us[step], board.lane(at)), r + 4, { stroke: "ink", width: 1.5 });
+    const [box, onBar, point] = [boxes.get(`${step} ${at}`), barAt(at, step), board.point(us[step], board.lane(at))];
+    const own = [...sent, ...(taken === null ? [] : [record.arrows.get(taken)])];
+    const isQuiet = own.length > 0 && own.every((arrow) => arrow?.isMain === false);
+    if (!box && !onBar) board.dot(point, isQuiet ? Math.min(r, 2.5) : r, { fill: isQuiet ? "soft" : "ink" });
+    if (step === now && !box && !onBar) board.dot(point, r + 4, { stroke: "ink", width: 1.5 });
     // The end of a bar says enough of its timer.
-    if (step < now && (us.length > 48 || onBar)) return;
+    if (!id || (box && hasNames) || (step < now && (us.length > 48 || onBar || isQuiet || plot.isDown))) return;
     const cause = plain(id, sheet);
+    if (sent.some(({ text }) => text === cause)) return;
     const away = box ? board.across(box) / 2 : onBar ? barThickness(board) / 2 : r;
-    board.say(
-      cause,
-      board.beside(us[step], board.lane(at), away, board.sizeOf(cause), freeSide(board, record, step)).slice(0, 2),
-      {
-        colour: "soft",
-        fill: chosen ? undefined : "bg",
-        yields: true,
-      },
-    );
-  });
-  if (past.length > 0) addTimes(board, record.events, us);
+    const points = board.beside(us[step], board.lane(at), away, board.sizeOf(cause), freeSide(board, record, step));
+    board.say(cause, points.slice(0, 2), { colour: "soft", fill: chosen ? undefined : "bg", yields: true });
+  };
+  past.forEach((event, step) => board.about(`event ${record.first + step}`, () => addEvent(event, step)));
+  if (perMs) addEvenTimes(board, past[0].ms, us[0], perMs);
+  else if (past.length > 0) addEventTimes(board, past, us);
   const cutSince = past.findLastIndex(({ isCut }) => !isCut) + 1;
   return { ways, reached: us[now] ?? plot.start, cutFrom: us[cutSince] ?? plot.start };
 }

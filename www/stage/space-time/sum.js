@@ -63,7 +63,14 @@ export function addSum(board, record, now) {
     const [count, r] = [heap.numbers[0] ?? 0, 0.55 * em];
     for (let coin = 0; coin < count && count <= COINS_MAX && row > 2.9 * em; coin++) {
       const one = { x: left + (coin * (right - left - 2 * r)) / (COINS_MAX - 1), y: y + 0.8 * em, w: 2 * r, h: 2 * r };
-      board.layers.boxes.push({ rect: one, radius: r, fill: "t1", stroke: "client", width: 1.2 });
+      board.layers.boxes.push({
+        rect: one,
+        radius: r,
+        fill: "t1",
+        stroke: "client",
+        width: 1.2,
+        about: `heap ${place}`,
+      });
     }
   });
   const y = top + heaps.length * row + 0.3 * em;

@@ -18,10 +18,11 @@ const DRAWN: [&str; 17] = [
     "group", "mark", "matrix", "name", "first", "arcs", "ends",
 ];
 /// The words that put something on the lanes of a space-time diagram.
-const ON_LANES: [&str; 7] = ["stamp", "vector", "span", "during", "phase", "quorums", "coins"];
+const ON_LANES: [&str; 9] =
+    ["stamp", "vector", "note", "span", "during", "phase", "quorums", "coins", "main"];
 const ARRANGEMENTS: [&str; 6] = ["circle", "rows", "tiers", "line", "ring", "lanes"];
 /// A word, and those of which the same call must have one.
-const COMPANIONS: [(&str, &[&str]); 11] = [
+const COMPANIONS: [(&str, &[&str]); 12] = [
     ("apart", &["arrange"]),
     ("order", &["arrange"]),
     ("ticks", &["arrange"]),
@@ -31,6 +32,7 @@ const COMPANIONS: [(&str, &[&str]); 11] = [
     ("first", &["log"]),
     ("rows", &["table"]),
     ("during", &["span"]),
+    ("note", &["vector"]),
     ("need", &["tally", "quorums", "coins"]),
     ("name", &["log", "tally", "group", "mark", "matrix", "arcs", "stamp", "span", "coins"]),
 ];
@@ -145,8 +147,10 @@ impl Program {
             let text = match (word, &function.inputs[..]) {
                 ("place", [_]) => return Ok(()),
                 ("place", _) => worded!("expected “def {0}({1}):”", source, "node"),
-                ("stamp" | "span" | "phase", [input]) if *input.text == *"message" => return Ok(()),
-                ("phase", _) => worded!("expected “def {0}({1}):”", source, "message"),
+                ("stamp" | "span" | "phase" | "main", [input]) if *input.text == *"message" => {
+                    return Ok(());
+                }
+                ("phase" | "main", _) => worded!("expected “def {0}({1}):”", source, "message"),
                 (_, []) => return Ok(()),
                 (_, [input]) if *input.text == *"nodes" => return Ok(()),
                 _ => worded!("expected “def {0}():” or “def {0}(nodes):”", source),

@@ -1,6 +1,7 @@
 //! The events and marks of built-in runs.
 
 use super::*;
+use crate::model::figure::Arrangement;
 use crate::timeline::BranchId;
 use LaneMarkKind as Kind;
 
@@ -30,7 +31,22 @@ fn a_line_that_comes_early_is_held_back_and_moves_no_clock() {
         marks(&events, Kind::Vector, 2).iter().map(|it| it.numbers.clone()).collect();
     assert_eq!(clocks, [[0, 0, 0], [1, 1, 0]]);
     assert_eq!(texts(&events, Kind::Span, 2), ["held back", ""]);
+    assert_eq!(marks(&events, Kind::Span, 2)[0].cell.note, "until [1, 0, 0] is delivered");
     assert!(marks(&events, Kind::Span, 0).is_empty());
+}
+
+#[test]
+fn replicas_deliver_in_one_order_what_they_receive_in_two() {
+    let events = events("total_order/messages-overtake");
+    for node in 0..3 {
+        assert_eq!(texts(&events, Kind::Stamp, node), ["x=a", "x=b"]);
+    }
+    assert_eq!(texts(&events, Kind::Span, 1), ["holds back 2", ""]);
+    let main = events.iter().flat_map(|it| &it.sent).filter(|it| it.is_main == Some(true));
+    assert_eq!(main.map(|it| it.period).collect::<Vec<_>>(), [1, 1, 2, 2]);
+    assert_eq!(session("total_order/messages-overtake").figure().arrangement, Arrangement::Lanes);
+    let mut timed = Session::from_text("protocol total_order").unwrap();
+    assert_eq!(timed.figure().arrangement, Arrangement::Rows);
 }
 
 #[test]
@@ -77,10 +93,10 @@ fn a_quorum_keeps_the_voters_that_its_node_forgets_and_never_counts_a_lie() {
 #[test]
 fn a_paused_holder_believes_in_its_lease_after_it_has_expired() {
     let events = events("written/late-holder");
-    assert_eq!(texts(&events, Kind::Span, 1), ["token 1", "expired", ""]);
+    assert_eq!(texts(&events, Kind::Span, 1), ["token 1", "lease 1 expires", ""]);
     assert_eq!(texts(&events, Kind::Fault, 1), ["paused", ""]);
-    assert_eq!(texts(&events, Kind::Span, 0), ["lease 1", "lease 2", ""]);
-    assert_eq!(texts(&events, Kind::Stamp, 0), ["✓ written", "✕ refused"]);
+    assert_eq!(texts(&events, Kind::Span, 0), ["lease 1 for n2", "lease 2 for n3", ""]);
+    assert_eq!(texts(&events, Kind::Stamp, 0), ["✓ written", "refused: 1 < 2"]);
 }
 
 #[test]
@@ -105,6 +121,11 @@ fn every_page_holds_the_present_step_and_the_sending_of_every_message_that_ends_
         let half = events.len() / 2 + 1;
         let rest = session.lanes(16, first, half as u64);
         assert_eq!((rest.known, &rest.events[..]), (half as u64, &events[half..]));
+        if first > 0 {
+            let turned = session.lanes(16, first - 8, 10);
+            assert_eq!((turned.known, &turned.events[..]), (2, &events[2..]));
+            assert_eq!(turned.opening.as_ref(), events.first());
+        }
     }
 }
 
@@ -145,6 +166,15 @@ fn events_with(figure: &str) -> Vec<LaneEvent> {
 #[test]
 fn a_cut_needs_no_other_word() {
     assert_eq!(texts(&events_with("show(cut = 'count')"), Kind::Cut, 1), ["3"]);
+}
+
+#[test]
+fn a_message_is_a_main_one_unless_its_function_says_false() {
+    for (body, is_main) in [("message['number'] == 3", true), ("False", false), ("1 // 0", true)] {
+        let events = events_with(&format!("show(main = 'f')\ndef f(message):\n    return {body}"));
+        assert_eq!(events[0].sent[0].is_main, Some(is_main), "{body}");
+    }
+    assert_eq!(events_with("show(cut = 'count')")[0].sent[0].is_main, None);
 }
 
 #[test]

@@ -13,7 +13,7 @@ use stdx::meter::Meter;
 use stdx::worded;
 
 /// The words of which a text must have one to draw its own lanes.
-const WORDS: [&str; 7] = ["stamp", "vector", "span", "cut", "phase", "quorums", "coins"];
+const WORDS: [&str; 8] = ["stamp", "vector", "span", "cut", "phase", "quorums", "coins", "main"];
 /// The most rows of a sum, and the most phases of which a node tells at once.
 const ROWS_MAX: usize = 18;
 
@@ -41,6 +41,7 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
             (Kind::Tally, _) if mark.numbers.is_empty() && mark.cell.text.is_empty() => false,
             (Kind::Stamp | Kind::Span | Kind::Cut, None) => mark.cell.state != CellState::Missing,
             (Kind::Stamp, _) if mark.cell.state == CellState::Missing => false,
+            (Kind::Vector, Some(former)) => former.numbers != mark.numbers,
             _ => former != Some(mark),
         };
         if !is_new {
@@ -67,7 +68,14 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
     if let Some(before) = &before {
         seen.ids().for_each(|id| receipt(before, seen, id, &mut marks));
     }
-    Some(LaneAdditions { marks, phases })
+    let main = now.calls("main").next().map(|(_, source)| {
+        let colour = |(from, message): &(NodeId, &Message)| {
+            let answer = now.value_for(source, *from, Some((*from, &message.held)));
+            answer.is_none_or(|it| it.value != Value::Bool(false)).then_some(0)
+        };
+        sent.iter().map(colour).collect()
+    });
+    Some(LaneAdditions { marks, phases, main })
 }
 
 /// A message's phase, from `(number, name, remark)`.
@@ -145,18 +153,24 @@ fn state(sources: &Sources<'_>) -> Vec<LaneMark> {
                 value(source).filter(|_| kind == Kind::Stamp || lasts),
             ));
         }
-        if let Some(vector) = sources.calls("vector").next().and_then(|(_, source)| value(source)) {
+        if let Some((call, source)) = sources.calls("vector").next()
+            && let Some(vector) = value(source)
+        {
+            let note =
+                call.text("note").and_then(value).map(|it| it.words(false)).unwrap_or_default();
             let numbers: Vec<u64> =
                 vector.first(sources.count() + 1).iter().map_while(Datum::number).collect();
             if numbers.len() == sources.count() {
                 marks.push(LaneMark {
                     numbers,
-                    ..LaneMark::new(Kind::Vector, id.0, 0, Cell::default())
+                    ..LaneMark::new(Kind::Vector, id.0, 0, Cell { note, ..Cell::default() })
                 });
             }
         }
-        if let Some((_, source)) = sources.calls("cut").next() {
-            marks.push(mark_of(Kind::Cut, id, 0, Call::default(), value(source)));
+        let saved = sources.calls("cut").next().and_then(|(_, source)| value(source));
+        if let Some(saved) = saved.filter(|it| it.value != Value::None) {
+            let cell = Cell::new(described(&saved).text, 0, CellState::Settled);
+            marks.push(LaneMark::new(Kind::Cut, id.0, 0, cell));
         }
         if let Some((call, source)) = sources.calls("quorums").next() {
             let rows = value(source).map(|rows| rows.first(ROWS_MAX)).unwrap_or_default();

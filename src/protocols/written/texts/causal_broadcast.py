@@ -47,12 +47,27 @@ show(message = "Line", label = "[{clock}]")
 
 # The figure.
 
-show(arrange = "lanes", vector = "clock", role = "vector")
-show(span = "early", name = "held back")
+show(arrange = "lanes", vector = "clock", note = "topic", role = "no_role")
+show(span = "wait")
 show(table = "progress", log = "lines", rows = 2)
 
-def vector():
-    return str(my.clock)
+def no_role():
+    return ""
+
+def topic(nodes):
+    """The line that opens the chat is the question, and one that follows it alone an answer."""
+    if sum([sum(a.clock) for a in nodes]) == 1:
+        return "question"
+    return "answer" if my.clock[me] == 1 and sum(my.clock) == 2 and my.chat[-1][0] == me else ""
+
+def wait(nodes):
+    """The first line that is missing here, though the writer of one that waits had read it."""
+    for writer, clock in my.early:
+        for node, a in enumerate(nodes):
+            missing = [line[1] for line in a.chat if line[0] == node and line[1][node] == my.clock[node] + 1]
+            if missing and clock[node] > my.clock[node] + (node == writer):
+                return ("held back", ("until {} is delivered", str(missing[0])))
+    return "held back" if my.early else None
 
 def progress():
     return {"clock": " ".join([str(count) for count in my.clock]), "held back": len(my.early)}

@@ -38,12 +38,15 @@ def always_later_is_greater(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(arrange = "lanes", stamp = "true_time", role = "part")
+show(arrange = "lanes", stamp = "true_time", role = "part", main = "is_start_or_end")
 show(stamp = "interval")
 show(span = "wait")
 
 def part():
     return "true time" if me == 0 else "clock ahead" if me % 2 == 1 else "clock behind"
+
+def is_start_or_end(message):
+    return message["kind"] == "Done" or message["time"] == None
 
 def true_time():
     return my.clock if me == 0 else None
@@ -61,7 +64,9 @@ def interval(message):
     if message["kind"] != "Now":
         return None
     bounds = "[%d, %d]" % (reading(message) - error, reading(message) + error)
-    return (bounds, ("timestamp {}", timestamp(message)), "", me) if message["time"] == None else bounds
+    if message["time"] == None:
+        return (bounds, ("timestamp {}", timestamp(message)), "", me)
+    return None if is_waiting(message) else (bounds, ("{} is past", timestamp(message)), "locked")
 
 def wait(message):
     if message["kind"] == "Now" and is_waiting(message):
@@ -72,4 +77,4 @@ show(message = "Look", label = "{time} past?")
 show(message = "Done", label = "commit at {time}")
 
 def now_label(time):
-    return "write, time {now}" if time == None else "time {now}"
+    return "write" if time == None else "time {now}"

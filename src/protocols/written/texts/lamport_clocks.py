@@ -30,19 +30,26 @@ def always_later_is_greater(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(arrange = "lanes", stamp = "start")
+show(arrange = "lanes", stamp = "start", main = "is_write", role = "winner")
 show(stamp = "written")
 show(stamp = "received")
-show(message = "Write", label = "{key}={value}, time {time}")
+show(message = "Write", label = "{key}={value}, time {time}", colour = "time")
+
+def is_write(message):
+    return message["kind"] == "Write"
+
+def winner():
+    return "%s = %s" % my.log[-1][2:4] if my.log else "no value"
 
 def start():
     return my.clock if my.log == [] else None
 
 def written():
     own = [entry for entry in my.log if entry[1] == me]
-    return (own[-1][0], "%s = %s" % own[-1][2:4], "", me + 1) if own else None
+    return (own[-1][0], ("{} + 1: writes {}", own[-1][0] - 1, own[-1][3]), "", own[-1][0]) if own else None
 
 def received(message):
     if rule("clock-follows-messages"):
-        return (max(my.clock, message["time"]), "max(%d, %d)" % (my.clock, message["time"]))
+        time = max(my.clock, message["time"])
+        return (time, "max(%d, %d)" % (my.clock, message["time"]), "", time)
     return my.clock

@@ -63,12 +63,12 @@ def part():
     return "lock and file" if me == 0 else "client"
 
 def grant():
-    return None if my.holder == None else (("lease {}", my.number), "n%d" % (my.holder + 1), "", my.number)
+    return None if my.holder == None else (("lease {} for {}", my.number, "n%d" % (my.holder + 1)), "", "", my.number)
 
 def belief(nodes):
     if nodes[0].holder == me and nodes[0].number == my.lock:
         return (("token {}", my.lock), "", "", my.lock)
-    return ("expired", "still believes that it holds the lock", "bad")
+    return (("lease {} expires", my.lock), "still believes that it holds the lock", "bad")
 
 def outcome(message):
     if message["kind"] != "Write":
@@ -77,7 +77,7 @@ def outcome(message):
     if my.file == [] or token > my.file[-1]:
         return ("✓ written", "", "", token)
     if rule("newest-number"):
-        return ("✕ refused", ("token {}, but {} was seen", token, my.file[-1]), "locked")
+        return (("refused: {} {} {}", token, "<" if token < my.file[-1] else "=", my.file[-1]), "", "gone")
     return ("overwritten", ("token {}, but {} was seen", token, my.file[-1]), "bad")
 
 show(message = "Ask", label = "lock?")

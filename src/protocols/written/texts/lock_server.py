@@ -71,7 +71,7 @@ def tenure():
     for file, holders in my.holders.items():
         if holders:
             words = ("held by {}", [letter(who) for who in holders])
-            return (words, file, "bad" if len(holders) > 1 else "", holders[0] + 1)
+            return (words, "", "bad") if len(holders) > 1 else (words, file, "", holders[0] + 1)
     return None
 
 def duty():

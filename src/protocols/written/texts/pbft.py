@@ -146,13 +146,16 @@ def change_label(prepared):
 # The figure.
 
 show(arrange = "lanes", phase = "phase_of", quorums = "quorums", need = "quorum")
-show(stamp = "decided", name = "decided")
+show(stamp = "decision", name = "decided")
 show(table = "progress", rows = 2)
 show(tally = "preparers", need = "quorum", name = "prepares")
 show(tally = "committers", need = "quorum", name = "commits")
 
 def progress():
     return {"prepared": my.prepared[1:], "decided": my.decided}
+
+def decision():
+    return None if my.decided == None else (my.decided, "", "", 3)
 
 def senders(votes):
     return [vote[2] for vote in votes if vote[:2] == (my.view, my.accepted.get(my.view))]
@@ -168,8 +171,11 @@ def phase_of(message):
     view = message.get("view", 0)
     place = ["ViewChange", "NewView", "PrePrepare", "Prepare", "Commit"].index(message["kind"])
     name = ["view change", "new view", "pre-prepare", "prepare", "commit"][place]
-    needs = "needs {}, proposal included" if place == 3 else "needs {}"
-    return (5 * view + place, name, (needs, quorum()) if place > 2 else ("view {}", view))
+    if place == 2:
+        return (place, name, ("{} proposes “{}”", "n%d" % (message["sender"] + 1), message["value"]))
+    needs = "needs {} = {}, proposal included" if place == 3 else "needs {} = {}"
+    size = "2f + 1" if node_count() % 3 == 1 and node_count() > 1 else "N − f"
+    return (5 * view + place, name, (needs, size, quorum()) if place > 2 else ("view {}", view))
 
 def quorums():
     is_prepared = my.prepared[:1] == (my.view,)

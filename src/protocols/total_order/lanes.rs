@@ -1,0 +1,67 @@
+//! Total order broadcast on the lanes of a space-time diagram: each number has a colour, so that the order of
+//! arrival can be compared with the order of delivery.
+
+use super::{Message, Node, TotalOrder, card};
+use crate::model::figure::{Cell, CellState};
+use crate::model::ids::NodeId;
+use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind as Kind};
+use crate::protocol::observation::Observation;
+use stdx::worded;
+
+/// Of the messages that a node delivers in one step, the last so many get a box.
+const DELIVERIES_MAX: u64 = 3;
+
+pub fn additions(
+    seen: &Observation<'_, TotalOrder>,
+    sent: &mut dyn Iterator<Item = (NodeId, &Message)>,
+) -> LaneAdditions {
+    let (before, mut marks) = (seen.before(), Vec::new());
+    for id in seen.ids() {
+        let (node, earlier) = (seen.node(id), before.as_ref().and_then(|it| it.node(id)));
+        if held_back(node) != held_back(earlier) {
+            marks.push(LaneMark::new(Kind::Span, id.0, 0, held_back(node)));
+        }
+        let Some((node, earlier)) = node.zip(earlier) else { continue };
+        let mut cells = deliveries(earlier, node);
+        if node.is_sequencer() && !earlier.is_sequencer() {
+            let note = worded!("{0} {1}", "epoch", node.disk.epoch);
+            cells.insert(
+                0,
+                Cell { note, ..Cell::new("sequencer".to_owned(), 0, CellState::Settled) },
+            );
+        }
+        marks.extend(
+            (0..).zip(cells).map(|(slot, cell)| LaneMark::new(Kind::Stamp, id.0, slot, cell)),
+        );
+    }
+    let colour = |(_, message): (NodeId, &Message)| match message {
+        Message::Order { entry, .. } => Some(entry.number),
+        Message::Forward { .. } | Message::Ack { .. } | Message::Stable { .. } => None,
+        _ => Some(0),
+    };
+    LaneAdditions { marks, main: Some(sent.map(colour).collect()), ..LaneAdditions::default() }
+}
+
+/// The first number that waits for a lower one.
+fn held_back(node: Option<&Node>) -> Cell {
+    match node.and_then(|it| it.early.keys().find(|number| !has_delivered(it, **number))) {
+        Some(&number) => Cell::new(worded!("holds back {0}", number), number, CellState::Open),
+        None => Cell::new(String::new(), 0, CellState::Missing),
+    }
+}
+
+fn has_delivered(node: &Node, number: u64) -> bool {
+    number <= node.delivered_up_to || node.delivered_early.contains(&number)
+}
+
+/// The messages that a node has delivered in one step.
+fn deliveries(earlier: &Node, node: &Node) -> Vec<Cell> {
+    let in_turn = node.delivered_up_to.saturating_sub(DELIVERIES_MAX) + 1..=node.delivered_up_to;
+    let numbers = in_turn.chain(node.delivered_early.iter().copied());
+    let cell = |number: u64| {
+        let entry = node.disk.log.get(number).or_else(|| node.early.get(&number))?;
+        let cell = Cell::new(card::text(entry), number, CellState::Settled);
+        Some(Cell { note: worded!("delivers {0}", number), ..cell })
+    };
+    numbers.filter(|number| !has_delivered(earlier, *number)).filter_map(cell).collect()
+}
