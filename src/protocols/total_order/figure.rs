@@ -1,5 +1,6 @@
 //! The figure of total order broadcast: the sequence at every replica, delivered or held back.
-//! A manual run is drawn in lanes, which show the order of arrival; where time passes, heartbeats would fill them.
+//! A manual run is drawn in lanes, which show the order of arrival. Where time passes, heartbeats would
+//! fill them.
 
 use super::{Node, Role, TotalOrder, card, rules};
 use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
@@ -16,7 +17,6 @@ const ARRIVALS_MAX: u64 = 3;
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let arrangement = if seen.is_manual() { Arrangement::Lanes } else { Arrangement::Rows };
     let mut figure = Figure { arrangement, ..Figure::default() };
-    figure.tiers.resize(if seen.is_manual() { 2 } else { 0 }, String::new());
     let (stable_quorum, collect_quorum) = rules::quorums(seen.node_count(), seen.settings());
     let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
     let sequencer =

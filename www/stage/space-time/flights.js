@@ -64,11 +64,10 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
   /** @type {import("../place.js").Rect[]} */
   const taken = [...board.firm];
   const isAllLabelled = !layout.narrow || flights.length <= PHONE_LABELS;
-  const labelled = flights.filter(
-    ({ way, isWanted }) =>
-      isWanted ||
-      (!way.isNamed && !way.whole && flights.length <= LABELS_MAX && (isAllLabelled || way.arrow.sent === picture.now)),
-  );
+  const isPlain = (/** @type {import("./arrows.js").Way} */ { isNamed, arrow }) =>
+    !isNamed && flights.length <= LABELS_MAX && (isAllLabelled || arrow.sent === picture.now);
+  // A stub's label would hide the stubs beside it.
+  const labelled = flights.filter(({ way, isWanted }) => !way.whole && (isWanted || isPlain(way)));
   for (const { way, message } of labelled.sort((a, b) => Number(b.isWanted) - Number(a.isWanted))) {
     const { text } = way.arrow;
     const w = pillWidth(measure(text), layout);

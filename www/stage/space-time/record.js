@@ -20,7 +20,9 @@ import { fetchWords } from "../../i18n/i18n.js";
  */
 
 /** The most steps that are shown together: in a protocol's own figure, there on a phone, along phases, and when asked for. */
-const STEPS = { figure: 64, phone: 20, phases: 256, lanes: 512 };
+const STEPS = { figure: 64, phone: 14, phases: 256, lanes: 512 };
+/** A phone shows a run of up to so many steps whole. */
+const PHONE_WHOLE = 20;
 
 /** @param {number} first @returns {Record} */
 const empty = (first) => ({ first, events: [], arrows: new Map(), marks: [], slots: new Map() });
@@ -39,7 +41,7 @@ export function recordOf(viewer, isPhone) {
   const { playground, frame, view } = source;
   const { branch, index, length } = frame.cursor;
   const former = kept.get(playground);
-  const usual = isPhone ? STEPS.phone : STEPS.figure;
+  const usual = isPhone && length > PHONE_WHOLE ? STEPS.phone : STEPS.figure;
   const most = view === "lanes" ? STEPS.lanes : former?.hasPhases ? STEPS.phases : usual;
   const [key, moment] = [`${branch} ${most} ${language} ${Boolean(playground.translator)}`, `${index} ${length}`];
   if (former?.key === key && former.moment === moment) return former.record;

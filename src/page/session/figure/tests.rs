@@ -40,7 +40,8 @@ fn check(figure: &Figure, nodes: u16, kinds: usize, place: &str) {
     assert!(firsts.eq(0..nodes), "{place}: the tiles are not in the order of the nodes");
     assert!(!figure.summary.is_empty(), "{place}: no summary");
     assert_eq!(figure.arrangement == Arrangement::Tiers, !figure.tiers.is_empty(), "{place}");
-    let tiers = if figure.arrangement == Arrangement::Rows { 2 } else { figure.tiers.len().max(1) };
+    let is_sorted = matches!(figure.arrangement, Arrangement::Rows | Arrangement::Lanes);
+    let tiers = if is_sorted { 2 } else { figure.tiers.len().max(1) };
     let is_tier = |tier: &u16| usize::from(*tier) < tiers;
     assert!(
         figure
@@ -58,7 +59,10 @@ fn check(figure: &Figure, nodes: u16, kinds: usize, place: &str) {
         assert!(is_tier(&tile.tier) && tile.node < nodes, "{place}: {tile:?}");
         let mut others = figure.tiles[..before].iter();
         assert!(others.all(|it| (it.node, it.tier) != (tile.node, tile.tier)), "{place}: {tile:?}");
-        let logs = usize::from(figure.arrangement == Arrangement::Rows);
+        // Total order has its logs in lanes too, for a reader who chooses the circle of nodes.
+        let logs = usize::from(
+            figure.arrangement == Arrangement::Rows || place.starts_with("total_order/"),
+        );
         assert_eq!(count(&tile.parts, PartKind::Log), logs, "{place}");
     }
     for part in figure.tiles.iter().flat_map(|tile| &tile.parts).chain(&figure.parts) {
