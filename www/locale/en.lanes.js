@@ -11,5 +11,7 @@ export default {
   "lanes.records": "records",
   "lanes.partition": "partition",
   "lanes.violation": "violation",
+  "lanes.lasted": "{what} for {ms} ms",
+  "lanes.uneven": "not to scale",
   "lanes.ms": "{ms} ms",
 };

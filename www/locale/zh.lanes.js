@@ -12,5 +12,7 @@ export default {
   "lanes.records": "记录",
   "lanes.partition": "分区",
   "lanes.violation": "违反",
+  "lanes.lasted": "{what} {ms} 毫秒",
+  "lanes.uneven": "未按比例",
   "lanes.ms": "{ms} 毫秒",
 };
