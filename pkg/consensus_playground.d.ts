@@ -120,6 +120,10 @@ export type Arrow = {
      */
     isForged: boolean,
     /**
+     * True if it carries the figure's idea, false if others do; `None` where all messages count alike.
+     */
+    isMain: boolean | null,
+    /**
      * Its phase: a name, a remark, and at `at` the number that sorts the phases.
      */
     phase: Cell | null,
@@ -957,6 +961,10 @@ export type Lanes = {
      * The number of steps from there on that the caller has already.
      */
     known: number,
+    /**
+     * The first step, where the caller has it only as a later step of the page before.
+     */
+    opening: LaneEvent | null,
     /**
      * The steps after those. The first step of all holds the messages in flight and the state at that step.
      */

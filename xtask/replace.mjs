@@ -51,6 +51,16 @@ export function licensed({ outputFiles, metafile }) {
   });
 }
 
+/** What the glue repeats in every method. */
+const GLUE_HELPERS = `
+function checkInstance({ __wbg_inst: instance }) {
+  if (instance !== undefined && instance !== __wbg_instance_id) throw new Error("Invalid stale object from previous Wasm instance");
+}
+function valueOrThrow([value, error, hasFailed]) {
+  if (hasFailed) throw takeFromExternrefTable0(error);
+  return takeFromExternrefTable0(value);
+}`;
+
 /**
  * The glue as wasm-bindgen has written it, made so that classes that a part of the page does not use are
  * left out of it, and so are the ways to fetch the module and its address: it is always handed over compiled.
@@ -65,7 +75,13 @@ export const glue = (path) => ({
       )
       .replace(/if \(typeof module_or_path === 'string'[^]*?\n    \}\n/, "")
       .replaceAll(/new URL\([^)]*import\.meta\.url\)/g, "null")
-      .replaceAll("new FinalizationRegistry", "/* @__PURE__ */ new FinalizationRegistry"),
+      .replaceAll("new FinalizationRegistry", "/* @__PURE__ */ new FinalizationRegistry")
+      .replace(/if \(this\.__wbg_inst !== undefined[^]*?\}\n/g, "checkInstance(this);\n")
+      .replace(
+        /if \(ret\[2\]\) \{\s*throw takeFromExternrefTable0\(ret\[1\]\);\s*\}\s*return takeFromExternrefTable0\(ret\[0\]\);/g,
+        "return valueOrThrow(ret);",
+      )
+      .replace(/let ret;\s*(__wbg_call_guard\(\);)\s*ret =/g, "$1 const ret =") + GLUE_HELPERS,
 });
 
 /** A module whose function has the text of a style sheet, for a sheet that is made by a script. */

@@ -412,3 +412,15 @@ test("a challenge that is only looked at does not take the place of somebody's o
   calm();
   await page.close();
 });
+
+test("the order that explains a sequentially consistent run is drawn as cells", async () => {
+  const { page } = await lesson("copies");
+  await page.evaluate(() => consensusPlayground.playback.seek(0, 29));
+  await page.locator(".lesson-event").first().waitFor();
+  assert.deepEqual(await page.locator(".lesson-event").allInnerTexts(), [
+    "A writes old",
+    "B reads old",
+    "A writes new",
+  ]);
+  await page.close();
+});

@@ -29,6 +29,16 @@ test("both languages have the same placeholders", () => {
   }
 });
 
+test("no table changes a text of another one when it is loaded", () => {
+  const known = new Map();
+  for (const { file, en } of tables) {
+    for (const [key, text] of Object.entries(en)) {
+      assert.equal(known.get(key) ?? text, text, `${file}: ${key}`);
+      known.set(key, text);
+    }
+  }
+});
+
 test("every key in the HTML files has an English text", () => {
   const keys = readdirSync(www, { recursive: true })
     .filter((file) => file.endsWith(".html"))

@@ -9,7 +9,7 @@ import { momentOf, sceneOf } from "../../www/features/share/picture.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { arrowsOf } from "../../www/stage/draw-arrows.js";
 import { isPlaceholder, partOfKind } from "../../www/stage/figure.js";
-import { crosses, endpointBox, laneBetween, pointAt } from "../../www/stage/lanes.js";
+import { crosses, endpointBox, pathBetween, pointAt } from "../../www/stage/paths.js";
 import { pillOf, rectOf, touches } from "../../www/stage/place.js";
 import { drawScene } from "../../www/stage/scene.js";
 import { glideTo, settled } from "../../www/stage/space-time/glide.js";
@@ -64,8 +64,8 @@ function faults(pen, scene) {
       if (touches(rect, other.rect, 0)) found.push(`${what} lies on ${other.what}`);
   });
   for (const { from, to, kind } of layout.isDots || layout.plot ? [] : placed) {
-    const lane = laneBetween(layout, from, to, kind);
-    const { x, y } = pointAt(lane, 0.5);
+    const path = pathBetween(layout, from, to, kind);
+    const { x, y } = pointAt(path, 0.5);
     if (x < 0 || y < 0 || x > layout.width || y > layout.height) found.push(`the way ${from} → ${to} leaves the stage`);
     // A curve cannot pass a full tier between two others, nor all cards of a crowded tier or of a small stage.
     const most = [Infinity, Infinity, 5][scene.figure.tiers.length] ?? 3;
@@ -76,7 +76,7 @@ function faults(pen, scene) {
       if (
         !own.includes(tile) &&
         !isPlaceholder(layout.nodes[tile].w, layout) &&
-        crosses(lane, endpointBox(layout, tile), 0)
+        crosses(path, endpointBox(layout, tile), 0)
       )
         found.push(`the way ${from} → ${to} goes under ${tile}`);
   }

@@ -112,7 +112,8 @@ export default {
 
   "client.waiting": "{what}, waits",
   "client.open": "waits",
-  "client.ask": "Send request",
+  "stage.ask": "Send request",
+  "stage.client": "client",
   "client.noAnswer": "no answer",
   "client.waits": "Waits for “{what}”.",
   "client.last": "“{what}” returned {outcome}.",

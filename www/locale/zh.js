@@ -109,7 +109,8 @@ export default {
 
   "client.waiting": "{what}，等待中",
   "client.open": "等待中",
-  "client.ask": "发送请求",
+  "stage.ask": "发送请求",
+  "stage.client": "客户端",
   "client.noAnswer": "没有答复",
   "client.waits": "正在等待“{what}”的结果。",
   "client.last": "“{what}”的结果：{outcome}。",

@@ -5,7 +5,7 @@ import { CLIENT_BASE } from "../core/types.js";
 import { partOfKind } from "./figure.js";
 import { circle, paint, roundRect, write } from "./pen.js";
 import { giveLabels, pillOf } from "./place.js";
-import { laneAlong } from "./ways.js";
+import { pathAlong } from "./ways.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -54,7 +54,7 @@ export const routeIn =
       x: x + along * Math.cos(angle) - aside * Math.sin(angle),
       y: y + along * Math.sin(angle) + aside * Math.cos(angle),
     });
-    return laneAlong([point(a, r), ...(a === b ? [point(a, 4 * r, 0), point(a, r, -ASIDE)] : [point(b, -r)])], 0);
+    return pathAlong([point(a, r), ...(a === b ? [point(a, 4 * r, 0), point(a, r, -ASIDE)] : [point(b, -r)])], 0);
   };
 
 /** @param {Panel} panel @returns {typeof giveLabels} */

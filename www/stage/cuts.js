@@ -1,7 +1,7 @@
 // Cuts of the network on the stage: a partition is one dashed line between the sides, anything else
 // a mark on each link that is cut. Finding out which, drawing it, and hitting it.
 
-import { laneBetween, partOf, pointAt, traceLane } from "./lanes.js";
+import { pathBetween, partOf, pointAt, tracePath } from "./paths.js";
 import { partitionLines } from "./partition-lines.js";
 import { drawIcon } from "./pen.js";
 import { touches } from "./place.js";
@@ -9,7 +9,7 @@ import { touches } from "./place.js";
 /**
  * @typedef {{x: number, y: number}} Point
  * @typedef {{kind: "line", points: Point[], sides: number[][], caption: import("./place.js").Rect | null,
- *     stop: (lane: import("./lanes.js").Lane) => number | null}
+ *     stop: (path: import("./paths.js").Path) => number | null}
  *   | {kind: "link", from: number, to: number, both: boolean}} CutShape
  * @typedef {import("./layout.js").Layout} Layout
  */
@@ -30,7 +30,7 @@ export function cutShapes(cuts, layout, { tiles }) {
   const clean = sides.length > 1 && allBlockedBetween(blocked, side);
   const tileSides = layout.nodes.map((_, tile) => side[tiles[tile]?.node ?? tile]);
   for (const points of clean ? partitionLines(tileSides, layout) : [])
-    shapes.push({ kind: "line", points, sides, caption: null, stop: (lane) => stopOn(lane, shapes) });
+    shapes.push({ kind: "line", points, sides, caption: null, stop: (path) => stopOn(path, shapes) });
   for (let from = 0; from < cuts.length; from++) {
     for (const to of cuts[from]) {
       if (clean && side[from] !== side[to]) continue;
@@ -99,15 +99,15 @@ export function drawCuts(context, { cuts: shapes, layout, colours, hoveredCut: h
       context.setLineDash([]);
       continue;
     }
-    const lane = laneBetween(layout, shape.from, shape.to);
-    if (!lane) continue;
+    const path = pathBetween(layout, shape.from, shape.to);
+    if (!path) continue;
     context.beginPath();
-    traceLane(context, lane, lane.start, lane.end);
+    tracePath(context, path, path.start, path.end);
     context.lineWidth = strong ? 2.4 : 1.4;
     context.setLineDash([6, 6]);
     context.stroke();
     context.setLineDash([]);
-    drawMark(context, linkMark(layout, shape), lane, shape.both, colours);
+    drawMark(context, linkMark(layout, shape), path, shape.both, colours);
   }
 }
 
@@ -115,11 +115,11 @@ export function drawCuts(context, { cuts: shapes, layout, colours, hoveredCut: h
  * A cross on the link; where only one direction is cut, an arrowhead says which.
  * @param {CanvasRenderingContext2D} context
  * @param {Point} at
- * @param {import("./lanes.js").Lane} lane
+ * @param {import("./paths.js").Path} path
  * @param {boolean} both
  * @param {import("../lib/theme.js").Colours} colours
  */
-function drawMark(context, at, lane, both, colours) {
+function drawMark(context, at, path, both, colours) {
   context.beginPath();
   context.arc(at.x, at.y, 10, 0, 2 * Math.PI);
   context.fillStyle = colours.bg;
@@ -128,7 +128,7 @@ function drawMark(context, at, lane, both, colours) {
   context.stroke();
   drawIcon(context, "cross", at.x, at.y, 11, colours.bad, 1.8);
   if (both) return;
-  const tip = pointAt(lane, 0.5 + 26 / Math.max(60, lane.length));
+  const tip = pointAt(path, 0.5 + 26 / Math.max(60, path.length));
   const angle = Math.atan2(tip.y - at.y, tip.x - at.x);
   context.beginPath();
   for (const turn of [-2.5, 2.5]) {
@@ -144,9 +144,9 @@ function drawMark(context, at, lane, both, colours) {
  * @param {{from: number, to: number, both: boolean}} link
  */
 function linkMark(layout, link) {
-  const lane = laneBetween(layout, link.from, link.to);
-  if (!lane) return { x: -99, y: -99 };
-  return pointAt(lane, 0.5);
+  const path = pathBetween(layout, link.from, link.to);
+  if (!path) return { x: -99, y: -99 };
+  return pointAt(path, 0.5);
 }
 
 /**
@@ -204,14 +204,14 @@ function distanceToSegment(point, a, b) {
 
 /**
  * After which part of its way a cut stops a message; null where none does.
- * @param {import("./lanes.js").Lane} lane
+ * @param {import("./paths.js").Path} path
  * @param {CutShape[]} cuts
  */
-function stopOn(lane, cuts) {
+function stopOn(path, cuts) {
   const STEPS = 32;
-  let before = pointAt(lane, lane.start);
+  let before = pointAt(path, path.start);
   for (let step = 1; step <= STEPS; step++) {
-    const here = pointAt(lane, partOf(lane, step / STEPS));
+    const here = pointAt(path, partOf(path, step / STEPS));
     for (const cut of cuts) {
       if (cut.kind !== "line") continue;
       for (let at = 1; at < cut.points.length; at++) {

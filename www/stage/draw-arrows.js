@@ -4,7 +4,7 @@
 import { CLIENT_BASE } from "../core/types.js";
 import { meet } from "./cuts.js";
 import { drawTip, pillFont } from "./draw-messages.js";
-import { crosses, endpointBox, laneBetween, partOf, pointAt, traceLane } from "./lanes.js";
+import { crosses, endpointBox, pathBetween, partOf, pointAt, tracePath } from "./paths.js";
 import { drawIcon, paint, roundRect, STEP_SIGNS, textWidth, write } from "./pen.js";
 import { endRects, FAR, NEAR, pillHeight, pillOf, pillWidth, spotOn } from "./place.js";
 
@@ -23,10 +23,10 @@ const LOST_REACH = 0.85;
 /** @param {import("./place.js").Rect} rect */
 const outlineOf = ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h / 2, halfW: w / 2, halfH: h / 2 });
 
-/** Points of a lane, so close that no label fits between them. @param {import("./lanes.js").Lane} lane */
-function dotsAlong(lane) {
-  const count = Math.ceil(lane.length / 20);
-  return Array.from({ length: count }, (_, at) => ({ ...pointAt(lane, partOf(lane, at / count)), w: 0, h: 0 }));
+/** Points of a path, so close that no label fits between them. @param {import("./paths.js").Path} path */
+function dotsAlong(path) {
+  const count = Math.ceil(path.length / 20);
+  return Array.from({ length: count }, (_, at) => ({ ...pointAt(path, partOf(path, at / count)), w: 0, h: 0 }));
 }
 
 /**
@@ -48,34 +48,34 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     ),
   ];
   const lines = placed.flatMap(({ from, to, kind, lost, part, isFaint }) => {
-    const lane = !isFaint && laneBetween(layout, from, to, kind);
-    return lane ? { from, to, lane, end: lost ? part : lane.end, isNews: true } : [];
+    const path = !isFaint && pathBetween(layout, from, to, kind);
+    return path ? { from, to, path, end: lost ? part : path.end, isNews: true } : [];
   });
-  const chord = (/** @type {{lane: import("./lanes.js").Lane, end: number}} */ { lane, end }) =>
-    /** @type {const} */ ([pointAt(lane, lane.start), pointAt(lane, end)]);
+  const chord = (/** @type {{path: import("./paths.js").Path, end: number}} */ { path, end }) =>
+    /** @type {const} */ ([pointAt(path, path.start), pointAt(path, end)]);
   let count = lines.length;
   return (layout.isDots ? [] : all).flatMap((arrow) => {
     const { at: from, to, colour, state } = arrow;
     const isClient = from >= CLIENT_BASE;
     const kind = isClient ? -1 : colour;
-    const lane = from !== to && laneBetween(layout, from, to, kind);
+    const path = from !== to && pathBetween(layout, from, to, kind);
     // What a node said before it crashed would look like a sign of life.
-    if (!lane || (state === "settled" && nodes[from]?.status === "down")) return [];
+    if (!path || (state === "settled" && nodes[from]?.status === "down")) return [];
     const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
     const isNear = (/** @type {number} */ tile) =>
-      crosses(lane, /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);
+      crosses(path, /** @type {import("./paths.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);
     if (!layout.drawNodes && layout.nodes.some((_, tile) => !own.includes(tile) && isNear(tile))) return [];
-    if (!lane.way && layout.drawNodes && layout.reserved?.some((rect) => crosses(lane, outlineOf(rect), 0))) return [];
-    const line = { from, to, lane, end: partOf(lane, state === "gone" ? LOST_REACH : 1), isNews: state === "gone" };
+    if (!path.way && layout.drawNodes && layout.reserved?.some((rect) => crosses(path, outlineOf(rect), 0))) return [];
+    const line = { from, to, path, end: partOf(path, state === "gone" ? LOST_REACH : 1), isNews: state === "gone" };
     const isTrace = state === "settled" || state === "gone";
     /** @param {typeof line} other */
     const givesWayTo = (other) => {
       // Beside rows a client that only waits leaves the gutter to the messages.
-      if (isClient && state === "open" && layout.drawNodes && lane.way && other.isNews) return true;
+      if (isClient && state === "open" && layout.drawNodes && path.way && other.isNews) return true;
       if (isClient) return other.from === from || other.to === from;
-      if (other.lane === lane) return true;
-      // Straight lanes share their pieces, on which a trace would be taken for a message.
-      if (isTrace && lane.way && other.lane.way && other.isNews) return true;
+      if (other.path === path) return true;
+      // Straight paths share their pieces, on which a trace would be taken for a message.
+      if (isTrace && path.way && other.path.way && other.isNews) return true;
       // What was asked is no news beside its answer.
       if (other.from === to && other.to === from) return state === "settled" && other.isNews;
       return isTrace && other.from < CLIENT_BASE && meet(...chord(line), ...chord(other));
@@ -98,20 +98,20 @@ export function drawArrows(pen, scene) {
   const arrows = arrowsOf(scene);
   const taken = [layout.race ?? [], layout.banner ?? [], layout.reserved ?? [], endRects(layout)].flat();
   taken.push(...annotations.map(({ rect }) => rect), ...placed.map((message) => pillOf(message)));
-  const labels = arrows.map(({ at, text, colour: kind, state, lane, end }) => {
+  const labels = arrows.map(({ at, text, colour: kind, state, path, end }) => {
     const isLost = state === "gone";
     const isCounted = kind < 0 && at < CLIENT_BASE;
     const usual = state === "now" ? colours.append : isCounted ? colours.vote : colours.soft;
     const colour = isLost || state === "bad" ? colours.bad : usual;
     pen.beginPath();
-    traceLane(pen, lane, lane.start, end);
+    tracePath(pen, path, path.start, end);
     paint(pen, null, colour, colour === colours.soft ? 1 : 1.8);
     pen.fillStyle = colour;
-    const tip = pointAt(lane, end);
+    const tip = pointAt(path, end);
     if (isLost) {
       drawIcon(pen, "cross", tip.x, tip.y, 22, colour, 2.6);
       taken.push(pillOf({ ...tip, w: 8, h: 8 }));
-    } else drawTip(pen, lane);
+    } else drawTip(pen, path);
     return () => {
       // A client's own words say that it is blocked.
       if (text === "" || (at >= CLIENT_BASE && state === "bad")) return;
@@ -119,9 +119,9 @@ export function drawArrows(pen, scene) {
       const [w, h] = [pillWidth(textWidth(pen, words, pillFont(layout)), layout) - 4, pillHeight(layout) - 2];
       const tries = [...NEAR, ...FAR].map((offset) => 0.5 + offset).filter((part) => !isLost || part < LOST_REACH);
       const among = (/** @type {typeof taken} */ rects) =>
-        spotOn(layout, lane, w, h, tries, rects, 3) ?? spotOn(layout, lane, w, h, tries, rects, 3, true);
-      // A label on two arrows could belong to either. Straight lanes have a piece of their own for it.
-      const lines = arrows.flatMap((other) => (other.lane === lane || lane.way ? [] : dotsAlong(other.lane)));
+        spotOn(layout, path, w, h, tries, rects, 3) ?? spotOn(layout, path, w, h, tries, rects, 3, true);
+      // A label on two arrows could belong to either. Straight paths have a piece of their own for it.
+      const lines = arrows.flatMap((other) => (other.path === path || path.way ? [] : dotsAlong(other.path)));
       const spot = among([...taken, ...lines]) ?? among(taken);
       if (!spot) return;
       taken.push(pillOf({ ...spot, w, h }));

@@ -31,7 +31,7 @@ export function drawClients(pen, { frame, layout, colours, look }) {
     const operation = open ?? last;
     const fitting = (/** @type {string[]} */ texts, weight = 400) =>
       texts.find((text) => textWidth(pen, text, font(size, weight)) <= room) ?? texts[texts.length - 1];
-    let asked = operation ? fitting([operation.text, operation.brief], 700) : "";
+    let asked = operation ? fitting([operation.text, operation.brief], 700) : isBelow || h >= 28 ? words.client : "";
     let told = open ? (remark ?? words.waits) : last ? `→ ${last.outcome ?? words.noAnswer}` : fitting(words.ask);
     // Short of room, its colour alone marks the answer.
     if (remark && !open) told = fitting([`${told}, ${remark}`, `${told.slice(2)}, ${remark}`, told]);
@@ -45,7 +45,7 @@ export function drawClients(pen, { frame, layout, colours, look }) {
     const colour = isBad ? colours.bad : open || !last ? colours.soft : colours.ink;
     const style = { size, room, align: /** @type {CanvasTextAlign} */ (isBelow ? "center" : "left") };
     const [from, line] = isBelow ? [x, y + r + 12] : [x + r + 5, y - (asked && h >= 28 ? 7.5 : 0)];
-    write(pen, asked, from, line, { ...style, weight: 700, colour: colours.ink });
+    write(pen, asked, from, line, { ...style, ...(isIdle ? { colour } : { weight: 700, colour: colours.ink }) });
     if (!asked || isBelow || h >= 28) write(pen, told, from, line + (asked ? size + 3 : 0), { ...style, colour });
   });
 }

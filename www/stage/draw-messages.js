@@ -3,7 +3,7 @@
 
 import { colourOfPeriod } from "../lib/theme.js";
 import { KIND_REPLY, KIND_REQUEST } from "../core/types.js";
-import { laneBetween, partOf, pointAt, spanFor, traceLane } from "./lanes.js";
+import { pathBetween, partOf, pointAt, spanFor, tracePath } from "./paths.js";
 import { drawIcon, font, roundRect, write } from "./pen.js";
 import { pillHeight, pillOf, pillWidth, touches } from "./place.js";
 
@@ -15,8 +15,8 @@ import { pillHeight, pillOf, pillWidth, touches } from "./place.js";
  * @typedef {import("../core/types.js").Sheet} Sheet
  */
 
-/** With more messages than this, their lanes would be a grey wall. */
-const LANES_MAX = 60;
+/** With more messages than this, their paths would be a grey wall. */
+const PATHS_MAX = 60;
 /** Beyond this many, messages are small points. */
 const POINTS_FROM = 300;
 const TIP = { long: 9, half: 4 };
@@ -68,36 +68,36 @@ export function drawMessages(context, placed, layout, colours, focus, partsCode)
  * @param {{hovered: number, selected: number, node: number}} focus
  */
 export function drawWays(context, placed, layout, colours, focus) {
-  const few = placed.length <= LANES_MAX;
+  const few = placed.length <= PATHS_MAX;
   context.lineCap = "round";
   for (const message of placed) {
     const { id, from, to, kind, part, lost, dead, isFaint } = message;
     const inFocus = id === focus.hovered || id === focus.selected || from === focus.node || to === focus.node;
     if ((!few || (isFaint && lost)) && !inFocus) continue;
-    const lane = laneBetween(layout, from, to, kind);
-    if (!lane) continue;
+    const path = pathBetween(layout, from, to, kind);
+    if (!path) continue;
     context.strokeStyle = context.fillStyle = lost ? colours.bad : inFocus || !dead ? colours.ink : colours.soft;
-    context.lineWidth = inFocus ? 2.6 : isFaint || (lost && lane.way) ? 0.4 : 1.6;
+    context.lineWidth = inFocus ? 2.6 : isFaint || (lost && path.way) ? 0.4 : 1.6;
     context.beginPath();
-    traceLane(context, lane, lane.start, Math.max(lane.start, part));
+    tracePath(context, path, path.start, Math.max(path.start, part));
     context.stroke();
-    if (lost || part >= lane.end || (isFaint && !inFocus)) continue;
+    if (lost || part >= path.end || (isFaint && !inFocus)) continue;
     context.setLineDash([0.5, 5.5]);
     context.beginPath();
-    traceLane(context, lane, part, lane.end);
+    tracePath(context, path, part, path.end);
     context.stroke();
     context.setLineDash([]);
-    drawTip(context, lane);
+    drawTip(context, path);
   }
 }
 
 /**
  * @param {Context} context
- * @param {import("./lanes.js").Lane} lane
+ * @param {import("./paths.js").Path} path
  */
-export function drawTip(context, lane) {
-  const end = pointAt(lane, lane.end);
-  const before = pointAt(lane, lane.end - Math.min(0.2, 8 / Math.max(40, lane.length)));
+export function drawTip(context, path) {
+  const end = pointAt(path, path.end);
+  const before = pointAt(path, path.end - Math.min(0.2, 8 / Math.max(40, path.length)));
   const angle = Math.atan2(end.y - before.y, end.x - before.x);
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
   const corner = (/** @type {number} */ side) => {
@@ -183,12 +183,12 @@ function drawLossMark(context, x, y, colours) {
 export function drawGhosts(context, ghosts, layout, colours, measure, placed) {
   const taken = placed.filter(({ text }) => text !== "").map(pillOf);
   for (const ghost of ghosts) {
-    const lane = laneBetween(layout, ghost.from, ghost.to, ghost.kind);
-    if (!lane) continue;
+    const path = pathBetween(layout, ghost.from, ghost.to, ghost.kind);
+    if (!path) continue;
     const [w, h] = [ghost.text === "" ? 0 : pillWidth(measure(ghost.text), layout), pillHeight(layout)];
-    const span = w > 0 ? spanFor(lane, w, h) : null;
-    const part = span ? span.start + (span.end - span.start) * ghost.progress : partOf(lane, ghost.progress);
-    const { x, y } = pointAt(lane, part);
+    const span = w > 0 ? spanFor(path, w, h) : null;
+    const part = span ? span.start + (span.end - span.start) * ghost.progress : partOf(path, ghost.progress);
+    const { x, y } = pointAt(path, part);
     const alpha = ghost.dropped ? 1 - ghost.part : 1;
     const pill = pillOf({ x, y, w, h });
     const isFree = span !== null && !taken.some((other) => touches(pill, other, 0));

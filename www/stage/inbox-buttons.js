@@ -6,7 +6,7 @@ import { endpointName } from "./names.js";
 import { activeBeside, fill, h, icon } from "../lib/dom.js";
 import { CLIENT_BASE } from "../core/types.js";
 import { inboxes, takeItem } from "./inbox.js";
-import { endpointBox } from "./lanes.js";
+import { endpointBox } from "./paths.js";
 
 /** @typedef {import("./inbox.js").InboxItem} InboxItem */
 

@@ -30,7 +30,7 @@ import { STEP_SIGNS } from "./pen.js";
  * @property {number} lines the lines of parts that a card has room for
  * @property {boolean} [isDots]
  * @property {Rect[]} [reserved] what labels keep out of, beside nodes and clients
- * @property {(layout: Layout, from: number, to: number) => import("./lanes.js").Lane | undefined} [route] in place of
+ * @property {(layout: Layout, from: number, to: number) => import("./paths.js").Path | undefined} [route] in place of
  *   the usual bows
  * @property {(members: number[], isCallout?: boolean) => Rect | undefined} [besideGroup] where the name of a group or a
  *   callout belongs, if not beside a member
@@ -49,7 +49,7 @@ import { STEP_SIGNS } from "./pen.js";
  * @typedef {Arranged & {width: number, height: number, count: number, small: number, narrow: boolean, box: Box,
  *   clients: ClientPlace[], race: Rect | null, banner: Rect | null, ports: (kind: number, end: number, node: number) => number,
  *   numbered: (kind: number, text: string) => string,
- *   lanes: Map<number, import("./lanes.js").Lane>, spots: Map<string, Rect | null>}} Layout `small` is the smallest font
+ *   paths: Map<number, import("./paths.js").Path>, spots: Map<string, Rect | null>}} Layout `small` is the smallest font
  */
 
 const EDGE = 13;
@@ -105,7 +105,7 @@ export function computeLayout({ figure, count, clients: clientCount, width, heig
     return step ? `${STEP_SIGNS[step - 1]} ${text}` : text;
   };
   const small = Math.max(least, Math.round(arranged.em * 0.88));
-  const caches = { lanes: new Map(), spots: new Map() };
+  const caches = { paths: new Map(), spots: new Map() };
   return { box, clients, ...arranged, ...caches, width, height, count, small, narrow, race, banner, ports, numbered };
 }
 

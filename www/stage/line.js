@@ -4,10 +4,10 @@
 import { CLIENT_BASE } from "../core/types.js";
 import { drawTip } from "./draw-tip.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
-import { bowed, endpointBox } from "./lanes.js";
+import { bowed, endpointBox } from "./paths.js";
 import { font, paint, textWidth, write } from "./pen.js";
 import { wordsOf } from "./row-words.js";
-import { laneAlong } from "./ways.js";
+import { pathAlong } from "./ways.js";
 
 /** The widths of a card, and the least room between two cards along the line and across it; in em. */
 const WIDTH = { most: 16, least: 11.5 };
@@ -114,7 +114,7 @@ const routeAlong = (places) => (layout, from, to) => {
       { x: x + r + 3, y },
       { x: card.x - card.w / 2, y: card.y + side },
     ].map((end) => ({ ...end, y: end.y + (a ? 5 : -5) }));
-    return laneAlong(a ? ends.reverse() : ends, 0);
+    return pathAlong(a ? ends.reverse() : ends, 0);
   }
   const client = layout.clients[Math.max(from, to) - CLIENT_BASE];
   const card = a ?? b;
@@ -122,7 +122,7 @@ const routeAlong = (places) => (layout, from, to) => {
   if (client && card && !places.includes(card) && client.left > layout.box.left && !layout.narrow) {
     const [side, y] = [Math.sign(client.x - card.x), client.y + (a ? 6 : -6)];
     const ends = [client.x - side * (client.r + 3), card.x + (side * card.w) / 2].map((x) => ({ x, y }));
-    return laneAlong(a ? ends.reverse() : ends, 0);
+    return pathAlong(a ? ends.reverse() : ends, 0);
   }
   // The node apart speaks from its lower edge, which leaves its side to the clients.
   if (!layout.narrow && a && b && places.includes(a) !== places.includes(b)) {
@@ -139,7 +139,7 @@ const routeAlong = (places) => (layout, from, to) => {
   if (Math.abs(steps) > 1) {
     // Over the nodes in between, if the node apart is not there.
     const [one, other] = [from, to].map(
-      (end) => /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, end)),
+      (end) => /** @type {import("./paths.js").Outline} */ (endpointBox(layout, end)),
     );
     const rise = Math.min(a.y - layout.em, one.halfH + (steps > 0 ? 5 : 2.6) * layout.em);
     const hasRoom = places.length === layout.nodes.length && rise > one.halfH + 2 * layout.em;
@@ -148,7 +148,7 @@ const routeAlong = (places) => (layout, from, to) => {
   const aside = steps > 0 ? 0 : (layout.narrow ? 4.2 : -2.3) * layout.em;
   const end = (/** @type {typeof a} */ { x, y, w, h }, /** @type {number} */ side) =>
     layout.narrow ? { x: x + aside, y: y + (side * h) / 2 } : { x: x + (side * w) / 2, y: y + aside };
-  return laneAlong([end(a, steps), end(b, -steps)], 0);
+  return pathAlong([end(a, steps), end(b, -steps)], 0);
 };
 
 /**

@@ -1,6 +1,6 @@
 // Beside rows, messages that will be lost recede: they pile up for a node that is down, in a gutter that all share. Pure.
 
-import { laneBetween, pointAt } from "./lanes.js";
+import { pathBetween, pointAt } from "./paths.js";
 import { giveLabels, pillOf, touches } from "./place.js";
 
 /** @typedef {import("./place.js").Placed} Placed */
@@ -43,17 +43,17 @@ export function labelLostLast(placed, input) {
 
   const taken = labels();
   for (const dot of lost.filter(({ text }) => text === "").reverse()) {
-    const lane = laneBetween(layout, dot.from, dot.to, dot.kind);
-    if (!lane) continue;
+    const path = pathBetween(layout, dot.from, dot.to, dot.kind);
+    if (!path) continue;
     // On its own piece of the way nobody takes it for the loss of another message.
-    const own = lane.way?.span(APART, APART);
+    const own = path.way?.span(APART, APART);
     for (const step of STEPS) {
-      const part = (own ? (own.start + own.end) / 2 : dot.part) + (step * APART) / lane.length;
-      const point = pointAt(lane, part);
+      const part = (own ? (own.start + own.end) / 2 : dot.part) + (step * APART) / path.length;
+      const point = pointAt(path, part);
       const rect = pillOf({ ...point, w: APART - 3, h: APART - 3 });
       if (
-        part <= lane.start ||
-        part >= lane.end - APART / 3 / lane.length ||
+        part <= path.start ||
+        part >= path.end - APART / 3 / path.length ||
         taken.some((other) => touches(rect, other, 0))
       )
         continue;

@@ -1,5 +1,5 @@
 // Animation while the clock stands still: messages of a by-hand run glide to a resting place on
-// their lane, and a message that is taken before it was due flies the rest of its way as a ghost.
+// their path, and a message that is taken before it was due flies the rest of its way as a ghost.
 
 import { prefersReducedMotion } from "../lib/theme.js";
 import { ease } from "../run/playback.js";
@@ -114,9 +114,9 @@ export class Motion {
     for (let row = 0; row < progress.length; row++) {
       const at = row * MESSAGE_STRIDE;
       const id = messages[at + MESSAGE.id];
-      const lane = messages[at + MESSAGE.from] * 1024 + messages[at + MESSAGE.to];
-      const rank = waiting.get(lane) ?? 0;
-      waiting.set(lane, rank + 1);
+      const path = messages[at + MESSAGE.from] * 1024 + messages[at + MESSAGE.to];
+      const rank = waiting.get(path) ?? 0;
+      waiting.set(path, rank + 1);
       const target = Math.max(0.06, REST - rank * REST_STEP);
       let now = this.#resting.get(id) ?? 0;
       if (beat?.message === id) {

@@ -2,13 +2,13 @@
 // node or on a client. One that has no room moves a little along its way; copies from one sender to one receiver
 // share a label; what is left is a dot.
 
-import { endpointBox, laneBetween, partOf, pointAt, spanFor } from "./lanes.js";
+import { endpointBox, pathBetween, partOf, pointAt, spanFor } from "./paths.js";
 import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 
 /**
  * @typedef {{id: number, from: number, to: number, kind: number, period: number, x: number, y: number, part: number,
  *   progress: number, lost: boolean, dead: boolean, isNext: boolean, text: string, count: number, w: number, h: number,
- *   alpha: number, isFaint?: boolean}} Placed `part` is how far along its lane it stands; `text` is empty for a dot,
+ *   alpha: number, isFaint?: boolean}} Placed `part` is how far along its path it stands; `text` is empty for a dot,
  *   and `count` how many messages share it; a faint one is beside the point, and has no label
  * @typedef {{x: number, y: number, w: number, h: number}} Rect
  * @typedef {{short: string, period: number}} Label
@@ -75,21 +75,21 @@ export function placeMessages(input) {
     const from = messages[at + MESSAGE.from];
     const to = messages[at + MESSAGE.to];
     const kind = messages[at + MESSAGE.kind];
-    const lane = laneBetween(layout, from, to, kind);
-    if (!lane) continue;
+    const path = pathBetween(layout, from, to, kind);
+    if (!path) continue;
     // The card says why a crashed node gets nothing. Rows have their own rule for lost messages.
     const isUnheard = lost && !layout.label && frame.nodes[to]?.status === "down";
-    const stop = lost ? cuts.find((cut) => cut.kind === "line")?.stop(lane) : 1;
+    const stop = lost ? cuts.find((cut) => cut.kind === "line")?.stop(path) : 1;
     done = isUnheard ? Math.min(progress ? done ** 0.15 : done, stop ?? 1) : Math.min(done, stop ?? LOST_REACH);
     const id = messages[at + MESSAGE.id];
-    const part = partOf(lane, done);
+    const part = partOf(path, done);
     placed.push({
       id,
       from,
       to,
       kind,
       period: isCrowd ? 0 : labelOf(id).period,
-      ...pointAt(lane, part),
+      ...pointAt(path, part),
       part,
       progress: done,
       lost,
@@ -135,14 +135,14 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
    * @param {boolean} [isAside]
    */
   const put = (message, text, offsets, isAside) => {
-    const lane = laneBetween(layout, message.from, message.to, message.kind);
+    const path = pathBetween(layout, message.from, message.to, message.kind);
     const words = layout.numbered(message.kind, text);
     const w = pillWidth(measure(words), layout);
     const former = before.get(message.id);
     const tries = (former === undefined ? offsets : [former * 0.94, ...offsets]).map((by) => message.progress + by);
     const taken = [...fixed, ...labelled.flatMap((other) => (other === message ? [] : pillOf(other)))];
     const gap = former === undefined && !isAside ? GAP.new : GAP.old;
-    const spot = lane && spotOn(layout, lane, w, message.h, tries, taken, gap, isAside);
+    const spot = path && spotOn(layout, path, w, message.h, tries, taken, gap, isAside);
     if (!spot) return false;
     Object.assign(message, { x: spot.x, y: spot.y, part: spot.part, w, text: words });
     moved.set(message.id, spot.progress - message.progress);
@@ -173,9 +173,9 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
 }
 
 /**
- * The first free place for a label on a lane.
+ * The first free place for a label on a path.
  * @param {import("./layout.js").Layout} layout
- * @param {import("./lanes.js").Lane} lane
+ * @param {import("./paths.js").Path} path
  * @param {number} w
  * @param {number} h
  * @param {number[]} tries parts of the way
@@ -183,13 +183,13 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
  * @param {number} gap
  * @param {boolean} [isAside] whether the way may run through the label off its middle
  */
-export function spotOn(layout, lane, w, h, tries, taken, gap, isAside) {
-  const span = isAside ? lane : spanFor(lane, w, h);
+export function spotOn(layout, path, w, h, tries, taken, gap, isAside) {
+  const span = isAside ? path : spanFor(path, w, h);
   if (!span) return;
   for (const progress of tries) {
     if (progress < 0 || progress > 1) continue;
     const part = span.start + (span.end - span.start) * progress;
-    const [on, ahead] = [pointAt(lane, part), pointAt(lane, part + 0.001)];
+    const [on, ahead] = [pointAt(path, part), pointAt(path, part + 0.001)];
     const angle = Math.atan2(ahead.y - on.y, ahead.x - on.x);
     for (const aside of isAside ? [0, ASIDE, -ASIDE] : [0]) {
       const [x, y] = [on.x - aside * w * Math.sin(angle), on.y + aside * h * Math.cos(angle)];
@@ -207,7 +207,7 @@ export const endRects = (layout) =>
 
 /** @param {import("./layout.js").Layout} layout @param {number} endpoint @returns {Rect} */
 export function rectOf(layout, endpoint) {
-  const { x, y, halfW, halfH } = /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, endpoint));
+  const { x, y, halfW, halfH } = /** @type {import("./paths.js").Outline} */ (endpointBox(layout, endpoint));
   return { x: x - halfW, y: y - halfH, w: 2 * halfW, h: 2 * halfH };
 }
 

@@ -6,10 +6,10 @@ import { CLIENT_BASE } from "../core/types.js";
 import { drawGround, labelIn, panelIn, routeIn } from "./beside-rows.js";
 import { BRACKET, drawBands, drawRows, RESULT_UNDER } from "./draw-rows.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
-import { endpointBox } from "./lanes.js";
+import { endpointBox } from "./paths.js";
 import { labelLostLast } from "./lost-in-rows.js";
 import { pillHeight } from "./place.js";
-import { laneAlong } from "./ways.js";
+import { pathAlong } from "./ways.js";
 
 /**
  * @typedef {import("./layout.js").Place} Place
@@ -124,23 +124,23 @@ function arrange({ figure, count, clients, box, narrow, ems }) {
   };
 }
 
-/** The lanes between two rows that face each other. @param {Place[]} nodes @returns {Route} */
+/** The paths between two rows that face each other. @param {Place[]} nodes @returns {Route} */
 const across = (nodes) => (_, from, to) => {
   if (from + to !== 1) return undefined;
   const [a, b, down] = [nodes[from], nodes[to], to - from];
   const x = a.x - down * Math.min(a.w / 4, 150);
-  return laneAlong(
+  return pathAlong(
     [a.y + (down * a.h) / 2, b.y - (down * b.h) / 2].map((y) => ({ x, y })),
     0,
   );
 };
 
 /**
- * The lanes round the left ends of the rows. Each sender has one upright line, and so have all messages to a hub. A
+ * The paths round the left ends of the rows. Each sender has one upright line, and so have all messages to a hub. A
  * label stands in front of the receiver; that of a message to a hub stands in front of the sender.
  * @param {Place[]} nodes
  * @param {import("./rows.js").Rows} rows
- * @param {number} edge where the room for lanes begins
+ * @param {number} edge where the room for paths begins
  * @param {import("./figure.js").Tile[]} tiles
  * @returns {Route}
  */
@@ -157,7 +157,7 @@ function round(nodes, rows, edge, tiles) {
     const x = upright(place);
     /** From an end to the upright line. What leaves a row and what arrives are kept apart. */
     const stub = (/** @type {number} */ end, /** @type {number} */ side) => {
-      const box = /** @type {import("./lanes.js").Outline} */ (endpointBox(layout, end));
+      const box = /** @type {import("./paths.js").Outline} */ (endpointBox(layout, end));
       if (end === rows.apart) return [{ x, y: box.y + box.halfH }];
       if (isRow(end)) {
         // A row has room for one, two or three labels; the node apart has the third, between the others.
@@ -184,7 +184,7 @@ function round(nodes, rows, edge, tiles) {
     // Between a client and the node apart there is no row to stand in front of.
     if (!isRow(from) && !isRow(to)) return undefined;
     const points = [...stub(from, 1), ...stub(to, -1).reverse()];
-    return laneAlong(points, isAtSender ? 0 : points.length - 2, upright(3 + nodes.length / 2) + 6 - x);
+    return pathAlong(points, isAtSender ? 0 : points.length - 2, upright(3 + nodes.length / 2) + 6 - x);
   };
 }
 

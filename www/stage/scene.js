@@ -36,7 +36,7 @@ const partsCode = () => drawingCode("parts");
 
 /** @type {import("./layout.js").Draw} */
 export function drawScene(pen, scene) {
-  const { figure, layout, colours, cuts, placed, focus, ghosts, quorums, moving = layout.nodes } = scene;
+  const { figure, layout, colours, cuts, placed, focus, quorums, moving = layout.nodes } = scene;
   const track = partOfKind(figure, "track");
   layout.drawBehind?.(pen, scene);
   drawRace(pen, scene);
@@ -46,17 +46,33 @@ export function drawScene(pen, scene) {
   const isWanted =
     layout.clients.length || figure.arrows.length || (scene.look.touchedNode >= 0 && scene.frame.cursor.index > 1);
   const code = isWanted ? partsCode() : loadedCode.parts;
-  const labelArrows = layout.place ? undefined : code?.drawArrows(pen, scene);
-  if (!layout.place) drawWays(pen, placed, layout, colours, focus);
+  // An arrangement that places the messages draws their ways, too.
+  const drawAbove = layout.place ? undefined : drawLines(pen, scene, code);
   if (layout.drawNodes) layout.drawNodes(pen, scene);
   else moving.forEach((place, tile) => drawCard(pen, figure.tiles[tile], place, scene, partsCode));
   if (cuts.length > 0) partsCode()?.drawCuts(pen, scene);
   code?.drawClients(pen, scene);
-  labelArrows?.();
+  drawAbove?.();
   if (quorums) partsCode()?.drawQuorums(pen, quorums, layout, colours);
-  if (!layout.place) drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
   drawMessages(pen, placed, layout, colours, focus, partsCode);
   drawAnnotations(pen, scene);
+}
+
+/**
+ * Draws the arrows and the ways of messages, which lie under the cards.
+ * @param {import("./pen.js").Context} pen
+ * @param {Scene} scene
+ * @param {ReturnType<typeof partsCode>} code
+ * @returns {() => void} draws what lies above the cards: the arrows' labels, and the messages that have just gone
+ */
+function drawLines(pen, scene, code) {
+  const { layout, colours, placed, focus, ghosts } = scene;
+  const labelArrows = code?.drawArrows(pen, scene);
+  drawWays(pen, placed, layout, colours, focus);
+  return () => {
+    labelArrows?.();
+    drawGhosts(pen, ghosts, layout, colours, labelWidth(pen, layout), placed);
+  };
 }
 
 /**
@@ -84,7 +100,8 @@ export function stageWords(t, sheet, isOpen = false) {
     paused: t("node.paused"),
     noAnswer: t("client.noAnswer"),
     /** The longer one first. */
-    ask: isOpen && sheet.operations.length > 0 ? [t("client.ask"), t("bar.ask")] : [""],
+    ask: isOpen && sheet.operations.length > 0 ? [t("stage.ask"), t("bar.ask")] : [""],
+    client: t("stage.client"),
     waits: t("client.open"),
     nothing: t("stage.nothing"),
     of: (/** @type {number} */ count, /** @type {number} */ of) => t("stage.of", { count, of }),

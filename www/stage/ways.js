@@ -1,7 +1,7 @@
-// Lanes of straight pieces with round corners. Lanes may share pieces; a label stands on the piece that tells its lane
+// Paths of straight pieces with round corners. Paths may share pieces; a label stands on the piece that tells its path
 // from the others. Pure.
 
-import { AIR, bowed } from "./lanes.js";
+import { AIR, bowed } from "./paths.js";
 
 /** @typedef {{x: number, y: number}} Point */
 
@@ -12,10 +12,10 @@ const CLEAR = 7.5;
 /**
  * @param {Point[]} points from the sender's outline to the receiver's
  * @param {number} own the piece on which labels stand
- * @param {number} [crossed] how much of that piece, at its end towards the middle of the lane, other lanes cross
- * @returns {import("./lanes.js").Lane}
+ * @param {number} [crossed] how much of that piece, at its end towards the middle of the path, other paths cross
+ * @returns {import("./paths.js").Path}
  */
-export function laneAlong(points, own, crossed = 0) {
+export function pathAlong(points, own, crossed = 0) {
   const along = [0];
   points.slice(1).forEach(({ x, y }, at) => along.push(along[at] + Math.hypot(x - points[at].x, y - points[at].y)));
   const length = along[along.length - 1] || 1;
@@ -27,7 +27,7 @@ export function laneAlong(points, own, crossed = 0) {
     return { x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part };
   };
   const [from, to] = [points[0], points[points.length - 1]].map((end) => ({ ...end, halfW: 0, halfH: 0 }));
-  /** @type {import("./lanes.js").Way} */
+  /** @type {import("./paths.js").Way} */
   const way = {
     at: (part) => after(part * length),
     trace(pen, start, end) {
@@ -49,7 +49,7 @@ export function laneAlong(points, own, crossed = 0) {
       let start = along[own] + half + (isFirst ? CLEAR : isLast ? crossed : 0);
       // The arrow's tip stays in sight.
       let end = along[own + 1] - half - (isLast ? 2 * AIR : isFirst ? crossed : 0);
-      // A label that is too long for that covers other lanes, and the tip.
+      // A label that is too long for that covers other paths, and the tip.
       if (start > end) start = end = isLast ? along[own + 1] - half - CLEAR : isFirst ? start : (start + end) / 2;
       return start < along[own] || end > along[own + 1] ? null : { start: start / length, end: end / length };
     },

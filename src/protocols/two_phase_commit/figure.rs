@@ -60,7 +60,9 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     } else if tx.is_some() {
         status = "waits for acks".to_owned();
     }
-    let mut record = row("log", "no record", 0, Missing);
+    let is_acknowledged = steps[2].1 == Settled;
+    let mut record =
+        row("log", if is_acknowledged { "erased after all acks" } else { "no record" }, 0, Missing);
     if let Some(tx) = tx.filter(|tx| commits.contains_key(tx)) {
         steps = match seen.node(COORDINATOR) {
             Some(_) => [("votes", Settled), ("commit", Settled), ("acks", Now)],

@@ -128,7 +128,7 @@ export function createStrip(host, app, guide, showList, following) {
         </div>
       </div>
       <div role="status" aria-live="polite">
-        <p class="sentence-words lesson-say">${isAway ? app.t("course.away") : text}</p>
+        <p class="sentence-words lesson-say">${isAway ? app.t("course.away") : withOrders(text)}</p>
         <p class="lesson-verdict ${mood}">${mood && icon(mood === "ok" ? "check" : "cross", 15)}${verdict}</p>
         <p class="unseen">${questionStep !== null && app.words(guide.steps[questionStep].question?.ask)}</p>
       </div>
@@ -142,6 +142,16 @@ export function createStrip(host, app, guide, showList, following) {
   app.on(["undo", "language"], show);
   document.addEventListener("keydown", (event) => onKey(event, guide));
 }
+
+/** A caption, in which a quoted order such as “a → b” is drawn as cells. @param {string} text */
+const withOrders = (text) =>
+  text
+    .split(/“([^”]* → [^”]*)”/)
+    .map((piece, place) =>
+      place % 2 === 0
+        ? piece
+        : piece.split(" → ").map((event, at) => html`${at > 0 ? " → " : ""}<span class="lesson-event">${event}</span>`),
+    );
 
 /** What became of the goal or the prediction. @param {App} app @param {Guide} guide @returns {[words?: string, mood?: "ok" | "bad"]} */
 function verdictOf(app, { item, prediction, isTaken, isAway, isShown, reachedAt, step, steps }) {

@@ -57,7 +57,7 @@ export function momentOf(playground, frame, known) {
     playground,
     labelOf: (id) => playground.label(id) ?? NO_LABEL,
     nowMs: frame.cursor.nowMs,
-    // Messages rest on their lanes while no time passes.
+    // Messages rest on their paths while no time passes.
     progress: byHand ? new Motion().restingProgress(frame.messages, null, true, 0).progress : null,
     ...known,
   };
@@ -145,7 +145,7 @@ export function drawStage(pen, moment, style) {
   return moved;
 }
 
-/** The pictures of a run share few layouts, and their lanes are costly. @type {Map<string, Layout>} */
+/** The pictures of a run share few layouts, and their paths are costly. @type {Map<string, Layout>} */
 const layouts = new Map();
 
 /** @param {import("../../stage/layout.js").Input} input */

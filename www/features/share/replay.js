@@ -32,7 +32,7 @@ const BEFORE = 0.75;
 const WALL_PER_MS = 25;
 const QUIET_MOST_MS = 900;
 const LEAST_MS = 60;
-/** A lane is curved: a key picture at least so often while messages fly on it. */
+/** A path is curved: a key picture at least so often while messages fly on it. */
 const KEY_EVERY_MS = 8;
 const KEYS_MOST = 6;
 /** By hand: how messages come to rest, and fly to whom they are delivered, each in key pictures. */

@@ -173,7 +173,7 @@ fn raft_shows_votes_conflicts_and_a_majority_that_does_not_commit() {
         32,
         &[
             "n1 | index[x=1 (Open), x=2 (Bad)]",
-            "n5 | votes[n3, n4, n5] of 3 | index[x=1 (Open), x=3 (Open)]",
+            "n5 | votes (Now)[n3, n4, n5] of 5 | index[x=1 (Open), x=3 (Open)]",
         ],
     );
 }

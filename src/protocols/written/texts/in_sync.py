@@ -96,7 +96,7 @@ def on_Lead(sender, epoch, in_sync):
         copy_log()
 
 def always_records_are_kept(nodes):
-    """Whoever leads has every record that counted before."""
+    """A leader has every record that was committed before."""
     leaders = [a for a in nodes if a.role == "leader"]
     older = [(a, b) for a in nodes for b in leaders if a.epoch <= b.epoch]
     return all(a.log[:a.committed] == b.log[:a.committed] for a, b in older)

@@ -105,7 +105,7 @@ def on_Mine(sender, view, normal, log, committed):
             timeout_heartbeat()
 
 def always_records_are_kept(nodes):
-    """Whoever leads has every record that counted before."""
+    """A leader has every record that was committed before."""
     leaders = [a for a in nodes if a.role == "leader"]
     older = [(a, b) for a in nodes for b in leaders if a.normal <= b.normal]
     return all(a.log[:a.committed] == b.log[:a.committed] for a, b in older)

@@ -1,4 +1,4 @@
-// The curved lanes that messages travel on: one per direction, bowed to its own side, so that what goes and what
+// The curved paths that messages travel on: one per direction, bowed to its own side, so that what goes and what
 // comes back never lie on each other; round the cards in their way, and so that a label has room on each.
 
 import { CLIENT_BASE } from "../core/types.js";
@@ -8,26 +8,26 @@ import { isPlaceholder } from "./figure.js";
  * A quadratic curve, and the part of it that lies outside both ends' outlines.
  * @typedef {{ax: number, ay: number, qx: number, qy: number, bx: number, by: number,
  *   start: number, end: number, length: number, spans: Map<number, {start: number, end: number} | null>,
- *   ends?: Outline[], way?: Way}} Lane `ends` stand for the outlines, where those are not the ends' own
+ *   ends?: Outline[], way?: Way}} Path `ends` stand for the outlines, where those are not the ends' own
  * @typedef {{at: (part: number) => {x: number, y: number}, trace: (pen: CanvasRenderingContext2D, from: number, to: number) => void,
  *   span: (w: number, h: number) => {start: number, end: number} | null}} Way another shape in place of the curve
  * @typedef {{x: number, y: number, halfW: number, halfH: number}} Outline
  */
 
-const LANE_KEY = 4096;
+const PATH_KEY = 4096;
 const BEND = 0.1;
 const BEND_MAX = 34;
-/** How far beside the middle of a card a lane begins, in parts of the way to its edge. */
+/** How far beside the middle of a card a path begins, in parts of the way to its edge. */
 const APART = 0.27;
 /** Wider bows that are tried, in this order, where a card stands in the way or a label has no room. */
 const DETOURS = [1, -1, 2, -2, 3, -3, 4.2, -4.2, 5.5, -5.5, 7, -7, 9, -9];
-/** The fallback if none of them is free: how finely a point is searched that the lane can be bent towards. */
+/** The fallback if none of them is free: how finely a point is searched that the path can be bent towards. */
 const SEARCH = { across: 13, down: 11 };
 /** The least that one of these bows by: neighbours stand near each other. */
 const BEND_LEAST = 12;
 /** Between a label and a card: room for a double outline. */
 export const AIR = 7;
-/** Between a lane's ends and the cards. */
+/** Between a path's ends and the cards. */
 const MARGIN = 9;
 /** Half the size of a usual label, in em. */
 const LABEL = { w: 2.6, h: 0.85 };
@@ -53,12 +53,12 @@ export function endpointBox(layout, endpoint) {
  * @param {number} from
  * @param {number} to
  * @param {number} [kind] of the message, which decides between the tiles of a node that has several
- * @returns {Lane | null} null when an end is not on the stage
+ * @returns {Path | null} null when an end is not on the stage
  */
-export function laneBetween(layout, from, to, kind = -1) {
+export function pathBetween(layout, from, to, kind = -1) {
   [from, to] = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
-  const key = from * LANE_KEY + to;
-  const known = layout.lanes.get(key);
+  const key = from * PATH_KEY + to;
+  const known = layout.paths.get(key);
   if (known) return known;
   const [a, b] = [from, to].map((end) => {
     const [box, client] = [endpointBox(layout, end), layout.clients[end - CLIENT_BASE]];
@@ -68,21 +68,21 @@ export function laneBetween(layout, from, to, kind = -1) {
       : box;
   });
   if (!a || !b) return null;
-  const lane =
+  const path =
     layout.route?.(layout, from, to) ??
-    (from === to ? loop(a) : layout.isDots ? bowed(a, b, 0) : freeLane(layout, a, b, from, to));
+    (from === to ? loop(a) : layout.isDots ? bowed(a, b, 0) : freePath(layout, a, b, from, to));
   const margin = layout.isDots || layout.route ? 3 : MARGIN;
-  lane.ends ??= [a, b];
-  lane.start = leaves(lane, lane.ends[0], margin, margin, 0, 0.5);
-  lane.end = leaves(lane, lane.ends[1], margin, margin, 1, 0.5);
-  layout.lanes.set(key, lane);
-  return lane;
+  path.ends ??= [a, b];
+  path.start = leaves(path, path.ends[0], margin, margin, 0, 0.5);
+  path.end = leaves(path, path.ends[1], margin, margin, 1, 0.5);
+  layout.paths.set(key, path);
+  return path;
 }
 
 /**
  * A message to oneself goes round a loop above the node.
  * @param {Outline} a
- * @returns {Lane}
+ * @returns {Path}
  */
 function loop(a) {
   return { ...bowed(a, a, 0), qx: a.x + a.halfW * 2.2, qy: a.y - a.halfH * 3.4 };
@@ -92,7 +92,7 @@ function loop(a) {
  * @param {Outline} a
  * @param {Outline} b
  * @param {number} by how far its control point lies beside the straight way
- * @returns {Lane}
+ * @returns {Path}
  */
 export function bowed(a, b, by) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
@@ -109,18 +109,18 @@ export function bowed(a, b, by) {
  * @param {number} from
  * @param {number} to
  */
-function freeLane(layout, a, b, from, to) {
+function freePath(layout, a, b, from, to) {
   const bend = Math.min(BEND_MAX, Math.max(BEND_LEAST, Math.hypot(b.x - a.x, b.y - a.y) * BEND));
   const others = outlines(layout).filter(
     ({ halfW }, place) =>
       place !== placeOf(layout, from) && place !== placeOf(layout, to) && !isPlaceholder(2 * halfW, layout),
   );
   let gap = MARGIN - 1;
-  const isFree = (/** @type {Lane} */ lane) =>
-    !others.some((other) => crosses(lane, other, gap)) &&
-    [0.3, 0.5, 0.7].every((part) => isInside(layout, { ...pointAt(lane, part), halfW: 0, halfH: 0 }));
-  const isRoomy = (/** @type {Lane} */ lane) => {
-    const middle = pointAt(lane, 0.5);
+  const isFree = (/** @type {Path} */ path) =>
+    !others.some((other) => crosses(path, other, gap)) &&
+    [0.3, 0.5, 0.7].every((part) => isInside(layout, { ...pointAt(path, part), halfW: 0, halfH: 0 }));
+  const isRoomy = (/** @type {Path} */ path) => {
+    const middle = pointAt(path, 0.5);
     const label = { ...middle, halfW: LABEL.w * layout.em, halfH: LABEL.h * layout.em };
     return isInside(layout, label) && ![a, b, ...others].some((other) => overlap(label, other, AIR));
   };
@@ -131,29 +131,29 @@ function freeLane(layout, a, b, from, to) {
     x: box.x - APART * Math.min(box.halfW, layout.width / 8) * Math.sin(angle),
     y: box.y + APART * box.halfH * Math.cos(angle),
   });
-  /** There may be a thousand to try, within one frame. @param {Lane[]} some */
+  /** There may be a thousand to try, within one frame. @param {Path[]} some */
   const firstTwo = (some) => {
     const found = [];
-    for (const lane of some) if (isRoomy(lane) && isFree(lane) && found.push(lane) > 1) break;
+    for (const path of some) if (isRoomy(path) && isFree(path) && found.push(path) > 1) break;
     return found;
   };
-  let lanes = [bowed(aside(a), aside(b), bend / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))];
-  let roomy = firstTwo(lanes);
+  let paths = [bowed(aside(a), aside(b), bend / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))];
+  let roomy = firstTwo(paths);
   if (roomy.length === 0) {
-    const bent = bentLanes(layout, anchors(a, from), anchors(b, to));
-    lanes = [...lanes, ...bent];
+    const bent = bentPaths(layout, anchors(a, from), anchors(b, to));
+    paths = [...paths, ...bent];
     // Close by a card is better than under it.
-    if (!lanes.some(isFree)) [gap, lanes] = [1, bent];
+    if (!paths.some(isFree)) [gap, paths] = [1, bent];
     roomy = firstTwo(bent);
   }
   // The way back takes the next one where both bow to the same side.
   const [first, second] = roomy;
-  if (first && second && from > to && side(first) === side(freeLane(layout, b, a, to, from))) return second;
-  return first ?? lanes.find(isFree) ?? bowed(a, b, bend);
+  if (first && second && from > to && side(first) === side(freePath(layout, b, a, to, from))) return second;
+  return first ?? paths.find(isFree) ?? bowed(a, b, bend);
 }
 
 /**
- * Beginnings of a lane: cards and clients' words are wide, and another card may stand in the way from their middle.
+ * Beginnings of a path: cards and clients' words are wide, and another card may stand in the way from their middle.
  * @param {Outline} box
  * @param {number} endpoint
  */
@@ -163,13 +163,13 @@ const anchors = (box, endpoint) =>
   );
 
 /**
- * Lanes that are bent towards points all over the stage, the shortest first.
+ * Paths that are bent towards points all over the stage, the shortest first.
  * @param {import("./layout.js").Layout} layout
  * @param {Outline[]} starts
  * @param {Outline[]} ends
  */
-function bentLanes({ width, height }, starts, ends) {
-  const lanes = [];
+function bentPaths({ width, height }, starts, ends) {
+  const paths = [];
   for (const { x: ax, y: ay } of starts) {
     for (const { x: bx, y: by } of ends) {
       // Only one of them is kept, so they can share their spans.
@@ -178,14 +178,14 @@ function bentLanes({ width, height }, starts, ends) {
         const qx = ((place % SEARCH.across) / (SEARCH.across - 1)) * width;
         const qy = (Math.floor(place / SEARCH.across) / (SEARCH.down - 1)) * height;
         const detour = Math.hypot(qx - ax, qy - ay) + Math.hypot(qx - bx, qy - by);
-        lanes.push({ ax, ay, bx, by, qx, qy, start: 0, end: 1, length, spans, detour });
+        paths.push({ ax, ay, bx, by, qx, qy, start: 0, end: 1, length, spans, detour });
       }
     }
   }
-  return lanes.sort((one, other) => one.detour - other.detour);
+  return paths.sort((one, other) => one.detour - other.detour);
 }
 
-/** On which side of the straight way, seen from the top left, a lane bows. @param {Lane} lane */
+/** On which side of the straight way, seen from the top left, a path bows. @param {Path} path */
 function side({ ax, ay, bx, by, qx, qy }) {
   const sign = (ax - bx || ay - by) > 0 ? 1 : -1;
   return Math.sign(((bx - ax) * (qy - ay) - (by - ay) * (qx - ax)) * sign);
@@ -212,33 +212,33 @@ const isInside = (layout, { x, y, halfW, halfH }) =>
   x > halfW + 2 && y > halfH + 2 && x < layout.width - halfW - 2 && y < layout.height - halfH - 2;
 
 /**
- * @param {Lane} lane
+ * @param {Path} path
  * @param {Outline} box
  * @param {number} gap
  */
-export function crosses(lane, box, gap) {
+export function crosses(path, box, gap) {
   for (let step = 1; step < 24; step++) {
-    const { x, y } = pointAt(lane, step / 24);
+    const { x, y } = pointAt(path, step / 24);
     if (Math.abs(x - box.x) < box.halfW + gap && Math.abs(y - box.y) < box.halfH + gap) return true;
   }
   return false;
 }
 
 /**
- * The point at which a lane leaves a box, searched from inside to the middle.
- * @param {Lane} lane
+ * The point at which a path leaves a box, searched from inside to the middle.
+ * @param {Path} path
  * @param {Outline} box
  * @param {number} marginX
  * @param {number} marginY
  * @param {number} inside
  * @param {number} outside
  */
-function leaves(lane, box, marginX, marginY, inside, outside) {
+function leaves(path, box, marginX, marginY, inside, outside) {
   let within = inside;
   let beyond = outside;
   for (let round = 0; round < 12; round++) {
     const middle = (within + beyond) / 2;
-    const { x, y } = pointAt(lane, middle);
+    const { x, y } = pointAt(path, middle);
     const isWithin = Math.abs(x - box.x) < box.halfW + marginX && Math.abs(y - box.y) < box.halfH + marginY;
     if (isWithin) within = middle;
     else beyond = middle;
@@ -247,58 +247,58 @@ function leaves(lane, box, marginX, marginY, inside, outside) {
 }
 
 /**
- * @param {Lane} lane
+ * @param {Path} path
  * @param {number} t
  */
-export function pointAt(lane, t) {
-  if (lane.way) return lane.way.at(t);
+export function pointAt(path, t) {
+  if (path.way) return path.way.at(t);
   const u = 1 - t;
   return {
-    x: u * u * lane.ax + 2 * u * t * lane.qx + t * t * lane.bx,
-    y: u * u * lane.ay + 2 * u * t * lane.qy + t * t * lane.by,
+    x: u * u * path.ax + 2 * u * t * path.qx + t * t * path.bx,
+    y: u * u * path.ay + 2 * u * t * path.qy + t * t * path.by,
   };
 }
 
 /**
  * The part of the curve that a message has come to after a part of its way between the two outlines.
- * @param {Lane} lane
+ * @param {Path} path
  * @param {number} progress from 0 to 1
  */
-export const partOf = (lane, progress) => lane.start + (lane.end - lane.start) * progress;
+export const partOf = (path, progress) => path.start + (path.end - path.start) * progress;
 
 /**
- * The part of a lane on which a label of a size is clear of the cards at both ends; null where they stand too near.
- * @param {Lane} lane
+ * The part of a path on which a label of a size is clear of the cards at both ends; null where they stand too near.
+ * @param {Path} path
  * @param {number} w
  * @param {number} h
  */
-export function spanFor(lane, w, h) {
-  const known = lane.way ? lane.way.span(w, h) : lane.spans.get(w);
+export function spanFor(path, w, h) {
+  const known = path.way ? path.way.span(w, h) : path.spans.get(w);
   if (known !== undefined) return known;
-  const [a, b] = lane.ends ?? [];
+  const [a, b] = path.ends ?? [];
   const [marginX, marginY] = [w / 2 + AIR, h / 2 + AIR];
-  const label = { ...pointAt(lane, 0.5), halfW: w / 2, halfH: h / 2 };
+  const label = { ...pointAt(path, 0.5), halfW: w / 2, halfH: h / 2 };
   const span = [a, b].some((box) => overlap(label, box, AIR - 1))
     ? null
     : {
-        start: Math.max(lane.start, leaves(lane, a, marginX, marginY, 0, 0.5)),
-        end: Math.min(lane.end, leaves(lane, b, marginX, marginY, 1, 0.5)),
+        start: Math.max(path.start, leaves(path, a, marginX, marginY, 0, 0.5)),
+        end: Math.min(path.end, leaves(path, b, marginX, marginY, 1, 0.5)),
       };
-  lane.spans.set(w, span);
+  path.spans.set(w, span);
   return span;
 }
 
 /**
- * Adds a part of the lane to the context's present path.
+ * Traces a part of the path on the context.
  * @param {CanvasRenderingContext2D} context
- * @param {Lane} lane
+ * @param {Path} path
  * @param {number} [from]
  * @param {number} [to]
  */
-export function traceLane(context, lane, from = 0, to = 1) {
-  if (lane.way) return lane.way.trace(context, from, to);
-  const { ax, ay, qx, qy, bx, by } = lane;
-  const [start, end] = [pointAt(lane, from), pointAt(lane, to)];
+export function tracePath(context, path, from = 0, to = 1) {
+  if (path.way) return path.way.trace(context, from, to);
+  const { ax, ay, qx, qy, bx, by } = path;
+  const [start, end] = [pointAt(path, from), pointAt(path, to)];
   const [none, once, both] = [(1 - from) * (1 - to), from + to - 2 * from * to, from * to];
   context.moveTo(start.x, start.y);
   context.quadraticCurveTo(none * ax + once * qx + both * bx, none * ay + once * qy + both * by, end.x, end.y);
