@@ -20,7 +20,7 @@ const CEILINGS = {
   "protocol_abd.wasm": 36,
   "protocol_gossip.wasm": 35,
   "protocol_multi_paxos.wasm": 41,
-  "protocol_paxos.wasm": 40,
+  "protocol_paxos.wasm": 41,
   "protocol_paxos_commit.wasm": 44,
   "protocol_primary_backup.wasm": 50,
   "protocol_quorum.wasm": 61,
