@@ -107,7 +107,8 @@ pub(crate) enum PartKind {
     Tally,
     /// Steps, of which one is the present one.
     Track,
-    /// A set of nodes. Between rows it is drawn around the index `size`, unless that is zero.
+    /// A set of nodes. Between rows it is drawn around the index `size`, unless that is zero. One without a
+    /// name keeps room below the tiers for the names of the others.
     Group,
     /// A line across all rows, after the index `size`.
     Mark,

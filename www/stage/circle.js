@@ -1,6 +1,6 @@
 // The circle: the arrangement of a protocol that has no other, and of any that finds no room.
 
-import { cardHeight, linesWanted } from "./figure.js";
+import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 
 /** @typedef {import("./layout.js").Box} Box */
 
@@ -20,7 +20,8 @@ export function circleLayout({ figure, count, box, narrow, ems }) {
   if (tiles.length < count || (narrow && count > CARDS_MAX_NARROW)) return null;
   for (let lines = linesWanted(tiles); lines >= -1; lines--) {
     for (const wide of lines > 1 ? WIDTHS.slice(0, 3) : [...WIDTHS, ...WIDTHS_BRIEF].slice(0, lines > 0 ? 5 : 7)) {
-      for (const em of ems) {
+      // Beside a race, large letters matter more than wide cards.
+      for (const em of partOfKind(figure, "race") && !narrow && wide > 12 ? ems.slice(0, 1) : ems) {
         const card = { w: Math.round(wide * em), h: cardHeight(null, { em, lines }) };
         const { places } = ringPlaces(count, card, box, narrow);
         if (card.h > box.bottom - box.top || !hasRoom(places, card.w, card.h, em, narrow)) continue;

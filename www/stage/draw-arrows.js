@@ -101,11 +101,11 @@ export function drawArrows(pen, scene) {
   const labels = arrows.map(({ at, text, colour: kind, state, path, end }) => {
     const isLost = state === "gone";
     const isCounted = kind < 0 && at < CLIENT_BASE;
-    const usual = state === "now" ? colours.append : isCounted ? colours.vote : colours.soft;
+    const usual = state === "now" ? colours.append : isCounted ? colours.ok : colours.soft;
     const colour = isLost || state === "bad" ? colours.bad : usual;
     pen.beginPath();
     tracePath(pen, path, path.start, end);
-    paint(pen, null, colour, colour === colours.soft ? 1 : 1.8);
+    paint(pen, null, colour, colour === colours.soft ? 1.3 : 2);
     pen.fillStyle = colour;
     const tip = pointAt(path, end);
     if (isLost) {
@@ -129,7 +129,13 @@ export function drawArrows(pen, scene) {
       paint(pen, colours.bg, colour);
       // A numbered step is what its figure is about, so it does not fade.
       const ink = STEP_SIGNS.includes(words[0]) && colour === colours.soft ? colours.ink : colour;
-      write(pen, words, spot.x, spot.y, { size: layout.small, colour: ink, align: "center", room: w - 6 });
+      write(pen, words, spot.x, spot.y, {
+        size: layout.small,
+        colour: ink,
+        paper: colours.bg,
+        align: "center",
+        room: w - 6,
+      });
     };
   });
   return () => labels.forEach((draw) => draw());

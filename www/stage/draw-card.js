@@ -210,7 +210,7 @@ function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colou
   const { name, size, cells } = tally;
   if (size === 0) return;
   const places = Math.max(size, cells.length);
-  const [middle, colour] = [y + h / 2, isEnough(tally) ? colours.ok : colours.vote];
+  const [middle, colour] = [y + h / 2, isEnough(tally) ? colours.ok : colours.control];
   const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
   const named = Math.max(h, wide("n9", 700) + 5) + 1;
   // Short of room the empty places shrink, then the count, which then goes; last go the names of the nodes.

@@ -1,7 +1,7 @@
 // Draws the clients: who they are, what they asked last, and what they were told.
 
 import { CLIENT_BASE } from "../core/types.js";
-import { circle, font, paint, textWidth, write } from "./pen.js";
+import { CLOSEST, circle, font, paint, textWidth, write } from "./pen.js";
 
 /** The least room in which words are drawn. */
 const ROOM_LEAST = 24;
@@ -30,7 +30,7 @@ export function drawClients(pen, { frame, layout, colours, look }) {
     if (room < ROOM_LEAST) return;
     const operation = open ?? last;
     const fitting = (/** @type {string[]} */ texts, weight = 400) =>
-      texts.find((text) => textWidth(pen, text, font(size, weight)) <= room) ?? texts[texts.length - 1];
+      texts.find((text) => textWidth(pen, text, font(size, weight)) * CLOSEST <= room) ?? texts[texts.length - 1];
     let asked = operation ? fitting([operation.text, operation.brief], 700) : isBelow || h >= 28 ? words.client : "";
     let told = open ? (remark ?? words.waits) : last ? `→ ${last.outcome ?? words.noAnswer}` : fitting(words.ask);
     // Short of room, its colour alone marks the answer.

@@ -19,7 +19,7 @@ const MARGIN = 5,
 
 /** @param {Figure} figure @param {Layout} layout */
 function groupsOf({ parts, tiles }, layout) {
-  const groups = layout.isDots ? [] : parts.filter(({ kind }) => kind === "group");
+  const groups = layout.isDots ? [] : parts.filter(({ kind, name }) => kind === "group" && name !== "");
   // A ballot's quorum has the ballot's colour, where that tells the groups apart.
   const own = groups.map(({ cells }) => INKS[((cells[0]?.colour ?? 0) - 1) % INKS.length]);
   const inks = new Set(own.filter(Boolean)).size === groups.length ? own : COLOURS;
@@ -65,15 +65,19 @@ export function groupLabels(figure, layout, inBoth) {
           {
             title: inBoth,
             text: other.group.cells[0].note,
-            near: rectOf(layout, shared[0]),
+            near: layout.belowTile?.(shared[0]) ?? rectOf(layout, shared[0]),
             colour: "ink",
-            isCallout: true,
+            isCallout: !layout.belowTile,
           },
         ]
       : [];
   const names = groups.map(({ group, members, colour }) => {
     const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));
-    const near = layout.besideGroup?.(members) ?? outside(figure, layout, members) ?? rectOf(layout, own ?? members[0]);
+    const near =
+      layout.besideGroup?.(members) ??
+      layout.belowTile?.(own ?? members[0]) ??
+      outside(figure, layout, members) ??
+      rectOf(layout, own ?? members[0]);
     const isFormer = layout.besideGroup && group.state === "open";
     return { title: group.name, text: group.note, near, colour: isFormer ? /** @type {const} */ ("client") : colour };
   });
@@ -83,7 +87,7 @@ export function groupLabels(figure, layout, inBoth) {
 /** @type {import("./layout.js").Draw} */
 export function drawGroups(pen, { figure, layout, colours }) {
   for (const { members, place, colour } of groupsOf(figure, layout)) {
-    const away = MARGIN + place * MARGIN_STEP;
+    const away = (MARGIN + place * MARGIN_STEP) * (layout.narrow || layout.count > 5 ? 1 : 1.5);
     const boxes = members.map((tile) => rectOf(layout, tile));
     const outline = hull(boxes.flatMap((box) => corners(box, away)));
     const fill = () => {

@@ -77,9 +77,9 @@ export function drawWays(context, placed, layout, colours, focus) {
     const path = pathBetween(layout, from, to, kind);
     if (!path) continue;
     context.strokeStyle = context.fillStyle = lost ? colours.bad : inFocus || !dead ? colours.ink : colours.soft;
-    context.lineWidth = inFocus ? 2.6 : isFaint || (lost && path.way) ? 0.4 : 1.6;
+    context.lineWidth = inFocus ? 3 : isFaint || (lost && path.way) ? 0.4 : 2;
     context.beginPath();
-    tracePath(context, path, path.start, Math.max(path.start, part));
+    tracePath(context, path, path.start, Math.max(path.start, isFaint && !inFocus ? path.end : part));
     context.stroke();
     if (lost || part >= path.end || (isFaint && !inFocus)) continue;
     context.setLineDash([0.5, 5.5]);
@@ -120,7 +120,8 @@ export function drawTip(context, path) {
  */
 function drawMessage(context, message, layout, colours, selected) {
   const { x, y, text, period, dead, lost, isNext } = message;
-  if (message.isFaint && lost && message.progress >= 0.2) return drawIcon(context, "cross", x, y, 12, colours.bad, 1.6);
+  if (message.isFaint && lost && message.progress >= 0.2)
+    return drawIcon(context, "cross", x, y, 12, colours.soft, 1.4);
   const isDot = text === "";
   const dot = message.isFaint ? 1.3 * DOT : 2 * DOT;
   const [w, h] = isDot ? [dot, dot] : [message.w, message.h];
@@ -135,7 +136,8 @@ function drawMessage(context, message, layout, colours, selected) {
     context.strokeStyle = selected ? colours.accent : colours.ink;
     context.stroke();
   }
-  context.globalAlpha = message.alpha;
+  // Faint ones would gather at their sender.
+  context.globalAlpha = message.isFaint ? Math.min(0.5, 2 * message.progress) : message.alpha;
   outline(0);
   context.fillStyle = dead ? colours.bg : colourOfPeriod(colours, period);
   context.fill();
@@ -147,6 +149,7 @@ function drawMessage(context, message, layout, colours, selected) {
   write(context, text, x, y, {
     size: layout.small,
     weight: 600,
+    paper: colours.bg,
     colour: dead ? colours.soft : colours.ink,
     align: "center",
   });

@@ -85,6 +85,7 @@ export function drawTable(pen, { cells, size }, { x, y, w, h }, { layout: { smal
         size: small,
         weight,
         colour,
+        paper: colours.bg,
         room: hasNote ? wide * squeeze : right - left,
       });
       const remark = { size: small, colour: cell.state === "bad" ? colours.bad : colour, room: note * squeeze };
@@ -126,7 +127,8 @@ export function drawTrack(pen, { cells }, { x, y, w, h }, { layout: { small }, c
     paint(pen, ground ?? colours.panel, ground ? null : colours.soft, 1, [1.5, 4]);
     const colour = state === "now" || state === "bad" ? colours.bg : ground ? colours.ink : colours.soft;
     const room = right - left - 2 * tip;
-    const style = { size: small, colour, room, align: /** @type {const} */ ("center") };
+    const paper = colour === colours.bg ? ground : colours.bg;
+    const style = { size: small, colour, paper, room, align: /** @type {const} */ ("center") };
     const hasNote = hasNotes && note !== "" && wide(note) * 0.87 <= room;
     const [middle, line, weight] = [(left + right) / 2, y + h / 2, at === present || hasNotes ? 700 : 400];
     write(pen, texts[at], middle, line - (hasNote ? 0.65 * small : 0), { ...style, weight });

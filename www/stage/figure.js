@@ -15,47 +15,30 @@ export const CARDS_MAX = 24;
 /**
  * @param {Frame} frame
  * @param {View} [view]
+ * @param {() => typeof import("./parts.js").default | null | undefined} [partsCode] asked for only if it is needed
  * @returns {Figure}
  */
-export function figureOf({ figure, nodes }, view) {
+export function figureOf({ figure, nodes }, view, partsCode) {
   if (!figure?.tiles.length) {
-    const tiles = nodes.length > CARDS_MAX ? [] : nodes.map(tileOf);
+    const code = nodes.length <= CARDS_MAX && partsCode?.();
+    const tiles = code ? nodes.map(code.tileOf) : [];
     const none = { tiers: [], parts: [], routes: [], arrows: [], background: [], byzantine: [] };
     figure = { arrangement: "circle", tiles, summary: "", ...none };
   }
-  if (!view || view === "figure" || nodes.length > CARDS_MAX || view === figure.arrangement) return figure;
+  if (
+    !view ||
+    view === "figure" ||
+    figure.tiles.length === 0 ||
+    nodes.length > CARDS_MAX ||
+    view === figure.arrangement
+  )
+    return figure;
   const tiles = nodes.map((_, node) => ({
     ...figure.tiles[node],
     tier: 0,
     parts: figure.tiles.flatMap((tile) => (tile.node === node ? tile.parts : [])),
   }));
   return { ...figure, arrangement: view, tiles, routes: [], parts: [] };
-}
-
-/**
- * @param {import("../core/types.js").NodeState} state
- * @param {number} node
- * @returns {Tile}
- */
-function tileOf({ card: { tally, cells, skipped } }, node) {
-  const part = (/** @type {Part["kind"]} */ kind, /** @type {number} */ size, /** @type {Partial<Cell>[]} */ some) =>
-    /** @type {Part} */ ({ kind, size, name: "", note: "", state: "settled", cells: some });
-  const entries = cells.map(({ period, text }, at) => {
-    const state = /** @type {Cell["state"]} */ (text === "" && period === 0 ? "missing" : "settled");
-    return { at: skipped + at + 1, to: skipped + at + 1, text, note: "", colour: period, state };
-  });
-  // A card's tally does not say who has answered.
-  const answers = Array.from({ length: tally?.count ?? 0 }, () => ({ at: -1 }));
-  const parts = [part("log", 0, entries), ...(tally ? [part("tally", tally.needed, answers)] : [])];
-  return {
-    node,
-    tier: 0,
-    status: null,
-    chip: null,
-    colour: 0,
-    leads: null,
-    parts,
-  };
 }
 
 /** The figure's part of a kind. @param {{parts: Part[]}} holder @param {Part["kind"]} kind */

@@ -1,5 +1,6 @@
 // The drawing code that any arrangement may need, but the first picture does not.
 
+import { tileOf } from "./card-tile.js";
 import { cutAt, cutShapes, drawCuts, healActions } from "./cuts.js";
 import { dotLayout, drawPoints } from "./dots.js";
 import { drawArrows } from "./draw-arrows.js";
@@ -9,6 +10,7 @@ import { drawLog, drawTable, drawTrack } from "./draw-parts.js";
 import { drawQuorums } from "./draw-quorums.js";
 
 export default {
+  tileOf,
   cutAt,
   cutShapes,
   drawCuts,

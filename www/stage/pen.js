@@ -14,7 +14,7 @@ const FAMILY =
 /** The smallest letters that are drawn. */
 const SMALLEST = 12;
 /** The least share of its width that a condensed text keeps. */
-const CLOSEST = 0.87;
+export const CLOSEST = 0.87;
 /** A text that begins with one of these and a blank belongs to the step of that number. */
 export const STEP_SIGNS = "❶❷❸❹❺❻❼❽❾";
 
@@ -72,20 +72,21 @@ export function fitText(context, text, font, room) {
  * @param {string} text
  * @param {number} x
  * @param {number} y
- * @param {{size: number, colour: string, weight?: number, align?: CanvasTextAlign, room?: number}} style
+ * @param {{size: number, colour: string, weight?: number, align?: CanvasTextAlign, room?: number, paper?: string}} style
+ *   `paper` is the colour of a step's number on its disc
  * @returns {number} how wide it has become
  */
-export function write(context, text, x, y, { size, colour, weight, align = "left", room = 1e4 }) {
+export function write(context, text, x, y, { size, colour, weight, align = "left", room = 1e4, paper }) {
   if (text === "") return 0;
   const style = font(size, weight);
   const step = STEP_SIGNS.indexOf(text[0]) + 1;
   if (step > 0) {
     // The signs of fonts are too small to be read.
-    const [rest, sign] = [text.slice(2), 1.4 * size];
+    const [rest, sign] = [text.slice(2), 1.6 * size];
     const left = x - (align === "center" ? Math.min(room, sign + textWidth(context, rest, style)) / 2 + 1 : 0);
-    circle(context, left + 0.6 * size, y, 0.58 * size);
-    paint(context, null, colour, 1.4);
-    write(context, String(step), left + 0.6 * size, y, { size, colour, weight: 700, align: "center" });
+    circle(context, left + 0.6 * size, y, 0.64 * size);
+    paint(context, paper ? colour : null, colour, 1);
+    write(context, String(step), left + 0.6 * size, y, { size, colour: paper ?? colour, weight: 700, align: "center" });
     return sign + write(context, rest, left + sign, y, { size, colour, weight, room: room - sign + 6 });
   }
   const shown = fitText(context, text, style, room / CLOSEST + 0.01);

@@ -80,7 +80,7 @@ export function placeMessages(input) {
     // The card says why a crashed node gets nothing. Rows have their own rule for lost messages.
     const isUnheard = lost && !layout.label && frame.nodes[to]?.status === "down";
     const stop = lost ? cuts.find((cut) => cut.kind === "line")?.stop(path) : 1;
-    done = isUnheard ? Math.min(progress ? done ** 0.15 : done, stop ?? 1) : Math.min(done, stop ?? LOST_REACH);
+    done = isUnheard ? Math.min(progress ? 16 * done : done, stop ?? 1) : Math.min(done, stop ?? LOST_REACH);
     const id = messages[at + MESSAGE.id];
     const part = partOf(path, done);
     placed.push({

@@ -32,7 +32,7 @@ import { textWidth } from "./pen.js";
  * @property {import("../core/quorums.js").QuorumSets | null} quorums
  */
 
-const partsCode = () => drawingCode("parts");
+export const partsCode = () => drawingCode("parts");
 
 /** @type {import("./layout.js").Draw} */
 export function drawScene(pen, scene) {

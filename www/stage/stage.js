@@ -9,7 +9,7 @@ import { figureOf } from "./figure.js";
 import { computeLayout, layoutKey } from "./layout.js";
 import { Motion } from "./motion.js";
 import { NO_LABEL, placeMessages } from "./place.js";
-import { drawScene, labelWidth, stageWords } from "./scene.js";
+import { drawScene, labelWidth, partsCode, stageWords } from "./scene.js";
 
 /** @import { Key } from "../locale/keys.js" */
 
@@ -174,7 +174,7 @@ export class Stage {
   #arrange() {
     const { width, height } = this.area.getBoundingClientRect();
     const { frame, view } = this.source;
-    this.figure = figureOf(frame, view);
+    this.figure = figureOf(frame, view, partsCode);
     const input = { figure: this.figure, count: frame.nodes.length, clients: frame.clients.length, width, height };
     const key = layoutKey(input);
     if (key === this.#layoutKey || width < 1) return;
@@ -347,7 +347,7 @@ export class Stage {
    * @param {number} tolerance
    */
   cutAt(point, tolerance) {
-    return (this.cuts.length > 0 && drawingCode("parts")?.cutAt(this.cuts, this.layout, point, tolerance)) || null;
+    return (this.cuts.length > 0 && partsCode()?.cutAt(this.cuts, this.layout, point, tolerance)) || null;
   }
 
   /**

@@ -17,7 +17,7 @@ const WIDTH = { most: 19, usual: 14.5, least: 12, narrow: 9.4, bare: 7.2, unused
 const BETWEEN = { least: 3.4, most: 10, mostNarrow: 15 };
 /** Further font sizes for more than five nodes. */
 const EMS_CROWDED = [13, 12];
-const NAME = { beside: 8, above: 1.5 };
+const NAME = { beside: 8, above: 1.5, below: 3.3 };
 
 /** @param {Room} room */
 function arrange(room) {
@@ -104,7 +104,9 @@ function inBands({ figure, box, narrow }, tiers, { em, lines, isTight, mayWrap }
     const title = isBeside || name === "" ? 0 : NAME.above * em;
     return { name, tiles, rows, h, title, top: 0, high: title + rows * (h + 1.3 * em) - 1.3 * em };
   });
-  const spare = bands.reduce((rest, { high }) => rest - high, box.bottom - box.top - 8);
+  // A group without a name keeps room for the names of those that will come.
+  const hasFoot = isBeside && figure.parts.some(({ kind, name }) => kind === "group" && name === "");
+  const spare = bands.reduce((rest, { high }) => rest - high, box.bottom - box.top - (hasFoot ? NAME.below * em : 8));
   const between = Math.min(BETWEEN[isTight ? "mostNarrow" : "most"] * em, spare / Math.max(1, bands.length - 1));
   if (across < 1 || between < (bands.length > 1 ? BETWEEN.least * em : 0)) return null;
   if (!mayWrap && bands.some(({ rows }) => rows > 1)) return null;
@@ -153,7 +155,9 @@ function inBands({ figure, box, narrow }, tiers, { em, lines, isTight, mayWrap }
     const style = { size: layout.small, weight: 700, colour: colours.soft, room: (NAME.beside - 0.3) * em };
     named.forEach(({ name }, at) => write(pen, name, box.left, reserved[at].y + 0.65 * em, style));
   };
-  return { nodes, em, lines, reserved, drawBehind };
+  /** @type {Arranged["belowTile"]} */
+  const belowTile = (tile) => ({ x: nodes[tile].x, y: nodes[tile].y + nodes[tile].h / 2 + 2.2 * em, w: 0, h: 0 });
+  return { nodes, em, lines, reserved, drawBehind, belowTile: hasFoot ? belowTile : undefined };
 }
 
 export default { arrange };

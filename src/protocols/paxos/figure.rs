@@ -1,7 +1,7 @@
 //! Paxos's figure: proposers above, acceptors below, and the quorums of the two phases around the acceptors.
 
 use super::{Attempt, Ballot, Message, Node, Paxos, Proposal, Sizes};
-use crate::model::figure::{CellState, Figure, Part, Tile};
+use crate::model::figure::{CellState, Figure, Part, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::observation::Observation;
 use crate::protocols::parts::{self, row};
@@ -32,6 +32,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         figure.tiles.push(acceptor(seen, id, &learned(seen.node(id), "acceptor")));
     }
     add_quorums(&mut figure, seen, sizes);
+    figure.parts.push(Part::new(PartKind::Group, "", ACCEPTORS.into(), Vec::new()));
     figure
 }
 

@@ -131,7 +131,14 @@ fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Cell> {
         } else {
             (&*index, if is_awaited { CellState::Open } else { CellState::Settled })
         };
-        let step = if latest == Some(id) && state == CellState::Open { "❸ " } else { "" };
+        let is_transferred = update.view < theirs.view.number
+            && theirs.view.backups.contains(id)
+            && seen.disk(id).acknowledged == theirs.view.number;
+        let step = match state {
+            CellState::Open if latest == Some(id) => "❸ ",
+            CellState::Settled if is_transferred => "❶ ",
+            _ => "",
+        };
         row(&format!("{step}{}", update.change.brief()), note, update.view, state)
     };
     (last.saturating_sub(UPDATES) + 1..=last).map(cell).collect()

@@ -89,7 +89,7 @@ fn add_replier(figure: &mut Figure, seen: &Seen<'_>, read: &Round<'_>) -> Option
     let mut members = read.answered_by;
     members.insert(replier);
     group.cells = Part::of_nodes(group.kind, "", 0, members).cells;
-    group.note = worded!("R = {0}, once {1}’s reply arrives", read.needed, replier);
+    group.note = worded!("R = {0} with {1}’s reply", read.needed, replier);
     figure.background.push(READ);
     Some(())
 }

@@ -66,7 +66,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     if let Some(tx) = tx.filter(|tx| commits.contains_key(tx)) {
         steps = match seen.node(COORDINATOR) {
             Some(_) => [("votes", Settled), ("commit", Settled), ("acks", Now)],
-            None => [("votes", Settled), ("commit logged", Bad), ("acks", Missing)],
+            None => [("votes", Settled), ("commit logged", Now), ("acks", Missing)],
         };
         record = row("log", &worded!("commit {0}", tx), tx.0.into(), Settled);
     } else if let Some(other) = commits.keys().next() {

@@ -10,7 +10,7 @@ import { computeLayout, layoutKey } from "../../stage/layout.js";
 import { Motion } from "../../stage/motion.js";
 import { fitText, FONT, textWidth, wrap } from "../../stage/pen.js";
 import { NO_LABEL, placeMessages } from "../../stage/place.js";
-import { drawScene, labelWidth, stageWords } from "../../stage/scene.js";
+import { drawScene, labelWidth, partsCode, stageWords } from "../../stage/scene.js";
 
 /**
  * @typedef {import("../../stage/pen.js").Context} Pen
@@ -170,7 +170,7 @@ export function sceneOf(
   { width, height, colours, t, language },
 ) {
   const words = stageWords(t, sheet);
-  const figure = figureOf(frame, view);
+  const figure = figureOf(frame, view, partsCode);
   const layout = layoutFor({ figure, count: frame.nodes.length, clients: frame.clients.length, width, height });
   const callouts = calloutsOf(language, frame.note);
   const { cuts, annotations, obstacles } = annotate(pen, layout, {
