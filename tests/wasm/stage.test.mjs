@@ -590,3 +590,14 @@ test("every subject stays legible with one to nine nodes while the user interfer
   assert.deepEqual([...found.values()], []);
   assert.ok(faultsDone > scaled(1000), `${faultsDone} interventions`);
 });
+
+test("where a partition is several lines between rows, the smaller side is marked", () => {
+  const bars = (side) => {
+    const playground = openPlayground("raft/figure-8");
+    playground.seek(0, 4);
+    playground.act({ type: "partition", side });
+    const { pen } = draw(playground, LAPTOP);
+    return pen.drawn.filter(({ attributes }) => attributes.fill === colours.bad && !attributes["font-size"]).length;
+  };
+  assert.equal(bars([1, 3]) - bars([0, 1]), 2);
+});

@@ -22,11 +22,12 @@ export function frameOf(playground) {
 }
 
 /**
- * A note speaks of its own step. Afterwards it may be false, so it is shown as past.
+ * A note speaks of its own step. Afterwards it may be false, so it is shown as past. The first one often tells
+ * what is to come, and is shown as the introduction.
  * @param {import("./types.js").Note | null} note
  * @param {{words: (words: import("./types.js").Words | null) => string, t: import("../locale/keys.js").Translate}} page
  */
 export function noteWords(note, page) {
   const words = page.words(note);
-  return words && note?.isPast ? page.t("sentence.past", { words }) : words;
+  return words && note?.isPast ? page.t(note.index ? "sentence.past" : "sentence.opening", { words }) : words;
 }

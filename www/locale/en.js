@@ -99,6 +99,7 @@ export default {
 
   "sentence.write": "Write a note for this step, or the title",
   "sentence.section": "What to watch",
+  "sentence.opening": "Introduction: {words}",
   "sentence.past": "Earlier: {words}",
   "sentence.nothing": "Watch the messages. Everything on the stage can be clicked.",
   "sentence.resumed": "{title} on {nodes|node|nodes}. {down}{cut}Step back to see how the run got here, or play on.",

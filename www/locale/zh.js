@@ -96,6 +96,7 @@ export default {
 
   "sentence.write": "为这一步写旁白，或改标题",
   "sentence.section": "看点",
+  "sentence.opening": "引言：{words}",
   "sentence.past": "此前：{words}",
   "sentence.nothing": "请观察消息的传递。画面中的一切都可以点击。",
   "sentence.resumed": "{title}，{nodes} 个节点。{down}{cut}可以后退看经过，或继续播放。",

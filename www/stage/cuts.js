@@ -3,7 +3,7 @@
 
 import { pathBetween, partOf, pointAt, tracePath } from "./paths.js";
 import { partitionLines } from "./partition-lines.js";
-import { drawIcon } from "./pen.js";
+import { drawIcon, paint, roundRect } from "./pen.js";
 import { touches } from "./place.js";
 
 /**
@@ -86,6 +86,15 @@ function allBlockedBetween(blocked, side) {
 
 /** @type {import("./layout.js").Draw} */
 export function drawCuts(context, { cuts: shapes, layout, colours, hoveredCut: hovered }) {
+  const lines = shapes.filter((shape) => shape.kind === "line");
+  // Several straight lines do not tell who is on which side: all but the largest side get a bar.
+  if (layout.cutBox && lines.length > 1) {
+    const [, ...smaller] = [...lines[0].sides].sort((a, b) => b.length - a.length);
+    for (const { x, y, w, h } of smaller.flat().map((node) => layout.nodes[node])) {
+      roundRect(context, x - w / 2 - 3, y - h / 2, 7, h, 3);
+      paint(context, colours.bad);
+    }
+  }
   for (const shape of shapes) {
     const strong = shape === hovered;
     context.lineCap = "round";

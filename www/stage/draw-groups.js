@@ -87,7 +87,7 @@ export function groupLabels(figure, layout, inBoth) {
 /** @type {import("./layout.js").Draw} */
 export function drawGroups(pen, { figure, layout, colours }) {
   for (const { members, place, colour } of groupsOf(figure, layout)) {
-    const away = (MARGIN + place * MARGIN_STEP) * (layout.narrow || layout.count > 5 ? 1 : 1.5);
+    const away = (MARGIN + place * MARGIN_STEP) * (layout.narrow || layout.count > 5 ? 1 : 1.25);
     const boxes = members.map((tile) => rectOf(layout, tile));
     const outline = hull(boxes.flatMap((box) => corners(box, away)));
     const fill = () => {

@@ -131,7 +131,7 @@ fn add_quorums(figure: &mut Figure, seen: &Seen<'_>, sizes: Sizes) {
     figure.summary.push_str("No value is chosen yet.");
     for (Proposal { ballot, value }, nodes) in accepted {
         if chosen.get(value) == Some(ballot) && figure.parts.len() < 2 {
-            let name = worded!("accepted {0}: “{1}” is chosen", ballot, value);
+            let name = worded!("“{0}” is chosen in {1}", value, ballot);
             figure.parts.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
             figure.summary = worded!("“{0}” is chosen in ballot {1}.", value, ballot);
             shown = *ballot;

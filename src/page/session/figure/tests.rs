@@ -186,7 +186,7 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         &[
             "n1 | ballot 11 | crashed | promises[n1, n2] of 2 | accepted[n1] of 2",
             "n2 | acceptor | [promised 13, accepted 11: tea]",
-            "accepted 11: “tea” is chosen quorum of phase 2[n1, n2]",
+            "“tea” is chosen in 11 quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
         ],
     );
