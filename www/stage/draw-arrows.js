@@ -16,7 +16,7 @@ import { endRects, FAR, NEAR, pillHeight, pillOf, pillWidth, spotOn } from "./pl
 /** Traces are left out where they would make more lines than this, with the messages in flight. */
 const LINES_MAX = { wide: 6, narrow: 4 };
 /** An arrow that would come nearer than this to a card is left out. */
-const CLEARANCE = { card: 6, group: 16 };
+const CLEARANCE = 6;
 /** A lost message is seen to have gone this far. */
 const LOST_REACH = 0.85;
 
@@ -53,7 +53,6 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
   });
   const chord = (/** @type {{path: import("./paths.js").Path, end: number}} */ { path, end }) =>
     /** @type {const} */ ([pointAt(path, path.start), pointAt(path, end)]);
-  const clearance = CLEARANCE[layout.belowTile ? "group" : "card"];
   let count = lines.length;
   return (layout.isDots ? [] : all).flatMap((arrow) => {
     const { at: from, to, colour, state } = arrow;
@@ -64,7 +63,7 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     if (!path || (state === "settled" && nodes[from]?.status === "down")) return [];
     const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
     const isNear = (/** @type {number} */ tile) =>
-      crosses(path, /** @type {import("./paths.js").Outline} */ (endpointBox(layout, tile)), clearance);
+      crosses(path, /** @type {import("./paths.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);
     if (!layout.drawNodes && layout.nodes.some((_, tile) => !own.includes(tile) && isNear(tile))) return [];
     if (!path.way && layout.drawNodes && layout.reserved?.some((rect) => crosses(path, outlineOf(rect), 0))) return [];
     const line = { from, to, path, end: partOf(path, state === "gone" ? LOST_REACH : 1), isNews: state === "gone" };

@@ -77,10 +77,11 @@ export function drawTable(pen, { cells, size }, { x, y, w, h }, { layout: { smal
       const right = x + w - pad - (counted && counted + 6);
       // The remark is left out before the text is cut.
       const note = textWidth(pen, cell.note, font(small));
-      const wide = textWidth(pen, cell.text, font(small, weight));
+      const hasSign = STEP_SIGNS.includes(cell.text[0]);
+      const wide = textWidth(pen, cell.text, font(small, weight)) + (hasSign ? 0.4 * small : 0);
       const hasNote = note > 0 && wide * 0.87 + note * 0.87 + 6 <= right - left;
       const squeeze = hasNote ? Math.min(1, (right - left - 6) / (wide + note)) : 1;
-      const isCrowded = wide + 0.5 * small > right - left && STEP_SIGNS.includes(cell.text[0]);
+      const isCrowded = hasSign && wide > right - left;
       write(pen, cell.text.slice(isCrowded ? 2 : 0), left, middle, {
         size: small,
         weight,

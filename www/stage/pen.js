@@ -17,6 +17,8 @@ const SMALLEST = 12;
 export const CLOSEST = 0.87;
 /** A text that begins with one of these and a blank belongs to the step of that number. */
 export const STEP_SIGNS = "❶❷❸❹❺❻❼❽❾";
+/** By so much a step's disc is wider than its character. */
+const SIGN_MORE = 8;
 
 /**
  * @param {number} px
@@ -46,7 +48,7 @@ export function textWidth(context, text, font) {
   if (known !== undefined) return known;
   if (widths.size > 4000) widths.clear();
   context.font = font;
-  const { width } = context.measureText(text);
+  const width = context.measureText(text).width + (STEP_SIGNS.includes(text[0]) ? SIGN_MORE : 0);
   widths.set(key, width);
   return width;
 }

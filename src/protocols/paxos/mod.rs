@@ -258,7 +258,11 @@ impl Protocol for Paxos {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        super::arrows::with_all(figure::figure(seen), seen)
+        // Once a value is chosen, the quorum's outline says who has accepted it.
+        let is_chosen = !seen.ghost().chosen().is_empty();
+        super::arrows::with(figure::figure(seen), seen, |it| {
+            !(is_chosen && matches!(it, Message::Accept { .. }))
+        })
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -55,8 +55,8 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         figure.tiles.push(Tile { tier: ACCEPTORS_TIER, leads: Some(false), ..tile });
     }
     if witnesses.len() >= majority {
-        let (name, note) = ("every vote is chosen", "any leader will find it");
-        figure.parts.push(parts::quorum(name, ACCEPTORS_TIER.into(), witnesses, majority, note));
+        let name = "every vote is chosen";
+        figure.parts.push(parts::quorum(name, ACCEPTORS_TIER.into(), witnesses, majority, ""));
     }
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
