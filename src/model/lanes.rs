@@ -97,7 +97,8 @@ pub(crate) enum LaneMarkKind {
     Stamp,
     /// A vector clock, in `numbers`; the note names its event.
     Vector,
-    /// A state that lasts.
+    /// A state that lasts. With a number, it is a round that waits for so many answers, and its messages
+    /// matter no more once it has ended.
     Span,
     /// The span of a node that is crashed, paused or Byzantine.
     Fault,

@@ -217,6 +217,10 @@ test("the figures in lanes have the words of their idea, and none of a later ste
     ["wait-until-past", 18, ["timestamp 13", "13 is past", "commit at 13"], ["13 past?"]],
     ["money-counted", 3, ["records", "so far"], ["✓ as expected", "in channel: 1"]],
     ["money-counted", 9, ["1 coin", "in channel: 1", "✓ as expected", "30"], []],
+    ["money-counted", 9, ["← consistent cut", "channel n1 → n2", "starts, records"], ["count", "11 coins"]],
+    ["pbft-three-phases", 18, [], ["commit tea", "view 0"]],
+    ["one-liar-of-four", 31, [], ["send: attack", "echo: retreat"]],
+    ["late-holder", 15, ["✓ written with token 2"], ["write"]],
     ["pbft-three-phases", 18, ["pre-prepare", "✓ prepared", "2 of 3", "prepare milk", "Byzantine"], []],
     ["pbft-three-phases", 4, ["prepare"], ["✓ prepared", "prepare milk", "tea"]],
     ["late-holder", 15, ["paused for 400 ms", "lease 1 expires", "refused: 1 < 2"], []],
@@ -226,6 +230,18 @@ test("the figures in lanes have the words of their idea, and none of a later ste
     for (const word of words) assert.ok(texts.includes(word), `${id}: “${word}” is not among ${texts.join("|")}`);
     for (const word of later) assert.ok(!texts.includes(word), `${id} @${index} says “${word}”`);
   }
+});
+
+test("lanes stress the messages that a figure turns on, and not those whose round has ended", () => {
+  const waysAt = (id, index) => pictureOf(at(id, index).scene.layout).ways;
+  const ends = (ways, flag) => ways.flatMap((way) => (way[flag] ? `${way.arrow.from}→${way.arrow.to}` : [])).sort();
+  assert.deepEqual(ends(waysAt("written/one-liar-of-four", 31), "isStressed"), ["1→2", "3→2"]);
+  assert.deepEqual(ends(waysAt("written/past-and-future", 9), "isStressed"), ["0→2", "1→2"]);
+  assert.deepEqual(ends(waysAt("abd/write-then-read", 3), "isLate"), []);
+  assert.deepEqual(ends(waysAt("abd/write-then-read", 14), "isLate"), ["0→2", "0→2", "2→0", "2→0"]);
+  const shared = (index) => at("abd/write-then-read", index).scene.figure.tiles.map(({ colour }) => colour > 0);
+  assert.deepEqual(shared(9), [false, false, false]);
+  assert.deepEqual(shared(14), [false, true, false]);
 });
 
 test("an event keeps its place in the lanes while a recorded run plays", () => {

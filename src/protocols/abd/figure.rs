@@ -24,6 +24,10 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let rows = keys.iter().map(|(key, latest)| copy(seen, id, key, *latest)).collect();
         figure.tiles.push(copies::replica(id, "replica", parts::table(size, rows), &rounds));
     }
+    for id in in_both_quorums(&rounds).unwrap_or_default().iter() {
+        let tile = &mut figure.tiles[id.index()];
+        (tile.status, tile.colour) = (Some("in both quorums".to_owned()), 3);
+    }
     figure.summary = match keys.iter().find(|(_, nodes)| !nodes.is_empty()) {
         Some((key, nodes)) => {
             worded!("{0} of {1} replicas hold the latest {2}.", nodes.len(), seen.node_count(), key)
@@ -57,7 +61,11 @@ pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
     for id in seen.ids() {
         let now = round(seen, id);
         if before.as_ref().map_or(now.state != CellState::Missing, |it| round(it, id) != now) {
-            marks.push(LaneMark::new(LaneMarkKind::Span, id.0, 0, now));
+            let numbers = match &open(seen, id)[..] {
+                [only] => vec![only.needed.into()],
+                _ => Vec::new(),
+            };
+            marks.push(LaneMark { numbers, ..LaneMark::new(LaneMarkKind::Span, id.0, 0, now) });
         }
         let held = |key: &Text| Some(before.as_ref()?.disk(id).registers.get(key)?.tag);
         if let Some((key, own)) =
@@ -70,6 +78,20 @@ pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
         }
     }
     LaneAdditions { marks, ..LaneAdditions::default() }
+}
+
+/// While no write has followed the latest read: those of its query's quorum that were also in the quorum
+/// which stored the last write of its key.
+fn in_both_quorums(rounds: &[Round<'_>]) -> Option<NodeSet> {
+    let mut reads = rounds.iter().take_while(|it| it.operation.is_read());
+    let read = reads.find(|it| it.reads).filter(|it| !it.is_open)?;
+    let write = rounds.iter().find(|it| {
+        !it.is_open
+            && !it.reads
+            && !it.operation.is_read()
+            && it.operation.key() == read.operation.key()
+    })?;
+    Some(read.answered_by.iter().filter(|id| write.answered_by.contains(*id)).collect())
 }
 
 fn copy(seen: &Seen<'_>, id: NodeId, key: &Text, latest: NodeSet) -> Cell {

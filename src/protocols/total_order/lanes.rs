@@ -23,6 +23,10 @@ pub fn additions(
         }
         let Some((node, earlier)) = node.zip(earlier) else { continue };
         let mut cells = deliveries(earlier, node);
+        if let Some((_, Message::Order { entry, .. })) = seen.received(id) {
+            let cell = Cell::new(entry.number.to_string(), entry.number, CellState::Open);
+            cells.insert(0, Cell { note: "receives".to_owned(), ..cell });
+        }
         if node.is_sequencer() && !earlier.is_sequencer() {
             let note = worded!("{0} {1}", "epoch", node.disk.epoch);
             cells.insert(

@@ -13,6 +13,11 @@ import { between } from "./board.js";
  * @property {import("./board.js").Ink} colour
  * @property {boolean} [isNamed] true if its phase's title says what it is
  * @property {boolean} [isFaint]
+ * @property {boolean} [isLate] true if the round that it belongs to has ended without it
+ * @property {boolean} [isStressed] true if the figure turns on it
+ * @property {boolean} [isPlain] true if it leaves the labels to those that are stressed
+ * @property {import("./board.js").Ink} [tint] the colour of its label, if not that of its period
+ * @property {boolean} [meetsFault] true if its receiver has a fault when it ends
  * @property {boolean} [isOrphan] true if it crosses a cut backwards
  * @property {boolean} [isMarker] true if its sender recorded its state as it sent it
  * @property {boolean} [isUncounted] true if its receiver's tally leaves it out
@@ -22,8 +27,12 @@ import { between } from "./board.js";
  * @property {number} [crossing] the part of its way at which it crosses a snapshot's cut
  */
 
-/** A lost message is seen to go this far. */
-export const LOST_REACH = 0.6;
+/** A lost message ends short of its receiver by this part of the distance between two lanes. */
+const LOST_SHORT = 0.4;
+/** Among more forged messages than this, only the latest stands out. */
+const FORGED_FEW = 2;
+/** Among so many arrows, labels keep off the others. */
+const AVOIDED_MAX = 24;
 /** With more arrows than this they are thin, so that the latest stands out. */
 const FEW = 36;
 /** Among so many, only the latest ones get a label. */
@@ -67,6 +76,12 @@ export function pieceOf(way, from, to) {
   return Array.from({ length: count + 1 }, (_, place) => pointOn(way, from + ((to - from) * place) / count));
 }
 
+/** The part of its way that a lost message goes: past all other lanes. @param {Board} board @param {Way} way */
+export function lostReach({ plot }, { from, to, meetsFault }) {
+  const across = Math.abs(plot.isDown ? to.x - from.x : to.y - from.y);
+  return Math.max(1 - LOST_SHORT, 1 - (meetsFault ? 8 : LOST_SHORT * plot.apart) / Math.max(1, across));
+}
+
 /** A Byzantine node's line, straight at its end. @param {Point} from @param {Point} to */
 function zigzag(from, to) {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
@@ -86,12 +101,16 @@ function zigzag(from, to) {
 export function addArrows(board, ways, now) {
   const ended = ways.filter(({ arrow }) => arrow.ended <= now);
   const isCrowd = ended.length > (ended[0]?.isNamed ? (board.plot.isDown ? 0.5 : 2) : 1) * FEW;
-  for (const way of ended) board.about(`way ${way.arrow.id}`, () => addArrow(board, way, now, isCrowd));
-  addLabels(
-    board,
-    ended.filter(({ arrow }, place) => !isCrowd || arrow.isForged || place >= ended.length - CROWD_LABELS),
-    now,
+  const areLiesMany = ended.filter(({ arrow }) => arrow.isForged).length > FORGED_FEW;
+  // Along phases, the boxes and tallies say what the earlier ones have brought about.
+  const isMuted = (/** @type {Way} */ { arrow, isNamed }) =>
+    Boolean(areLiesMany && isNamed && arrow.isForged && arrow.ended < now);
+  for (const way of ended) board.about(`way ${way.arrow.id}`, () => addArrow(board, way, now, isCrowd, isMuted(way)));
+  const labelled = ended.filter(
+    (way, place) =>
+      !isMuted(way) && !way.isLate && (!isCrowd || way.arrow.isForged || place >= ended.length - CROWD_LABELS),
   );
+  addLabels(board, labelled, now);
 }
 
 /**
@@ -99,24 +118,28 @@ export function addArrows(board, ways, now) {
  * @param {Way} way
  * @param {number} now
  * @param {boolean} isCrowd
+ * @param {boolean} isMuted
  */
-function addArrow(board, way, now, isCrowd) {
+function addArrow(board, way, now, isCrowd, isMuted) {
   const { arrow, from, to, colour, crossing, isUncounted, isRefused } = way;
   const short = Math.min(0.25, UNCOUNTED_SHORT / Math.hypot(to.x - from.x, to.y - from.y));
-  const reach = arrow.isLost ? LOST_REACH : isUncounted ? 1 - short : 1;
+  const reach = arrow.isLost ? lostReach(board, way) : isUncounted ? 1 - short : 1;
   const end = pointOn(way, reach);
   const isBad = arrow.isLost || arrow.isForged || way.isOrphan || isRefused;
-  const isQuiet = way.isFaint || (arrow.isMain === false && !isBad && arrow.ended < now);
-  const isLatest = arrow.ended === now && arrow.isMain !== false;
-  const isBold = isLatest || Boolean(crossing) || isRefused || (arrow.isForged && !board.plot.isDown);
+  const isMinor = arrow.isMain === false || way.isLate;
+  const isQuiet = way.isFaint || (isMinor && !isBad && arrow.ended < now);
+  const isLatest = arrow.ended === now && !isMinor && !way.isMarker && !way.isPlain;
+  const isLoud = arrow.isForged && !isMuted && !board.plot.isDown;
+  const isBold = isLatest || Boolean(crossing) || isRefused || isLoud || way.isStressed;
   const points = arrow.isForged ? zigzag(from, end) : pieceOf(way, 0, reach);
   if (arrow.isMain && arrow.period && !isBad && !isCrowd)
     board.layers.ground.push({ points, stroke: arrow.period, width: 8, grows: true });
+  if (way.isStressed) board.layers.ground.push({ points, stroke: way.tint ?? "t1", width: 10, grows: true });
   board.layers.lines.push({
     points,
     stroke: isBad ? "bad" : crossing ? "client" : colour,
-    width: isBold ? 2.6 : isCrowd || arrow.isMain === false ? 1 : 1.5,
-    alpha: isQuiet ? 0.3 : isCrowd && !isBold && !arrow.isForged ? 0.5 : 1,
+    width: isBold ? widthOf(board) + 1 : isCrowd || isMinor || isMuted ? 1 : widthOf(board),
+    alpha: isQuiet ? (isMinor ? 0.2 : 0.3) : isMuted ? 0.6 : isCrowd && !isBold && !arrow.isForged ? 0.5 : 1,
     dash: way.isMarker ? [7, 5] : [],
     hasTip: !arrow.isLost && !isUncounted,
     grows: true,
@@ -125,6 +148,19 @@ function addArrow(board, way, now, isCrowd) {
   const r = isCrowd ? 5 : board.plot.isDown ? 8 : 12;
   if (isUncounted) board.dot(end, r, { fill: "bg", stroke: "bad", width: 1.5 });
   board.dot(end, r, { icon: "cross", stroke: "bad", width: Math.max(2.4, r / 4) });
+}
+
+/** The width of a usual arrow. @param {{small: number}} layout */
+export const widthOf = ({ small }) => (small < 14 ? 1.5 : 2);
+
+/** True if a way passes through the box of a size around a point. @param {Way} way @param {Point} at @param {{w: number, h: number}} size */
+function passes(way, at, { w, h }) {
+  const count = Math.ceil(Math.hypot(way.to.x - way.from.x, way.to.y - way.from.y) / h);
+  for (let place = 0; place <= count; place++) {
+    const { x, y } = pointOn(way, place / count);
+    if (Math.abs(x - at.x) < w / 2 + 4 && Math.abs(y - at.y) < h / 2) return true;
+  }
+  return false;
 }
 
 /**
@@ -136,31 +172,55 @@ function addLabels(board, ended, now) {
   const { isDown } = board.plot;
   /** Among many, one label names all that a node sent in one step; on a phone, all that read alike. @type {Set<string>} */
   const named = new Set();
-  const rank = (/** @type {Way} */ { arrow, crossing, isRefused }) =>
-    crossing || arrow.isForged || arrow.isMain || isRefused ? 0 : 1;
+  const rank = (/** @type {Way} */ { arrow, crossing, isRefused, isStressed }) =>
+    crossing || arrow.isForged || arrow.isMain || isRefused || isStressed ? 0 : 1;
   // The latest come first on a phone. Of main messages the longest arrow does, whose label hides least.
   const lengthOf = (/** @type {Way} */ { arrow }) => (arrow.isMain ? arrow.ended - arrow.sent : 0);
   const ranked = ended.toSorted(
     (a, b) => rank(a) - rank(b) || lengthOf(b) - lengthOf(a) || (isDown ? b.arrow.ended - a.arrow.ended : 0),
   );
-  for (const way of ranked) {
+  const avoided = isDown || ended.length > AVOIDED_MAX ? [] : ended.filter(({ arrow }) => arrow.isMain !== false);
+  /** The ways whose label would hide another arrow. @type {Way[]} */
+  const crowded = [];
+  /** @type {Set<string>} */
+  const said = new Set();
+  const label = (/** @type {Way} */ way, /** @type {boolean} */ mayHide) => {
     const { arrow, isNamed, crossing } = way;
     const isOneOfMany = ended.length > ALL_LABELLED;
     const key = isDown && isOneOfMany ? arrow.text : `${arrow.sent} ${arrow.text} ${isOneOfMany || arrow.to}`;
-    if (named.has(key) || (isNamed && !arrow.isForged)) continue;
-    if (rank(way) > 0 && (arrow.isMain === false ? arrow.ended < now : isDown && named.size >= PHONE_LABELS)) continue;
-    const all = LABEL_PLACES.map((part) => pointOn(way, part * (arrow.isLost ? LOST_REACH * 0.8 : 1)));
+    if (named.has(key) || ((isNamed || way.isPlain) && !arrow.isForged)) return;
+    if (rank(way) > 0 && (arrow.isMain === false ? arrow.ended < now : isDown && named.size >= PHONE_LABELS)) return;
+    const all = LABEL_PLACES.map((part) => pointOn(way, part * (arrow.isLost ? lostReach(board, way) * 0.8 : 1)));
     // On a lane, a label would seem to be that node's.
-    const points = [...(crossing ? [pointOn(way, crossing)] : []), ...all.filter((at) => !board.isOnLane(at)), ...all];
+    const off = all.filter((at) => !board.isOnLane(at));
+    const size = { w: board.width(arrow.text, 600) + board.small, h: 1.55 * board.small };
+    const aside = [1, -1].flatMap((side) => off.map(({ x, y }) => ({ x: x + side * (size.w / 2 - 3), y })));
+    const isClear = (/** @type {Point} */ at) => !avoided.some((other) => other !== way && passes(other, at, size));
+    const points = mayHide
+      ? [...(crossing ? [pointOn(way, crossing)] : []), ...off, ...all]
+      : [...off, ...aside].filter(isClear);
     /** @type {Parameters<Board["say"]>[2]} */
     const style =
       arrow.isForged || way.isOrphan
         ? { fill: "bad", stroke: "bad", colour: "bg", weight: 700 }
         : crossing
           ? { fill: "mark", stroke: "client", weight: 700 }
-          : { fill: arrow.period || "bg", stroke: arrow.isLost ? "bad" : "soft", colour: arrow.isLost ? "bad" : "ink" };
+          : {
+              weight: 600,
+              fill: way.tint ?? (arrow.period || "bg"),
+              stroke: arrow.isLost ? "bad" : "soft",
+              colour: arrow.isLost ? "bad" : "ink",
+            };
     const texts = way.isOrphan ? [`${arrow.text} · ${board.t("lanes.orphan")}`, arrow.text] : [arrow.text];
     const say = () => texts.some((text) => board.say(text, points, { ...style, yields: true }));
-    if (board.about(`label ${arrow.id}`, say)) named.add(key);
-  }
+    if (board.about(`label ${arrow.id}`, say)) {
+      named.add(key);
+      said.add(arrow.text);
+      // No other label crowds the place where a message crosses a cut.
+      const [{ x, y }, { em }] = [points[0], board];
+      if (crossing && !isDown) board.cover({ x: x - 5 * em, y: y - 3 * em, w: 10 * em, h: 6 * em });
+    } else if (!mayHide) crowded.push(way);
+  };
+  for (const way of ranked) label(way, avoided.length === 0 || Boolean(way.crossing));
+  for (const way of crowded) if (!said.has(way.arrow.text) || rank(way) === 0) label(way, true);
 }

@@ -35,6 +35,9 @@ export function axis(board, record) {
   const room = plot.end - plot.start - em;
   const [halves, lengths] = [events.map(() => 0), events.map(() => /** @type {Mark[]} */ ([]))];
   for (const row of rowsOf(marks)) halves[row[0].step] = Math.max(halves[row[0].step], sumOf(roomsOf(board, row)) / 2);
+  const isRow = new Set(rowsOf(marks).flatMap(([{ step }, second]) => (second ? step : [])));
+  /** Messages begin and end at the ends of a row of boxes. */
+  const rowHalf = (/** @type {number} */ step) => (isRow.has(step) ? halves[step] : 0);
   for (const mark of marks) if (mark.kind === "span" || mark.kind === "fault") lengths[mark.until]?.push(mark);
   const isOpen = [...arrows.values()].some(({ ended }) => ended === Infinity);
   const flight = 1.6 * LEAST.flight * em;
@@ -65,7 +68,7 @@ export function axis(board, record) {
       const u = Math.max(
         step === 0 ? 0 : us[step - 1] + Math.max(LEAST.step * em, Math.min(PAUSE_MAX * room, passed * perMs * weight)),
         (free.get(at) ?? (step === 0 ? 0 : us[0] + halves[0] + LEAST.lane * em)) + halves[step],
-        arrow ? us[arrow.sent] + flightOf(arrow) * em : 0,
+        arrow ? us[arrow.sent] + Math.max(flightOf(arrow) * em, rowHalf(arrow.sent) + rowHalf(step)) : 0,
         ...lengths[step].map((mark) => us[mark.step] + spanLength(board, mark)),
       );
       us.push(u);

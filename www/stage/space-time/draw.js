@@ -5,7 +5,7 @@ import { drawCard } from "../draw-card.js";
 import { traceTip } from "../draw-tip.js";
 import { drawIcon, paint, roundRect, write } from "../pen.js";
 import { pillOf, touches } from "../place.js";
-import { pieceOf } from "./arrows.js";
+import { pieceOf, widthOf } from "./arrows.js";
 import { middleOf } from "./board.js";
 import { settled, shownBy } from "./glide.js";
 import { pictureOf } from "./picture.js";
@@ -98,14 +98,15 @@ function trace(pen, points) {
  * @param {import("./arrows.js").Way} way
  * @param {import("../place.js").Placed} message
  * @param {boolean} inFocus
+ * @param {number} width
  * @returns {import("./board.js").Outline[]}
  */
-function flightOf(way, { part, lost }, inFocus) {
-  const isQuiet = !inFocus && (way.isFaint || way.arrow.isMain === false);
-  const alpha = (isQuiet ? 0.35 : 1) * (1 - (way.unseen ?? 0));
+function flightOf(way, { part, lost, isFaint }, inFocus, width) {
+  const isQuiet = !inFocus && (isFaint || way.isFaint || way.arrow.isMain === false);
+  const alpha = (isQuiet ? 0.25 : 1) * (1 - (way.unseen ?? 0));
   const look = {
     stroke: way.arrow.isForged ? /** @type {const} */ ("bad") : way.colour,
-    width: inFocus ? 2.6 : 1.5,
+    width: inFocus ? width + 1 : isQuiet ? 1.2 : width,
     alpha,
   };
   const ahead = { ...look, dash: [0.5, 5.5], hasTip: true };
@@ -126,7 +127,9 @@ export function drawSpaceTime(pen, { layout, colours, placed, focus }) {
   drawLines(pen, lines, colours);
   for (const message of placed) {
     const way = /** @type {import("./arrows.js").Way} */ (ways.get(message.id));
-    flightOf(way, message, message.id === focus.hovered || message.id === focus.selected).forEach(draw);
+    flightOf(way, message, message.id === focus.hovered || message.id === focus.selected, widthOf(layout)).forEach(
+      draw,
+    );
   }
   bars.forEach(draw);
   const labels = placed.filter(({ text }) => text !== "").map(pillOf);
@@ -136,7 +139,12 @@ export function drawSpaceTime(pen, { layout, colours, placed, focus }) {
 
 /** The nodes' cards without their parts, which the lanes show. @type {import("../layout.js").Draw} */
 export function drawHeads(pen, scene) {
-  scene.layout.nodes.forEach((place, node) =>
-    drawCard(pen, { ...scene.figure.tiles[node], parts: [] }, place, scene, () => null),
+  const { frame, layout, figure, look } = scene;
+  // Along phases, the columns tell the period, and time has no place: only a timer that is about to fire is shown.
+  const isPhased = pictureOf(layout)?.isPhased;
+  const nodes = frame.nodes.map((node, place) => (place === look.nextNode ? node : { ...node, timers: [] }));
+  const shown = isPhased ? { ...scene, frame: { ...frame, nodes } } : scene;
+  layout.nodes.forEach((place, node) =>
+    drawCard(pen, { ...figure.tiles[node], parts: [], ...(isPhased && { chip: "" }) }, place, shown, () => null),
   );
 }

@@ -2,7 +2,7 @@
 
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 import { pillHeight, pillOf, pillWidth, touches } from "../place.js";
-import { LOST_REACH, pointOn } from "./arrows.js";
+import { lostReach, pointOn } from "./arrows.js";
 import { glideTo, noteFlights } from "./glide.js";
 import { compose } from "./picture.js";
 
@@ -39,13 +39,15 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
     const way = ways.get(id);
     if (!way) continue;
     const flown = way.whole ? ON_STUB : CLEAR + (1 - 2 * CLEAR) * Math.max(0, Math.min(1, done));
-    const part = Math.min(lost ? LOST_REACH : 1, flown);
-    const isWanted = id === next || wanted.has(id) || way.arrow.isForged;
+    const part = Math.min(lost ? lostReach(board, way) : 1, flown);
     const { from, to, period } = way.arrow;
     const [kind, dead] = [messages[at + MESSAGE.kind], messages[at + MESSAGE.dead] !== 0];
+    const isFaint = !wanted.has(id) && Boolean(way.isLate || viewer.source.frame.figure?.background.includes(kind));
+    // The ring marks the next message; along phases, its column names it.
+    const isWanted = wanted.has(id) || way.arrow.isForged || (id === next && !way.isNamed && !isFaint);
     // A stub can be clicked, but has a dot only while it is pointed at.
-    const alpha = way.whole && !isWanted && !lost ? 0 : 1 - (way.unseen ?? 0);
-    const look = { text: "", count: 1, w: 0, h: pillHeight(layout), alpha, isNext: id === next };
+    const alpha = way.whole && !isWanted && !lost && id !== next ? 0 : (isFaint ? 0.45 : 1) * (1 - (way.unseen ?? 0));
+    const look = { text: "", count: 1, w: 0, h: pillHeight(layout), alpha, isFaint, isNext: id === next };
     const message = {
       id,
       from,
@@ -67,7 +69,9 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
   const isPlain = (/** @type {import("./arrows.js").Way} */ { isNamed, arrow }) =>
     !isNamed && flights.length <= LABELS_MAX && (isAllLabelled || arrow.sent === picture.now);
   // A stub's label would hide the stubs beside it.
-  const labelled = flights.filter(({ way, isWanted }) => !way.whole && (isWanted || isPlain(way)));
+  const labelled = flights.filter(
+    ({ way, message, isWanted }) => !way.whole && (isWanted || (isPlain(way) && !message.isFaint)),
+  );
   for (const { way, message } of labelled.sort((a, b) => Number(b.isWanted) - Number(a.isWanted))) {
     const { text } = way.arrow;
     const w = pillWidth(measure(text), layout);

@@ -67,7 +67,11 @@ function columnsOf(board, { arrows, marks }, end) {
 const isAtEvent = ({ kind, name }) => kind === "stamp" && name === "";
 
 /** @param {Board} board */
-const chipSize = (board) => Math.max(1.75 * board.small, board.width("n9", 700) + 6);
+const chipSize = (board) =>
+  Math.max(
+    1.75 * board.small,
+    board.width("n9", 700) + (board.plot.apart > 5 * board.em && !board.plot.isDown ? 13 : 6),
+  );
 
 /**
  * A band with its title. Neighbours of one name share it.
@@ -82,12 +86,13 @@ function addBand(board, { from, to, colour }, title) {
     fill: colour,
     alpha: 0.09,
   });
-  const half = board.width(title, 700) / 2 + 6;
+  const size = !plot.isDown && board.width(title, 700, board.em) + 8 < to - from ? board.em : small;
+  const half = board.width(title, 700, size) / 2 + 6;
   const strip = plot.isDown
     ? { x: plot.least, y: from + 1, w: 2 * half, h: 1.4 * small }
-    : { x: from + 1, y: plot.least, w: to - from - 2, h: 1.7 * small };
+    : { x: from + 1, y: plot.least, w: to - from - 2, h: 1.8 * small };
   board.layers.bars.push({ rect: strip, fill: colour });
-  if (2 * half <= strip.w + 8) board.say(title, [middleOf(strip)], { colour: "bg", weight: 700 });
+  if (2 * half <= strip.w + 8) board.say(title, [middleOf(strip)], { colour: "bg", weight: 700, size });
 }
 
 /**
@@ -102,7 +107,7 @@ function addRemark(board, { from, to, colour }, notes) {
   const whole = notes.join(" · ");
   const note =
     [whole, ...(notes.length === 1 ? [whole.split(/, |，/)[0]] : [])].find((it) => board.width(it) < room) ?? "";
-  const below = { x: (from + to) / 2, y: plot.least + 2.5 * small };
+  const below = { x: (from + to) / 2, y: plot.least + 2.6 * small };
   const right = { x: plot.most - board.width(note) / 2 - 4, y: from + 0.8 * small };
   board.say(note, [plot.isDown ? right : below], { colour, fill: plot.isDown ? "bg" : undefined });
 }
@@ -229,6 +234,13 @@ export function alongPhases(board, record, now, frame) {
       alpha: 0.16,
     });
   }
+  // A node that sends in a phase because of what it has received in the same one follows those messages.
+  const follows = [...stamps.values()].flatMap(({ mark: { node, step, cell } }) => {
+    const { taken, sent: own } = record.events[step];
+    const at = record.arrows.get(taken ?? -1)?.phase?.at;
+    const isCounted = tallies.some((tally) => tally.node === node && tally.slot === at);
+    return isCounted && cell.note && own[0]?.phase?.at === at ? { node, step, at } : [];
+  });
   const ways = sent.map((arrow) => {
     const column = /** @type {Column} */ (columnOf(arrow.phase?.at));
     const from = board.point(startOf(column), board.lane(arrow.from));
@@ -246,8 +258,12 @@ export function alongPhases(board, record, now, frame) {
       isNamed: true,
       isUncounted,
       isFaint,
+      isStressed: follows.some(
+        ({ node, step, at }) => node === arrow.to && at === column.phase.at && arrow.ended <= step && !isUncounted,
+      ),
+      isPlain: follows.length > 0,
     };
   });
   addArrows(board, ways, now);
-  return { ways, reached: end + last, cutFrom: plot.start };
+  return { ways, reached: end + last, cutFrom: plot.start, isPhased: true };
 }

@@ -10,6 +10,7 @@ import { addSum } from "./sum.js";
  * @typedef {object} Composed
  * @property {import("./arrows.js").Way[]} ways of all messages that have been sent
  * @property {number} reached how far along the lanes the run has come
+ * @property {boolean} [isPhased] true if the lanes run along phases
  * @property {number} cutFrom where the present partition began
  * @typedef {Composed & {board: Board, now: number, byId: Map<number, import("./arrows.js").Way>}} Picture `now` is
  *   the place of its step among the events
@@ -55,6 +56,11 @@ export function compose(layout, viewer, obstacles, isManual) {
     alongSteps(board, record, now, { focus: node, sheet: source.sheet, isManual });
   const { start, end, nodes, clients } = board.plot;
   for (const v of [...nodes, ...clients]) {
+    // A node that a figure in lanes singles out has its colour along its lane.
+    const { figure } = source.frame;
+    const colour = figure?.arrangement === "lanes" && figure.tiles[nodes.indexOf(v)]?.colour;
+    const band = board.area([start, end], [v - 0.7 * board.em, v + 0.7 * board.em]);
+    if (colour) board.layers.ground.push({ rect: band, fill: colour, alpha: 0.7 });
     const line = (/** @type {number[]} */ ...us) => us.map((u) => board.point(u, v));
     board.layers.ground.push({ points: line(start, end), stroke: "soft", width: 1, dash: [2, 5] });
     board.layers.ground.push({

@@ -42,14 +42,18 @@ function boundary(board, us, flat = 0) {
  * @param {string} text
  * @param {number[]} from the region's beginning on each lane
  * @param {number[]} to
+ * @param {boolean} [isBelow] true to name it only along the last lane
  */
-function name(board, text, from, to) {
+function name(board, text, from, to, isBelow) {
   const { nodes, least, most, isDown, apart } = board.plot;
-  const size = board.sizeOf(text, 700);
+  const fits = !isDown && to.some((u, node) => u - from[node] > board.width(text, 700, board.em) + 16);
+  const letters = fits ? board.em : board.small;
+  const size = { w: board.width(text, 700, letters), h: 1.2 * letters };
   const [first, last] = [Math.min, Math.max].map((pick) => nodes.indexOf(pick(...nodes)));
   const edge = board.across(size) / 2 + (isDown ? 2 : 8);
   const inner = nodes.flatMap((v, node) => (isDown ? [0] : [-0.3, 0.3]).map((part) => [node, v + part * apart]));
-  const places = [[first, least + edge], [last, most - edge], ...inner].filter(
+  const below = [last, most - edge];
+  const places = (isBelow ? [below] : [[first, least + edge], below, ...inner]).filter(
     ([node]) => to[node] - from[node] > board.along(size) + 8,
   );
   const points = [0.5, 0.15, 0.85].flatMap((part) =>
@@ -58,7 +62,7 @@ function name(board, text, from, to) {
       return board.point((from[node] + to[node]) / 2 + (part - 0.5) * spare, v);
     }),
   );
-  board.say(text, points, { weight: 700, fill: isDown ? "bg" : undefined });
+  return board.say(text, points, { weight: 700, size: letters, fill: isDown ? "bg" : undefined });
 }
 
 /**
@@ -95,13 +99,17 @@ export function addCone(board, marks, chosen, us, horizon) {
   ]).forEach(([fill, key], place) => {
     const points = [...boundary(board, edges[place], 0.12), ...boundary(board, edges[place + 1], 0.12).reverse()];
     board.layers.ground.push({ points, fill, alpha: 0.45 });
-    name(board, board.t(key), edges[place], edges[place + 1]);
+    const named = name(board, board.t(key), edges[place], edges[place + 1]);
+    // The chosen event parts what is concurrent with it in two.
+    const v = board.lane(chosen.node);
+    if (place === 1 && named && (board.plot.isDown ? named.x : named.y) < v && v < Math.max(...nodes))
+      name(board, board.t(key), edges[place], edges[place + 1], true);
   });
   const [legend, { least, most, isDown }] = [board.t("lanes.legend"), board.plot];
   const half = board.width(legend) / 2 + 8;
   const corners = isDown
     ? [{ x: (least + most) / 2, y: board.plot.end - board.small }]
-    : [board.point(start + half, most - board.small)];
+    : [board.plot.end - half, start + half].map((u) => board.point(u, most - board.small));
   if (vectors.filter((it) => it.name === OWN_EVENT).length > 1)
     board.say(legend, corners, { colour: "soft", yields: true });
 }
@@ -149,8 +157,9 @@ export function crossingOf(board, cuts, us, [[u, v], [toU, toV]]) {
  * @param {Mark[]} marks
  * @param {number[]} us
  * @param {number} horizon
+ * @param {boolean} isConsistent false if a message that was delivered before the cut was sent after it
  */
-export function addCut(board, marks, us, horizon) {
+export function addCut(board, marks, us, horizon, isConsistent) {
   const { nodes, start } = board.plot;
   const steps = nodes.map((_, node) => cutOf(marks, node));
   if (steps.every((step) => step === undefined)) return;
@@ -164,6 +173,11 @@ export function addCut(board, marks, us, horizon) {
     width: isComplete ? 4 : 1.5,
     dash: isComplete ? [] : [5, 5],
   });
+  if (isComplete && !board.plot.isDown) {
+    const title = `← ${board.t(isConsistent ? "lanes.consistent" : "lanes.inconsistent")}`;
+    const at = { x: line[0].x + board.width(title, 700, board.em) / 2 + 10, y: line[0].y + 0.6 * board.em + 8 };
+    board.say(title, [at], { weight: 700, size: board.em, colour: isConsistent ? "ink" : "bad" });
+  }
   name(board, board.t("lanes.before"), first, cut);
   name(
     board,

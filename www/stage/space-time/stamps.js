@@ -52,9 +52,13 @@ export const sumOf = (numbers) => numbers.reduce((sum, one) => sum + one, 0);
 const sizeIn = ({ plot, em, small }) =>
   plot.isDown || plot.apart < 5 * em ? small : plot.apart < 7 * em ? em : Math.round(1.15 * em);
 
+/** Values are large, and remarks on them are not. @param {Board} board @param {Mark} mark */
+const lettersOf = (board, { cell }) =>
+  cell.state === "locked" && board.width(cell.text, 700) > 7 * board.em ? board.small : sizeIn(board);
+
 /** @param {Board} board @param {Mark} mark */
 export function boxSize(board, mark) {
-  const [{ kind, cell, numbers }, size] = [mark, sizeIn(board)];
+  const [{ kind, cell, numbers }, size] = [mark, lettersOf(board, mark)];
   if (isRefusal(mark)) return { w: 1.5 * size, h: 1.5 * size };
   if (kind !== "vector") {
     const w = board.width(cell.text, 700, size) + size;
@@ -76,14 +80,15 @@ function lookOf({ state, colour }) {
  * @param {Board} board
  * @param {Mark} mark
  * @param {number} u
- * @param {{away?: number, side?: number, chosen?: number[], isTerse?: boolean}} [how] `isTerse` leaves out the note;
+ * @param {{away?: number, side?: number, chosen?: number[], isTerse?: boolean, starts?: boolean}} [how]
+ *   `isTerse` leaves out the note; `starts` is true for the first point of a cut;
  *   `away` keeps it off a bar, on that `side`; `chosen` is the vector that all are
  *   compared with
  * @returns {import("../place.js").Rect | undefined} its room, if that is on the lane
  */
-export function stamp(board, mark, u, { away = 0, side, chosen, isTerse } = {}) {
+export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, starts } = {}) {
   if (isRefusal(mark)) return refusal(board, mark, u, side);
-  const [size, v, letters] = [boxSize(board, mark), board.lane(mark.node), sizeIn(board)];
+  const [size, v, letters] = [boxSize(board, mark), board.lane(mark.node), lettersOf(board, mark)];
   const hasRoomBeside = board.plot.apart > 2 * board.across(size) + 2 * away;
   const beside = hasRoomBeside
     ? board.beside(u, v, Math.max(away, 0.4 * board.across(size)), size, side || undefined).slice(0, 2)
@@ -103,9 +108,17 @@ export function stamp(board, mark, u, { away = 0, side, chosen, isTerse } = {}) 
   if (mark.kind === "cut") Object.assign(box, { radius: size.h, width: 2.8 });
   if (mark.kind === "vector") Object.assign(box, vectorLook(board, mark.numbers, rect, chosen));
   board.layers.boxes.push(box);
+  for (let place = 1; mark.kind === "vector" && place < mark.numbers.length; place++) {
+    const x = rect.x + (place * rect.w) / mark.numbers.length;
+    board.layers.boxes.push({
+      points: [4, rect.h - 4].map((by) => ({ x, y: rect.y + by })),
+      stroke: "soft",
+      alpha: 0.7,
+    });
+  }
   const isOnLane = Math.hypot(middle.x - on.x, middle.y - on.y) < 1;
   if (!isOnLane) board.layers.lines.push({ points: [on, middle], stroke: "soft", width: 1 });
-  const note = isTerse ? "" : mark.kind === "cut" ? board.t("lanes.records") : mark.cell.note;
+  const note = isTerse ? "" : mark.kind === "cut" ? board.t(starts ? "lanes.starts" : "lanes.records") : mark.cell.note;
   const colour = ink === "bg" ? "bad" : ink;
   const [at, from] = board.plot.isDown ? [middle.y, middle.x] : [middle.x, middle.y];
   const line = board.sizeOf(note, 600);
@@ -135,8 +148,10 @@ function refusal(board, mark, u, side) {
   const rect = board.take(boxSize(board, mark), [board.point(u, v)]);
   if (!rect) return undefined;
   board.layers.boxes.push({ rect, radius: rect.w, fill: "bad" }, { rect, icon: "cross", stroke: "bg" });
-  const points = board.beside(u, v, rect.w / 2 + 2, board.sizeOf(text, 700), side);
-  board.say(text, points, { colour: "bad", weight: 700, fill: "bg" });
+  [1.1 * sizeIn(board), board.small].slice(board.plot.isDown ? 1 : 0).some((size) => {
+    const points = board.beside(u, v, rect.w / 2 + 2, { w: board.width(text, 700, size), h: 1.2 * size }, side);
+    return board.say(text, points, { colour: "bad", weight: 700, fill: "bg", size });
+  });
   return rect;
 }
 

@@ -1,8 +1,9 @@
 // The ways of messages between the events at which they are sent and taken.
 
+import { CLIENT_BASE } from "../../core/types.js";
 import { toEdge } from "./arrows.js";
 import { crossingOf, sideOfCut } from "./regions.js";
-import { barThickness, boxSize, isBoxed, isRefusal } from "./stamps.js";
+import { barThickness, boxSize, isBoxed, isRefusal, rowsOf } from "./stamps.js";
 
 /**
  * @typedef {import("./board.js").Board} Board
@@ -31,7 +32,8 @@ function bendOf(board, boxed, { from, to }, [start, end], us) {
     const [part, size] = [(board.lane(mark.node) - a) / (b - a), boxSize(board, mark)];
     if (!(part > 0 && part < 1)) continue;
     const slope = Math.abs((end - start) / (b - a));
-    const reach = board.along(size) / 2 + (slope * board.across(size)) / 2 + 8;
+    const noted = mark.cell.note && !board.plot.isDown ? 3 * board.small : 0;
+    const reach = board.along(size) / 2 + (slope * (board.across(size) + noted)) / 2 + 8;
     const off = start + (end - start) * part - us[mark.step];
     if (Math.abs(off) > reach) continue;
     const by = ((off < 0 ? -reach : reach) - off) / (2 * part * (1 - part));
@@ -57,6 +59,45 @@ function stubOf({ point, em }, [u, v], side, rank, edge) {
 }
 
 /**
+ * The messages whose round has ended without them. An answer belongs to the round of what it answers.
+ * @param {Record} record
+ * @param {number} now
+ */
+function lateOnes({ marks, arrows, events }, now) {
+  const rounds = marks.filter(({ kind, numbers }) => kind === "span" && numbers.length > 0);
+  /** @type {Map<number | null, import("./record.js").Mark | undefined>} */
+  const roundOf = new Map();
+  /** @type {Set<number>} */
+  const late = new Set();
+  for (const { id, from, to, sent, ended } of rounds.length > 0 ? arrows.values() : []) {
+    const asked = roundOf.get(events[sent].taken);
+    const own = () => rounds.find(({ node, step, until }) => node === from && step <= sent && sent < until);
+    const round = asked?.node === to ? asked : to < CLIENT_BASE ? own() : undefined;
+    roundOf.set(id, round);
+    if (round && round.until <= now && round.until < ended) late.add(id);
+  }
+  return late;
+}
+
+/**
+ * Among vectors: each message that was held back, and the one that it had overtaken, with their colours.
+ * @param {Record} record
+ * @param {number} now
+ */
+function overtakings({ marks, events }, now) {
+  /** @type {Map<number | null, import("./board.js").Ink>} */
+  const tints = new Map();
+  if (!marks.some(({ kind }) => kind === "vector")) return tints;
+  for (const { kind, step, until, cell } of marks) {
+    if (kind !== "span" || step > now) continue;
+    tints.set(events[step].taken, cell.colour || "t5");
+    if (until <= now) tints.set(events[until].taken, "t2");
+  }
+  tints.delete(null);
+  return tints;
+}
+
+/**
  * The ways of all messages that have been sent.
  * @param {Board} board
  * @param {Record} record
@@ -76,6 +117,14 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
   const waiting = [...record.arrows.values()].filter(({ ended }) => ended === Infinity);
   const boxed = record.arrows.size > BENDS_MAX ? [] : record.marks.filter(isBoxed);
   const refusals = new Set(record.marks.filter(isRefusal).map(({ step, node }) => `${step} ${node}`));
+  const [late, tints] = [lateOnes(record, now), overtakings(record, now)];
+  const crashes = record.marks.filter(({ kind }) => kind === "fault");
+  /** In a row of boxes, a message arrives at the first, and leaves after the last. */
+  const endOfRow = (/** @type {number} */ step, /** @type {number} */ node, /** @type {1 | -1} */ side) => {
+    const box = rows.has(`${step} ${node}`) && boxes.get(`${step} ${node}`);
+    return box ? us[step] + (side * board.along(box)) / 2 - side * 0.5 * board.em : undefined;
+  };
+  const rows = new Set(rowsOf(record.marks).flatMap(([{ step, node }, second]) => (second ? `${step} ${node}` : [])));
   const sideOf = (/** @type {import("./record.js").Arrow} */ { from, to }) =>
     Math.sign(board.lane(to) - board.lane(from));
   return [...record.arrows.values()]
@@ -95,10 +144,12 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
       }
       const end = us[ended] ?? Math.min(plot.end - 4, us[us.length - 1] + flight * (0.55 + 0.15 * (arrow.id % 4)));
       const [start, arrival] = [
-        behindCut(sent, arrow.from) ?? (sent === 0 ? plot.start : us[sent]),
-        behindCut(ended, arrow.to) ?? end,
+        behindCut(sent, arrow.from) ?? endOfRow(sent, arrow.from, 1) ?? (sent === 0 ? plot.start : us[sent]),
+        behindCut(ended, arrow.to) ?? endOfRow(ended, arrow.to, -1) ?? end,
       ];
       const [from, to] = [board.point(start, a), board.point(arrival, b)];
+      const last = Math.min(ended, now);
+      const meetsFault = crashes.some(({ node, step, until }) => node === arrow.to && step <= last && last < until);
       /** An arrow's end: at the edge of its event's box, or on the side of a bar. */
       const anchor = (
         /** @type {number} */ step,
@@ -111,7 +162,7 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
           return toEdge(other, at, undefined);
         }
         const box = boxes.get(`${step} ${node}`);
-        if (box || step > now || !barAt(node, step)) return toEdge(other, at, box);
+        if (box || !barAt(node, Math.min(step, now)) || (step > now && !meetsFault)) return toEdge(other, at, box);
         const side = (Math.sign(plot.isDown ? other.x - at.x : other.y - at.y) * (barThickness(board) + 2)) / 2;
         return plot.isDown ? { x: at.x + side, y: at.y } : { x: at.x, y: at.y + side };
       };
@@ -135,6 +186,11 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
         // Its sending is not among the steps that are shown.
         isFaint: sent === 0 && record.first > 0 && ended < now,
         isMarker,
+        meetsFault,
+        isLate: late.has(arrow.id),
+        tint: tints.get(arrow.id),
+        isStressed: tints.has(arrow.id),
+        isPlain: tints.size > 0 && !tints.has(arrow.id),
         colour,
         crossing,
       };

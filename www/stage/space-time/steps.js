@@ -73,7 +73,7 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   for (const row of rowsOf(marks).sort((a, b) => rank(a[0]) - rank(b[0]))) {
     const [{ kind, node, step }, rooms] = [row[0], roomsOf(board, row)];
     const away = kind === "stamp" && barAt(node, step) ? barThickness(board) / 2 : 0;
-    const how = { away, side: freeSide(board, record, step), chosen: chosen?.numbers };
+    const how = { away, side: freeSide(board, record, step), chosen: chosen?.numbers, starts: past[step].cause !== "" };
     const rects = row.map((mark, place) => {
       const u = us[step] - sumOf(rooms) / 2 + sumOf(rooms.slice(0, place)) + rooms[place] / 2;
       // On a phone a note is written once, and a row leaves no room for any.
@@ -99,9 +99,8 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   const horizon = now === us.length - 1 ? plot.end : Math.min(plot.end, us[now] + Math.max(tail, 2.5 * em));
   addFaults(board, past, us);
   if (chosen) addCone(board, marks, chosen, us, horizon);
-  addCut(board, marks, us, horizon);
-
   const ways = waysOf(board, record, now, { us, flight, isManual, boxes, barAt });
+  addCut(board, marks, us, horizon, !ways.some(({ isOrphan }) => isOrphan));
   addArrows(board, ways, now);
 
   const r = Math.max(1.5, Math.min(4.5, (plot.end - plot.start) / us.length / 2));
@@ -119,6 +118,9 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
     if (step === now && !box && !onBar) board.dot(point, r + 4, { stroke: "ink", width: 1.5 });
     // The end of a bar says enough of its timer.
     if (!id || (box && hasNames) || (step < now && (us.length > 48 || onBar || isQuiet || plot.isDown))) return;
+    // The messages that a command has sent say more than its name.
+    const isCommand = sheet.commands.some(({ name }) => name === id);
+    if (isCommand && sent.length > 0 && (step < now || box)) return;
     const cause = plain(id, sheet);
     if (sent.some(({ text }) => text === cause)) return;
     const away = box ? board.across(box) / 2 : onBar ? barThickness(board) / 2 : r;

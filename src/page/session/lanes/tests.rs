@@ -38,9 +38,9 @@ fn a_line_that_comes_early_is_held_back_and_moves_no_clock() {
 #[test]
 fn replicas_deliver_in_one_order_what_they_receive_in_two() {
     let events = events("total_order/messages-overtake");
-    for node in 0..3 {
-        assert_eq!(texts(&events, Kind::Stamp, node), ["x=a", "x=b"]);
-    }
+    assert_eq!(texts(&events, Kind::Stamp, 0), ["x=a", "x=b"]);
+    assert_eq!(texts(&events, Kind::Stamp, 1), ["2", "1", "x=a", "x=b"]);
+    assert_eq!(texts(&events, Kind::Stamp, 2), ["1", "2", "x=a", "x=b"]);
     assert_eq!(texts(&events, Kind::Span, 1), ["holds back 2", ""]);
     let main = events.iter().flat_map(|it| &it.sent).filter(|it| it.is_main == Some(true));
     assert_eq!(main.map(|it| it.period).collect::<Vec<_>>(), [1, 1, 2, 2]);
@@ -96,7 +96,7 @@ fn a_paused_holder_believes_in_its_lease_after_it_has_expired() {
     assert_eq!(texts(&events, Kind::Span, 1), ["token 1", "lease 1 expires", ""]);
     assert_eq!(texts(&events, Kind::Fault, 1), ["paused", ""]);
     assert_eq!(texts(&events, Kind::Span, 0), ["lease 1 for n2", "lease 2 for n3", ""]);
-    assert_eq!(texts(&events, Kind::Stamp, 0), ["✓ written", "refused: 1 < 2"]);
+    assert_eq!(texts(&events, Kind::Stamp, 0), ["✓ written with token 2", "refused: 1 < 2"]);
 }
 
 #[test]
@@ -144,6 +144,13 @@ fn a_read_of_abd_queries_and_then_writes_back() {
     assert_eq!(texts(&events, Kind::Span, 0), ["query", "store", ""]);
     assert_eq!(texts(&events, Kind::Span, 2), ["query", "write back", ""]);
     assert_eq!(texts(&events, Kind::Stamp, 1), ["x = 5"]);
+}
+
+#[test]
+fn a_bully_is_no_longer_drawn_as_a_candidate_when_it_says_that_it_has_won() {
+    let events = events("written/bully-step-by-step");
+    let first = events.iter().position(|it| it.sent.iter().any(|it| it.text == "I won")).unwrap();
+    assert_eq!(texts(&events[first..], Kind::Span, 2), ["", "announces its win", "leader"]);
 }
 
 #[test]

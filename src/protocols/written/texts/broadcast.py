@@ -39,27 +39,37 @@ def always_in_order(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
-show(message = "Say", label = "#{number}")
+show(message = "Say", label = "#{number}", colour = "number")
 
 # The figure.
 
 show(arrange = "lanes", stamp = "own")
 show(stamp = "delivery")
-show(span = "early", name = "held back")
+show(stamp = "released")
+show(span = "wait")
 show(table = ["said"], log = "delivered")
 
 def own():
-    return ("#%d" % my.said, "", "", me + 1) if my.said > 0 else None
+    return ("#%d" % my.said, "", "", my.said) if my.said > 0 else None
+
+def wait():
+    return ("held back", "", "open", my.early[0][1]) if my.early else None
 
 def delivery(message):
-    """The message, and those that have waited for it."""
     who, number = message["sender"], message["number"]
     if (who, number) in my.log + my.early or (rule("in-turn") and not is_next((who, number))):
         return None
+    return ("#%d" % number, "delivers", "", number)
+
+def released(message):
+    """Those that have waited for the message."""
+    who, number = message["sender"], message["number"]
     last = number
     for said in sorted(my.early):
         last += said == (who, last + 1)
-    return (" ".join(["#%d" % it for it in range(number, last + 1)]), "delivers", "", who + 1)
+    if last == number or delivery(message) == None:
+        return None
+    return (" ".join(["#%d" % it for it in range(number + 1, last + 1)]), "delivers", "", number + 1)
 
 def delivered():
     return [("n%d #%d" % (node + 1, number), "", "", node + 1) for node, number in my.log]

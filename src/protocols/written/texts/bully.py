@@ -62,18 +62,23 @@ def eventually_one_leader(nodes):
 
 show(message = "Election", label = "election", colour = 1)
 show(message = "Wait", label = "answer", colour = 3)
-show(message = "Leader", label = "I lead")
+show(message = "Leader", label = "I won", colour = 2)
 
 # The figure.
 
-show(arrange = "lanes", order = "by_id", span = "office")
+show(arrange = "lanes", order = "by_id", span = "candidacy", during = "answer")
+show(span = "office", during = "heartbeat")
 show(table = "belief", rows = 1)
 
 def by_id():
     return [node_count() - 1 - node for node in range(node_count())]
 
+def candidacy():
+    return ("candidate", "", "open", 1) if my.role == "candidate" else None
+
 def office():
-    return {"candidate": ("candidate", "", "open", 1), "leader": ("leader", "", "", 2)}.get(my.role)
+    """The winner announces itself one heartbeat before it takes the role."""
+    return {"candidate": ("announces its win", "", "open", 2), "leader": ("leader", "", "", 2)}.get(my.role)
 
 def belief():
     above = ["n%d" % (node + 1) for node in range(me + 1, node_count())]

@@ -71,8 +71,11 @@ def said_colour(said):
 
 # The figure.
 
-show(arrange = "lanes", phase = "phase_of", stamp = "latest")
+show(arrange = "lanes", phase = "phase_of", stamp = "latest", role = "progress")
 show(table = "decided")
+
+def progress():
+    return "undecided" if my.decided == None else ("decided {}", my.decided)
 
 def phase_of(message):
     step = len(message["said"]) - 1

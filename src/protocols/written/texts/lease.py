@@ -75,7 +75,7 @@ def outcome(message):
         return None
     token = message["number"]
     if my.file == [] or token > my.file[-1]:
-        return ("✓ written", "", "", token)
+        return (("✓ written with token {}", token), "", "locked")
     if rule("newest-number"):
         return (("refused: {} {} {}", token, "<" if token < my.file[-1] else "=", my.file[-1]), "", "gone")
     return ("overwritten", ("token {}, but {} was seen", token, my.file[-1]), "bad")

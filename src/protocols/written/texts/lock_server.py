@@ -47,7 +47,7 @@ def always_one_holder(nodes):
 # The labels of messages. Nothing from here on changes a run.
 
 show(message = "Ask", label = "ask_label")
-show(message = "Decided", label = "answer_label")
+show(message = "Decided", label = "answer_label", colour = "answer_colour")
 
 def ask_label(client):
     return ("{}: {what} {file}", letter(client[0]))
@@ -55,16 +55,23 @@ def ask_label(client):
 def answer_label(client, done):
     return ("{}: {}", letter(client[0]), "ok" if done else "refused")
 
+def answer_colour(done):
+    return 3 if done else 5
+
 def letter(who):
     return "ABCDEFGHIJKLMNOPQRSTUVWXYZ"[who % 26]
 
 # The figure.
 
-show(arrange = "lanes", order = "lanes", span = "tenure")
+show(arrange = "lanes", order = "lanes", span = "tenure", main = "is_between_nodes")
 show(role = "duty", table = "locks", rows = 2)
 
 def lanes():
     return list(range(1, node_count())) + [0]
+
+def is_between_nodes(message):
+    """A client's own messages only repeat these."""
+    return True
 
 def tenure():
     """The first lock that is held."""

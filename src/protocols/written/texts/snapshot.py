@@ -63,7 +63,7 @@ show(message = "Marker", label = "marker", colour = 4)
 
 # The figure.
 
-show(arrange = "lanes", order = "lanes", stamp = "in_channel", role = "purse")
+show(arrange = "lanes", order = "lanes", stamp = "in_channel", role = "no_role")
 show(span = "early", name = "held back")
 show(coins = "heaps", need = "at_start", name = "snapshot")
 show(table = ["money", "saved", "way"])
@@ -72,8 +72,8 @@ def lanes():
     """The last node starts the count of the built-in run, so it stands between the others."""
     return [0] + list(range(2, node_count())) + [1]
 
-def purse():
-    return ("{} coins", my.money)
+def no_role():
+    return ""
 
 def in_channel():
     return (("in channel: {}", my.way), "", "", 1) if my.way > 0 else None
@@ -81,7 +81,14 @@ def in_channel():
 def heaps(nodes):
     is_open = any(a.saved == None or a.awaited != [] for a in nodes)
     recorded = [("n%d" % (node + 1), a.saved) for node, a in enumerate(nodes)]
-    return recorded + [("in channels", sum(a.way for a in nodes), "open" if is_open else "", 1)]
+    ways = [(channel(nodes, node), a.way) for node, a in enumerate(nodes) if a.way > 0]
+    return recorded + [(name, way, "open" if is_open else "", 1) for name, way in ways or [("in channels", 0)]]
+
+def channel(nodes, to):
+    """A node keeps one sum for all its channels, so one is named only if no other has carried a coin."""
+    payers = [node for node, a in enumerate(nodes) if a.sent.get(to, 0) > (a.saved != None)]
+    name = "n%d" % (to + 1)
+    return ("channel {} → {}", "n%d" % (payers[0] + 1), name) if len(payers) == 1 else ("channels to {}", name)
 
 def at_start():
     return 10 * node_count()
