@@ -65,7 +65,7 @@ pub(crate) struct Tile {
     pub status: Option<String>,
     /// The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
     pub chip: Option<String>,
-    /// The period whose colour that label has.
+    /// The period whose colour that label has; in a figure of lanes, the lane has it too.
     pub colour: u64,
     /// True if it is drawn as the leader; `None` to go by the shape of the node's role.
     pub leads: Option<bool>,

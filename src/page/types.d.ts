@@ -2123,7 +2123,7 @@ status: string | null,
  */
 chip: string | null,
 /**
- * The period whose colour that label has.
+ * The period whose colour that label has; in a figure of lanes, the lane has it too.
  */
 colour: number,
 /**
