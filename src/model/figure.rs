@@ -65,7 +65,7 @@ pub(crate) struct Tile {
     pub status: Option<String>,
     /// The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
     pub chip: Option<String>,
-    /// The period whose colour that label has.
+    /// The period whose colour that label has. Without a label of its own, the head of a row has it.
     pub colour: u64,
     /// True if it is drawn as the leader; `None` to go by the shape of the node's role.
     pub leads: Option<bool>,
@@ -155,8 +155,10 @@ pub(crate) enum CellState {
     Missing,
     /// Struck out: overwritten or deleted.
     Gone,
-    /// Red: stale, in conflict or stuck.
+    /// Red: stale, wrong or stuck.
     Bad,
+    /// Red and dashed: not settled, and in conflict with the leader.
+    Conflict,
     /// Inverted: the present step.
     Now,
     /// With a padlock.

@@ -378,17 +378,41 @@ test("beside many rows messages travel in a circle of nodes, above the leader's 
   assert.ok(!at("raft/nine-nodes", 22).texts.includes("n1 has counted"));
 });
 
-test("beside rows, lost messages share one label, and each has a place of its own to be clicked", () => {
-  for (const [size, labels] of [
-    [LAPTOP, ["decided 2 (+5)"]],
-    [PHONE, []],
-  ]) {
+test("beside rows, lost messages are crosses, and each has a place of its own to be clicked", () => {
+  for (const size of [LAPTOP, PHONE]) {
     const lost = at("multi_paxos/holes-are-filled", 28, size).scene.placed.filter(({ lost }) => lost);
-    assert.deepEqual(lost.map(({ text }) => text).filter(Boolean), labels);
+    assert.ok(lost.every(({ text, isFaint }) => text === "" && isFaint));
     assert.equal(lost.length, 6);
+    assert.ok(!arrowsAt("multi_paxos/holes-are-filled", 28, size).some((arrow) => arrow.endsWith("gone")));
     for (const one of lost)
       assert.ok(lost.every((other) => other === one || Math.hypot(one.x - other.x, one.y - other.y) >= 13));
   }
+});
+
+test("between two rows a message joins the entry that it names, and no other", () => {
+  for (const [id, index, entries] of [
+    ["typing-together", 8, ["(2, n1)", "(3, n2)"]],
+    ["add-wins", 7, ["(n1, 1)", "(n2, 1)"]],
+  ]) {
+    const { pen, scene } = at(`written/${id}`, index);
+    entries.forEach((entry, from) => {
+      const { x } = pointAt(pathBetween(scene.layout, from, 1 - from), 0.5);
+      const offsets = pen.drawn.flatMap(({ text, attributes }) =>
+        text === entry ? Math.abs(attributes.x - x) < 1 : [],
+      );
+      assert.deepEqual(offsets, [true, true], `${id}: ${entry}`);
+    });
+  }
+  // These labels only count tags.
+  const { pen, scene } = at("written/cart-agrees", 31);
+  const entries = pen.drawn.filter(({ text }) => /^\(n\d, 1\)$/.test(text)).map(({ attributes }) => attributes.x);
+  const [down, up] = [0, 1].map((from) => pointAt(pathBetween(scene.layout, from, 1 - from), 0.5).x);
+  assert.ok(down < Math.min(...entries) - 70 && up > Math.max(...entries) + 70, `${[down, up, entries]}`);
+});
+
+test("a message along the chain has no line of its own", () => {
+  const { layout } = at("written/chain", 6).scene;
+  assert.deepEqual([pathBetween(layout, 2, 3).isDrawn, Boolean(pathBetween(layout, 0, 3).isDrawn)], [true, false]);
 });
 
 test("rows show a filled hole, a value that lost its slot, and the orders of arrival", () => {
@@ -406,7 +430,7 @@ test("the figures of Kafka, the chain, the ring and the text have the words of t
     ["lagging-replica", 44, ["has 3", "lags behind"]],
     ["unclean-election", 31, ["never had it", "append payment", "was told ok"]],
     ["next-in-turn", 10, ["view 1: n2", "next in turn", "my log: tea"]],
-    ["chain", 6, ["HEAD", "TAIL", "dirty", "outside the chain", "configuration master", "v0 x = absent", "read x?"]],
+    ["chain", 6, ["HEAD", "TAIL", "dirty", "outside the chain", "configuration master", "v0 · x = absent", "read x?"]],
     ["only-a-neighbour-gives", 23, ["1 of 3 keys", "(y, j]", "was n2’s"]],
     ["typing-together", 8, ["inserted after", "tombstone", "aX", "aXbY"]],
   ]) {

@@ -81,7 +81,8 @@ export function drawGround(pen, { colours }, { box }) {
 }
 
 /** A node's entries that are in conflict. @param {import("./figure.js").Tile} tile */
-const conflictsOf = (tile) => partOfKind(tile, "log")?.cells.filter(({ state }) => state === "bad") ?? [];
+const conflictsOf = (tile) =>
+  partOfKind(tile, "log")?.cells.filter(({ state }) => state === "bad" || state === "conflict") ?? [];
 
 /** The node that the user points at, or else one with a conflict, or else a hub. @param {Scene} scene */
 export function focusOf({ figure: { tiles }, look }) {

@@ -61,6 +61,8 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     const path = from !== to && pathBetween(layout, from, to, kind);
     // What a node said before it crashed would look like a sign of life.
     if (!path || (state === "settled" && nodes[from]?.status === "down")) return [];
+    // Beside rows, crosses alone stand for what a node does not get.
+    if (state === "gone" && layout.cutBox && placed.some(({ lost, isFaint }) => lost && isFaint)) return [];
     const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
     const isNear = (/** @type {number} */ tile) =>
       crosses(path, /** @type {import("./paths.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);
@@ -105,13 +107,13 @@ export function drawArrows(pen, scene) {
     const colour = isLost || state === "bad" ? colours.bad : usual;
     pen.beginPath();
     tracePath(pen, path, path.start, end);
-    paint(pen, null, colour, colour === colours.soft ? 1 : 1.8);
+    if (!path.isDrawn) paint(pen, null, colour, colour === colours.soft ? 1 : 1.8);
     pen.fillStyle = colour;
     const tip = pointAt(path, end);
     if (isLost) {
       drawIcon(pen, "cross", tip.x, tip.y, 22, colour, 2.6);
       taken.push(pillOf({ ...tip, w: 8, h: 8 }));
-    } else drawTip(pen, path);
+    } else if (!path.isDrawn) drawTip(pen, path);
     return () => {
       // A client's own words say that it is blocked.
       if (text === "" || (at >= CLIENT_BASE && state === "bad")) return;

@@ -2,7 +2,7 @@
 // at their indices.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { drawEntry } from "./draw-row-parts.js";
+import { drawCell } from "./draw-parts.js";
 import { isSealed, overlaps, shareOf } from "./log-columns.js";
 import { font, paint, roundRect, textWidth, write } from "./pen.js";
 
@@ -39,8 +39,8 @@ export function drawFold(pen, log, column, room, { layout: { small }, colours, l
   let ending = end < column.to && log.every(({ to }) => to <= end) ? words.t("rows.upTo", { index: end }) : "";
   const middle = room.y + room.h / 2;
   for (const run of runs) {
-    const [box, stripes] = [boxOf(run), runsOf(run.cells, run.state === "bad" ? "state" : "colour")];
-    const ink = drawEntry(pen, stripes.length > 1 ? { ...run, colour: 0 } : run, box, true, colours);
+    const [box, stripes] = [boxOf(run), runsOf(run.cells, "colour")];
+    const ink = drawCell(pen, stripes.length > 1 ? { ...run, colour: 0 } : run, box, colours);
     for (const stripe of stripes) {
       const { x, w } = boxOf(stripe);
       if (stripes.length > 1) {

@@ -74,8 +74,8 @@ export function groupLabels(figure, layout, inBoth) {
   const names = groups.map(({ group, members, colour }) => {
     const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));
     const near = layout.besideGroup?.(members) ?? outside(figure, layout, members) ?? rectOf(layout, own ?? members[0]);
-    const isFormer = layout.besideGroup && group.state === "open";
-    return { title: group.name, text: group.note, near, colour: isFormer ? /** @type {const} */ ("client") : colour };
+    const isCount = layout.besideGroup && (group.state === "open" || (layout.cutBox && group.size > 0));
+    return { title: group.name, text: group.note, near, colour: isCount ? /** @type {const} */ ("client") : colour };
   });
   return [...names, ...overlap];
 }

@@ -75,7 +75,7 @@ export function drawWays(context, placed, layout, colours, focus) {
     const inFocus = id === focus.hovered || id === focus.selected || from === focus.node || to === focus.node;
     if ((!few || (isFaint && lost)) && !inFocus) continue;
     const path = pathBetween(layout, from, to, kind);
-    if (!path) continue;
+    if (!path || path.isDrawn) continue;
     context.strokeStyle = context.fillStyle = lost ? colours.bad : inFocus || !dead ? colours.ink : colours.soft;
     context.lineWidth = inFocus ? 2.6 : isFaint || (lost && path.way) ? 0.4 : 1.6;
     context.beginPath();

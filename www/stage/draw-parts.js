@@ -13,7 +13,7 @@ import { drawIcon, font, paint, roundRect, STEP_SIGNS, textWidth, write } from "
 
 const GAP = 3;
 /** @type {Partial<Record<Cell["state"], number[]>>} */
-const DASHES = { open: [5, 4], missing: [1.5, 4] };
+const DASHES = { open: [5, 4], conflict: [4, 4], missing: [1.5, 4] };
 
 /**
  * The ground and the outline of a cell.
@@ -21,10 +21,11 @@ const DASHES = { open: [5, 4], missing: [1.5, 4] };
  * @param {Pick<Cell, "colour" | "state">} cell
  * @param {Rect} box
  * @param {import("./pen.js").Colours} colours
+ * @param {boolean} [isStruck] whether its text will be struck out, in place of the whole cell
  * @returns {string} the colour of its text
  */
-export function drawCell(pen, { colour, state }, { x, y, w, h }, colours) {
-  const isRed = state === "bad" || state === "gone";
+export function drawCell(pen, { colour, state }, { x, y, w, h }, colours, isStruck) {
+  const isRed = state === "bad" || state === "conflict" || state === "gone";
   roundRect(pen, x, y, w, h, 5);
   if (state !== "missing") {
     pen.globalAlpha = state === "gone" ? 0.4 : 1;
@@ -33,7 +34,7 @@ export function drawCell(pen, { colour, state }, { x, y, w, h }, colours) {
   }
   const line = isRed ? colours.bad : state === "open" ? colours.ink : colours.soft;
   paint(pen, null, line, isRed ? 2 : state === "open" ? 1.4 : 1, DASHES[state]);
-  if (state === "gone") {
+  if (state === "gone" && !isStruck) {
     pen.beginPath();
     pen.moveTo(x + 4, y + h - 4);
     pen.lineTo(x + w - 4, y + 4);

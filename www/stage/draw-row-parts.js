@@ -17,22 +17,6 @@ import { font, paint, roundRect, textWidth, write } from "./pen.js";
 const REPLACED = 14;
 
 /**
- * A cell of a log. Among many small ones a red outline alone is overlooked, so a conflict is filled.
- * @param {Context} pen
- * @param {Pick<Cell, "colour" | "state">} cell
- * @param {Rect} box
- * @param {boolean} isSmall
- * @param {import("./pen.js").Colours} colours
- * @returns {string} the colour of its text
- */
-export function drawEntry(pen, cell, box, isSmall, colours) {
-  if (cell.state !== "bad" || !isSmall) return drawCell(pen, cell, box, colours);
-  roundRect(pen, box.x, box.y, box.w, box.h, 5);
-  paint(pen, colours.bad);
-  return colours.bg;
-}
-
-/**
  * What a log has at one index: an entry, perhaps beside or below the one that it has replaced.
  * @param {Context} pen
  * @param {Cell[]} log
@@ -55,12 +39,12 @@ export function drawColumn(pen, log, column, room, { layout: { small, em }, colo
     text !== "" && textWidth(pen, text, font(size, weight)) * (text.length > 2 ? 1 : 0.9) <= w - (size > small ? 6 : 4);
   shown.forEach((cell, place) => {
     const box = { x: room.x + place * (room.w - w), y: room.y + place * (room.h - h), w, h };
-    const colour = drawEntry(pen, cell, box, w < 4 * small, colours);
     const periods = cell.colour > 0 && words.period ? [`${words.period} ${cell.colour}`, String(cell.colour)] : [];
     const own = cell.note.split(" · ").filter((text) => fits(text));
     const notes = own.length > 0 ? own : periods.filter((text) => fits(text)).slice(0, 1);
     // The last of an entry's parts is mostly its value.
     const text = [cell.text, ...cell.text.split(" · ").slice(-1)].find((one) => fits(one, small, 700));
+    const colour = drawCell(pen, cell, box, colours, text !== undefined);
     const [x, line] = [box.x + w / 2, 1.25 * small];
     const style = { colour, room: w - 4, align: /** @type {const} */ ("center") };
     if (!text) return void write(pen, notes[0] ?? "", x, box.y + box.h / 2, { ...style, size: small, weight: 600 });
@@ -69,7 +53,15 @@ export function drawColumn(pen, log, column, room, { layout: { small, em }, colo
     const sizes = cell.state === "missing" ? [em] : [2 * em, 1.25 * em, em];
     const size = sizes.find((one) => rest >= 1.45 * one && fits(text, one, 700)) ?? small;
     const top = box.y + (rest - 1.2 * size) / 2;
-    write(pen, text, x, top + 0.6 * size, { ...style, size, weight: cell.state === "missing" ? 400 : 700 });
+    const middle = top + 0.6 * size;
+    const wide = write(pen, text, x, middle, { ...style, size, weight: cell.state === "missing" ? 400 : 700 });
+    if (cell.state === "gone") {
+      const half = Math.min(wide / 2 + 0.3 * size, w / 2 - 2);
+      pen.beginPath();
+      pen.moveTo(x - half, middle + 0.06 * size);
+      pen.lineTo(x + half, middle + 0.06 * size);
+      paint(pen, null, colour, Math.max(1.5, size / 11));
+    }
     below.forEach((note, at) => write(pen, note, x, top + 1.2 * size + (at + 0.5) * line, { ...style, size: small }));
   });
 }

@@ -1,5 +1,6 @@
 // Draws rows: the heads of their nodes, their logs below the headings, and the groups and marks that span them.
 
+import { colourOfPeriod } from "../lib/theme.js";
 import { drawCard, drawHead, drawOutline, RADIUS } from "./draw-card.js";
 import { drawPanel, focusOf } from "./beside-rows.js";
 import { drawFold } from "./draw-fold.js";
@@ -33,6 +34,41 @@ const isThere = ({ state }) => state !== "gone" && state !== "missing";
 /** @param {import("./figure.js").Cell[]} log @param {Column} column */
 const reaches = (log, column) => log.some((cell) => overlaps(cell, column));
 
+/** The room at the end of each row for what its log comes to. @param {Scene["figure"]} figure @param {Rows} rows @param {number} em */
+function resultWidth({ tiles }, { apart, w }, em) {
+  const hasResults = tiles.some((tile) => tile.node !== apart && partOfKind(tile, "table"));
+  return hasResults && w >= 32 * em ? Math.min(17 * em, w * 0.26) : 0;
+}
+
+/**
+ * @param {Scene["figure"]} figure
+ * @param {Scene["layout"]} layout
+ * @param {Rows} rows
+ * @param {(text: string) => number} measure
+ * @param {import("./log-columns.js").Stretch} [opened]
+ */
+export function columnsOf(figure, { count, small, em, narrow }, rows, measure, opened) {
+  const tiles = figure.tiles.slice(0, count).filter(({ node }) => node !== rows.apart);
+  const logs = tiles.map((tile) => partOfKind(tile, "log")?.cells ?? []);
+  const digits = measure(String(Math.max(0, ...logs.flat().map(({ to }) => to))));
+  const result = resultWidth(figure, rows, em);
+  const folded = Math.max(3.6 * small, 2 * digits + small + 6);
+  const single = narrow ? Math.max(1.35 * small, digits + 2) : Math.max(1.8 * small, digits + 6);
+  return logColumns(
+    logs,
+    // The index of a group has a column of its own.
+    figure.parts.flatMap(({ kind, size }) => (kind === "mark" ? size : kind === "group" ? [size - 1, size] : [])),
+    {
+      x: rows.x + rows.head + INSET,
+      w: rows.w - rows.head - 2 * INSET - result,
+      least: { single, folded },
+      good: { single: Math.max(2.4 * small, single), folded: 1.15 * folded },
+      most: (result ? 8.5 : 12) * em,
+    },
+    opened,
+  );
+}
+
 /**
  * @param {Context} pen
  * @param {Scene} scene
@@ -45,27 +81,11 @@ export function drawRows(pen, scene, rows) {
   const logs = tiles.map((tile) => partOfKind(tile, "log")?.cells ?? []);
   const hubs = logs.filter((_, row) => tiles[row].tier > 0).map((log) => log.filter(isThere));
   const marks = figure.parts.filter(({ kind }) => kind === "mark");
-  const last = Math.max(0, ...logs.flat().map(({ to }) => to));
-  const digits = textWidth(pen, String(last), font(small));
-  const hasResults = tiles.some((tile) => partOfKind(tile, "table")) && rows.w >= 32 * em;
-  const result = hasResults ? Math.min(17 * em, rows.w * 0.26) : 0;
+  const result = resultWidth(figure, rows, em);
+  const hasResults = result > 0;
   const t = wordsOf(scene);
   const buttons = scene.stage && RowButtons.of(scene.stage);
-  const folded = Math.max(3.6 * small, 2 * digits + small + 6);
-  const single = layout.narrow ? Math.max(1.35 * small, digits + 2) : Math.max(1.8 * small, digits + 6);
-  const columns = logColumns(
-    logs,
-    // The index of a group has a column of its own.
-    figure.parts.flatMap(({ kind, size }) => (kind === "mark" ? size : kind === "group" ? [size - 1, size] : [])),
-    {
-      x: rows.x + rows.head + INSET,
-      w: rows.w - rows.head - 2 * INSET - result,
-      least: { single, folded },
-      good: { single: Math.max(2.4 * small, single), folded: 1.15 * folded },
-      most: (hasResults ? 8.5 : 12) * em,
-    },
-    buttons?.opened,
-  );
+  const columns = columnsOf(figure, layout, rows, (text) => textWidth(pen, text, font(small)), buttons?.opened);
   const settled = Math.max(0, ...marks.map(({ size, state }) => (state === "settled" ? size : 0)));
   if (rows.apart >= 0) drawCard(pen, figure.tiles[rows.apart], layout.nodes[rows.apart], scene, () => parts);
   for (const tile of tiles) drawOutline(pen, tile, rectOf(layout, tile.node), scene);
@@ -83,6 +103,11 @@ export function drawRows(pen, scene, rows) {
     const box = { ...whole, h: whole.h - under };
     // A result that has no room of its own takes that of the status.
     const head = said && !hasResults && !under ? { ...tile, status: `${said.note} ${said.text}`.trim() } : tile;
+    if (tile.chip === null && tile.colour > 0 && scene.frame.nodes[tile.node].status !== "down") {
+      // The key to the colours of the entries.
+      roundRect(pen, box.x + 3, box.y + 3, rows.head - 6, box.h - 6, RADIUS - 3);
+      paint(pen, colourOfPeriod(scene.colours, tile.colour));
+    }
     drawHead(pen, head, { ...box, w: rows.head }, scene, layout.narrow ? undefined : partOfKind(tile, "tally"));
     if (said && hasResults) drawResult(pen, said, { ...box, x: box.x + box.w - result, w: result }, scene);
     if (said && under) drawResult(pen, said, { ...box, y: box.y + box.h, h: under }, scene, true);
@@ -116,7 +141,7 @@ export function drawRows(pen, scene, rows) {
   const folds = foldsOf(scene, rows, columns, logs.flat());
   if (scene.stage && !scene.stage.watched) drawFoldHint(pen, scene, rows, folds, free);
   buttons?.show(folds, rows.panel?.dots ?? []);
-  pointAtEntries(pen, scene, columns);
+  pointAtEntries(pen, scene, columns, rows.gap);
 }
 
 /**
@@ -192,7 +217,7 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
       w: rows.w + 2 * away,
     };
     const isMember = order.map((node) => cells.some(({ at }) => at === node));
-    const colour = state === "open" ? colours.client : colours.append;
+    const colour = state === "open" || columns ? colours.client : colours.append;
     /** @type {number[][]} */
     const bands = [];
     // Neighbours share a band.
@@ -286,9 +311,12 @@ function drawMarks(pen, { figure, layout, colours }, rows, columns) {
     write(pen, name, left + 8, top + h / 2, { size: small, weight: 700, colour: isSolid ? colours.bg : colour });
     [first, free] = [Math.min(first, left), left + w + 4];
   }
-  // A mark's note explains the dashed entries, which lie on its right.
-  const note = marks.find((mark) => mark.note !== "")?.note ?? "";
+  // A mark's note explains the dashed entries, which lie on its right. One in two parts names both sides.
+  const [note, before = ""] = (marks.find((mark) => mark.note !== "")?.note ?? "").split(" · ").reverse();
   const isDashed = figure.tiles.some((tile) => partOfKind(tile, "log")?.cells.some(({ state }) => state === "open"));
+  const wide = textWidth(pen, before, font(small));
+  if (before && marks[0].size > 0 && first - 6 - wide >= rows.x)
+    first -= 6 + write(pen, before, first - 6, top + h / 2, { size: small, colour: colours.ok, align: "right" });
   if (isDashed && free + 6 + textWidth(pen, note, font(small)) <= rows.x + rows.w + rows.margin)
     write(pen, note, free + 6, top + h / 2, { size: small, colour: colours.soft });
   return first;

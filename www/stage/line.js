@@ -4,7 +4,7 @@
 import { CLIENT_BASE } from "../core/types.js";
 import { drawTip } from "./draw-tip.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
-import { bowed, endpointBox } from "./paths.js";
+import { bowed, endpointBox, pathBetween } from "./paths.js";
 import { font, paint, textWidth, write } from "./pen.js";
 import { wordsOf } from "./row-words.js";
 import { pathAlong } from "./ways.js";
@@ -167,7 +167,9 @@ function drawEnds(pen, { figure, layout: { nodes, em, small }, colours }, top) {
 }
 
 /** An arrow from each node to its successor. It goes round nodes that have left. @type {import("./layout.js").Draw} */
-function drawArrows(pen, { figure, layout: { nodes, narrow, em }, colours }) {
+function drawArrows(pen, { figure, layout, colours }) {
+  const { nodes, narrow, em } = layout;
+  for (const path of layout.paths.values()) path.isDrawn = false;
   const order = partOfKind(figure, "order")?.cells.map(({ at }) => nodes[at]) ?? [];
   const [along, size] = narrow ? /** @type {const} */ (["y", "h"]) : /** @type {const} */ (["x", "w"]);
   const across = narrow ? "x" : "y";
@@ -189,12 +191,14 @@ function drawArrows(pen, { figure, layout: { nodes, narrow, em }, colours }) {
       paint(pen, null, colours.append, 4);
       return drawTip(pen, ...at(to, -1, 0), narrow ? 0 : -Math.PI / 2, colours.append, 16);
     }
+    const path = sign > 0 && pathBetween(layout, nodes.indexOf(from), nodes.indexOf(to));
+    if (path) path.isDrawn = true;
     const [start, tip] = [from[along] + (sign * from[size]) / 2, to[along] - sign * (to[size] / 2 + 2)];
-    const neck = tip - sign * 1.3 * em;
+    const neck = tip - sign * (narrow ? 1.3 : 1.6) * em;
     const half = [
-      [start, 0.5 * em],
-      [neck, 0.5 * em],
-      [neck, 1.1 * em],
+      [start, 0.7 * em],
+      [neck, 0.7 * em],
+      [neck, 1.5 * em],
     ];
     pen.beginPath();
     [...half, [tip, 0], ...half.map(([at, aside]) => [at, -aside]).reverse()].forEach(([at, aside], point) => {
@@ -203,9 +207,7 @@ function drawArrows(pen, { figure, layout: { nodes, narrow, em }, colours }) {
       else pen.lineTo(x, y);
     });
     pen.closePath();
-    pen.globalAlpha = 0.6;
     paint(pen, colours.append);
-    pen.globalAlpha = 1;
   });
 }
 

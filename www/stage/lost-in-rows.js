@@ -1,21 +1,19 @@
 // Beside rows, messages that will be lost recede: they pile up for a node that is down, in a gutter that all share. Pure.
 
-import { pathBetween, pointAt } from "./paths.js";
+import { partOf, pathBetween, pointAt } from "./paths.js";
 import { giveLabels, pillOf, touches } from "./place.js";
 
-/** @typedef {import("./place.js").Placed} Placed */
-
-/** The distance between dots, and how many such steps one may stand from its place. */
+/** The distance between crosses, and how many such steps one may stand from its place. */
 const APART = 17;
 const STEPS = [0, -1, 1, -2, 2, -3, 3, -4, 4, -5, 5, -6, 6];
 
 /**
- * Messages that will arrive get their labels first. Of the lost ones only the newest to each receiver has one, which
- * counts the others on its way; on a phone none has. The rest are dots, side by side so that each can be clicked.
+ * A lost message is a cross, before the partition that stops it or else in front of its receiver; they stand side by side,
+ * so that each can be clicked. Only the next one and those that are pointed at have a label.
  * @type {typeof giveLabels}
  */
 export function labelLostLast(placed, input) {
-  const { layout } = input;
+  const { frame, layout, wanted, cuts } = input;
   // In a narrow gutter a label ends before its details.
   const room = layout.narrow ? layout.nodes[layout.count - 1].x - layout.nodes[layout.count - 1].w / 2 - 20 : 200;
   const labelOf = (/** @type {number} */ id) => {
@@ -23,44 +21,40 @@ export function labelLostLast(placed, input) {
     const [brief] = /^.+\d(?=: |：)/.exec(label.short) ?? [];
     return brief && input.measure(label.short) > room ? { ...label, short: brief } : label;
   };
-  // A dot stays one under the pointer: its label would stand elsewhere, and the click would miss.
-  const lost = placed.filter((message) => message.lost).sort((a, b) => b.id - a.id);
-  const others = placed.filter((message) => !message.lost);
+  const crosses = placed.filter(({ lost, isNext }) => lost && !isNext).sort((a, b) => a.id - b.id);
+  const others = placed.filter((message) => !crosses.includes(message));
   const moved = giveLabels(others, { ...input, labelOf });
-  const labels = () => placed.filter(({ text }) => text !== "").map(pillOf);
+  const labels = others.filter(({ text }) => text !== "").map(pillOf);
 
-  const newest = layout.narrow ? [] : lost.filter((one) => lost.find(({ to }) => to === one.to) === one);
-  const counts = new Map(
-    newest.map(({ id, from, to }) => [id, lost.filter((one) => one.from === from && one.to === to).length]),
-  );
-  const counted = (/** @type {number} */ id) => {
-    const [label, more] = [labelOf(id), (counts.get(id) ?? 1) - 1];
-    return more > 0 ? { ...label, short: `${label.short} (+${more})` } : label;
-  };
-  const obstacles = [...input.obstacles, ...labels()];
-  for (const [id, by] of giveLabels(newest, { ...input, labelOf: counted, obstacles })) moved.set(id, by);
-  for (const message of newest) if (message.text !== "") message.count = counts.get(message.id) ?? 1;
-
-  const taken = labels();
-  for (const dot of lost.filter(({ text }) => text === "").reverse()) {
-    const path = pathBetween(layout, dot.from, dot.to, dot.kind);
+  const taken = [...labels];
+  for (const cross of crosses) {
+    const path = pathBetween(layout, cross.from, cross.to, cross.kind);
     if (!path) continue;
     // On its own piece of the way nobody takes it for the loss of another message.
-    const own = path.way?.span(APART, APART);
+    const [own, stop] = [path.way?.span(APART, APART), cuts.find((cut) => cut.kind === "line")?.stop(path)];
+    const end = stop ?? (frame.nodes[cross.to]?.status === "down" ? 1 : 0);
+    const best = end
+      ? partOf(path, end) - (APART * (stop ? 1.4 : 0.7)) / path.length
+      : own
+        ? (own.start + own.end) / 2
+        : cross.part;
+    Object.assign(cross, { isFaint: !wanted.has(cross.id), progress: end || 0.5 });
     for (const step of STEPS) {
-      const part = (own ? (own.start + own.end) / 2 : dot.part) + (step * APART) / path.length;
+      const part = best + ((end ? -STEPS.indexOf(step) : step) * APART) / path.length;
       const point = pointAt(path, part);
       const rect = pillOf({ ...point, w: APART - 3, h: APART - 3 });
-      if (
-        part <= path.start ||
-        part >= path.end - APART / 3 / path.length ||
-        taken.some((other) => touches(rect, other, 0))
-      )
-        continue;
-      Object.assign(dot, point, { part, alpha: 0.45 });
+      const isOnWay = part > path.start && part < path.end - APART / 3 / path.length;
+      if (!isOnWay || taken.some((other) => touches(rect, other, 0))) continue;
+      Object.assign(cross, point, { part });
       taken.push(rect);
       break;
     }
+    if (cross.isFaint) continue;
+    // A label that stood elsewhere would leave the pointer, and the click would miss.
+    const named = { ...cross };
+    giveLabels([named], { ...input, labelOf, obstacles: [...input.obstacles, ...labels] });
+    if (named.text === "" || !touches(pillOf(named), { ...cross, w: 0, h: 0 }, 0)) continue;
+    labels.push(pillOf(Object.assign(cross, named)));
   }
   return moved;
 }

@@ -8,7 +8,8 @@ import { isPlaceholder } from "./figure.js";
  * A quadratic curve, and the part of it that lies outside both ends' outlines.
  * @typedef {{ax: number, ay: number, qx: number, qy: number, bx: number, by: number,
  *   start: number, end: number, length: number, spans: Map<number, {start: number, end: number} | null>,
- *   ends?: Outline[], way?: Way}} Path `ends` stand for the outlines, where those are not the ends' own
+ *   ends?: Outline[], way?: Way, isDrawn?: boolean}} Path `ends` stand for the outlines, where those are not the ends'
+ *   own; `isDrawn` says that the arrangement has drawn an arrow along it
  * @typedef {{at: (part: number) => {x: number, y: number}, trace: (pen: CanvasRenderingContext2D, from: number, to: number) => void,
  *   span: (w: number, h: number) => {start: number, end: number} | null}} Way another shape in place of the curve
  * @typedef {{x: number, y: number, halfW: number, halfH: number}} Outline

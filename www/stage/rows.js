@@ -5,6 +5,7 @@
 import { CLIENT_BASE } from "../core/types.js";
 import { drawGround, labelIn, panelIn, routeIn } from "./beside-rows.js";
 import { BRACKET, drawBands, drawRows, RESULT_UNDER } from "./draw-rows.js";
+import { facingWays } from "./facing-rows.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 import { endpointBox } from "./paths.js";
 import { labelLostLast } from "./lost-in-rows.js";
@@ -19,9 +20,10 @@ import { pathAlong } from "./ways.js";
  *   the room between two rows, the node that has none or -1, and the room above and on the right
  */
 
-/** Heights in em: of a row, of one with arcs, and of the marks and headings above the rows. */
-const HIGH = { least: 1.9, good: 3.5, most: 5.4, arcs: 9.5, headings: 3.3 };
-const GAP = { least: 7, most: 20 };
+/** Heights in em: of a row, of one of two, of one with arcs, and of the marks and headings above the rows. */
+const HIGH = { least: 1.9, good: 3.5, most: 5.4, few: 7, arcs: 9.5, headings: 3.3 };
+/** Between rows. Where they can spare it, a partition passes clear of the band of a group. */
+const GAP = { least: 7, most: 36 };
 /** On the right, for the names of groups and for callouts: so many em and px. */
 const MARGIN = { em: 12.6, px: 42 };
 /** The panel beside many rows: from how many, for how many nodes and clients, its width, and the margin before it. */
@@ -30,6 +32,8 @@ const PANEL = { from: 7, most: 14, w: 272, margin: 204, em: 16 };
 const BELOW = { narrow: 112, wide: 50 };
 /** The most width of two rows that face each other, in em. */
 const FACING = 58;
+/** On the right of rows with results, for the caption of a partition. */
+const CAPTION = 160;
 
 /**
  * @param {import("./layout.js").Room} room
@@ -66,20 +70,26 @@ function arrange({ figure, count, clients, box, narrow, ems }) {
     ? sized(Math.min(PANEL.em, ems[0]), 0)
     : (sizes.find((one) => one.each - GAP.least >= HIGH.good * one.em) ?? sized(Math.min(...ems), 0));
   const under = narrow && hasResults ? RESULT_UNDER : 0;
-  const most = ((partOfKind(figure, "arcs") ? HIGH.arcs : isFacing ? 7 : HIGH.most) + under) * em;
+  const most =
+    ((partOfKind(figure, "arcs") ? HIGH.arcs : isFacing || (listed.length === 2 && !narrow) ? HIGH.few : HIGH.most) +
+      under) *
+    em;
   const spare = each - HIGH.good * em;
-  const gap = isFacing ? Math.min(8 * em, high * 0.27) : Math.max(GAP.least, Math.min(GAP.most, spare * 0.4));
+  const gap = isFacing
+    ? Math.min(8 * em, high * 0.27)
+    : Math.max(GAP.least, Math.min(GAP.most, spare * (apart ? 0.75 : 0.4)));
   const h = Math.floor(Math.min(most, (each * listed.length - GAP.least - gap * (listed.length - 1)) / listed.length));
   if (h < HIGH.least * em) return null;
 
   const aside = isFacing ? Math.max(0, wide - FACING * em) / 2 : 0;
-  const [left, right] = [box.left + gutter + aside, box.right - margin - aside - (panel ? PANEL.w : 0)];
+  const beside = panel ? PANEL.w : hasResults && !isFacing && wide >= 1000 ? CAPTION : 0;
+  const [left, right] = [box.left + gutter + aside, box.right - margin - aside - beside];
   const tall = listed.length * (h + gap) - gap;
   const top = box.top + above + (high - above - below - 4 - tall) / 2;
   const cardW = Math.min(narrow ? wide : gutter - 12, 14 * em);
   const nodes = tiles.map((tile) =>
     tile === apart
-      ? { x: box.left + cardW / 2, y: top - above + (card - 14) / 2, w: cardW, h: card - 14 }
+      ? { x: box.left + cardW / 2, y: (narrow ? top - above : box.top) + (card - 14) / 2, w: cardW, h: card - 14 }
       : { x: (left + right) / 2, y: Math.round(top + listed.indexOf(tile) * (h + gap) + h / 2), w: right - left, h },
   );
   const head = (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults ? 7.6 : wide < 800 || panel ? 9 : 10) * em;
@@ -106,7 +116,13 @@ function arrange({ figure, count, clients, box, narrow, ems }) {
       isFacing ? { ...all, h: headings } : all,
       ...(panel ? [panel.box] : []),
     ],
-    cutBox: { left: left - 4, right: Math.min(box.right, right + 4), top: box.top, bottom: box.bottom },
+    // A partition crosses the ways, so that it is seen to stop messages.
+    cutBox: {
+      left: Math.min(left - gutter, left - 4),
+      right: Math.min(box.right, right + 4),
+      top: box.top,
+      bottom: box.bottom,
+    },
     besideGroup(members, isCallout) {
       const node = members[(members.length - 1) >> 1];
       if (isCallout && node === rows.apart) return undefined;
@@ -114,8 +130,9 @@ function arrange({ figure, count, clients, box, narrow, ems }) {
       if (isCallout && !margin) return { x: left, y: top + tall + 7, w: rows.w + 5, h: 0 };
       return { x: right + 20, y: nodes[node].y, w: 0, h: 0 };
     },
-    route: panel ? routeIn(panel) : isFacing ? across(nodes) : round(nodes, rows, box.left, tiles),
-    label: panel ? labelIn(panel) : isFacing ? undefined : labelLostLast,
+    route: panel ? routeIn(panel) : round(nodes, rows, box.left, tiles),
+    label: panel ? labelIn(panel) : labelLostLast,
+    ...(isFacing && facingWays(nodes, rows)),
     drawBehind(pen, scene) {
       if (panel) drawGround(pen, scene, panel);
       drawBands(pen, scene, rows);
@@ -123,17 +140,6 @@ function arrange({ figure, count, clients, box, narrow, ems }) {
     drawNodes: (pen, scene) => drawRows(pen, scene, rows),
   };
 }
-
-/** The paths between two rows that face each other. @param {Place[]} nodes @returns {Route} */
-const across = (nodes) => (_, from, to) => {
-  if (from + to !== 1) return undefined;
-  const [a, b, down] = [nodes[from], nodes[to], to - from];
-  const x = a.x - down * Math.min(a.w / 4, 150);
-  return pathAlong(
-    [a.y + (down * a.h) / 2, b.y - (down * b.h) / 2].map((y) => ({ x, y })),
-    0,
-  );
-};
 
 /**
  * The paths round the left ends of the rows. Each sender has one upright line, and so have all messages to a hub. A

@@ -141,7 +141,8 @@ fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Cell> {
         };
         let theirs = leading.and_then(|leader| seen.disk(leader).log.term_at(index));
         let state = match theirs {
-            Some(term) if term != entry.term => CellState::Bad,
+            Some(term) if term != entry.term && index <= commit => CellState::Bad,
+            Some(term) if term != entry.term => CellState::Conflict,
             _ if index <= commit => CellState::Settled,
             _ => CellState::Open,
         };

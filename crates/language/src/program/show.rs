@@ -13,22 +13,23 @@ use stdx::worded;
 /// Fields that may be shown in a way of their own, by the words of `show(…)`.
 pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
 /// The further words, which describe a figure.
-const DRAWN: [&str; 18] = [
+const DRAWN: [&str; 19] = [
     "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need",
-    "group", "mark", "matrix", "name", "first", "arcs", "ends", "track",
+    "group", "mark", "matrix", "name", "first", "arcs", "ends", "track", "colour",
 ];
 /// The words that put something on the lanes of a space-time diagram.
 const ON_LANES: [&str; 9] =
     ["stamp", "vector", "note", "span", "during", "phase", "quorums", "coins", "main"];
 const ARRANGEMENTS: [&str; 6] = ["circle", "rows", "tiers", "line", "ring", "lanes"];
 /// A word, and those of which the same call must have one.
-const COMPANIONS: [(&str, &[&str]); 12] = [
+const COMPANIONS: [(&str, &[&str]); 13] = [
     ("apart", &["arrange"]),
     ("order", &["arrange"]),
     ("ticks", &["arrange"]),
     ("place", &["arrange"]),
     ("keys", &["arrange"]),
     ("ends", &["arrange"]),
+    ("colour", &["arrange", "message"]),
     ("first", &["log"]),
     ("rows", &["table"]),
     ("during", &["span"]),

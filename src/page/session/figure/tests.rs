@@ -172,7 +172,7 @@ fn raft_shows_votes_conflicts_and_a_majority_that_does_not_commit() {
         "raft/figure-8",
         32,
         &[
-            "n1 | index[x=1 (Open), x=2 (Bad)]",
+            "n1 | index[x=1 (Open), x=2 (Conflict)]",
             "n5 | votes (Now)[n3, n4, n5] of 5 | index[x=1 (Open), x=3 (Open)]",
         ],
     );

@@ -52,6 +52,21 @@ pub fn arcs(sources: &Sources<'_>) -> Vec<Part> {
     sources.seen.ids().map(of_node).collect()
 }
 
+/// A copy of a committed entry is committed, whether or not its node has heard so.
+fn settle_copies(figure: &mut Figure, witness: NodeId, committed: u64) {
+    let is_log = |part: &&mut Part| part.kind == PartKind::Log;
+    let log = figure.tiles[usize::from(witness.0)].parts.iter_mut().find(is_log);
+    let originals = log.map(|log| log.cells.clone()).unwrap_or_default();
+    for log in figure.tiles.iter_mut().flat_map(|tile| &mut tile.parts).filter(is_log) {
+        for cell in log.cells.iter_mut().filter(|it| it.state == CellState::Open) {
+            let settled = Cell { state: CellState::Settled, ..cell.clone() };
+            if cell.to <= committed && originals.contains(&settled) {
+                *cell = settled;
+            }
+        }
+    }
+}
+
 /// The leader's mark, or else the furthest one. Where a mark was further before, that stands there too. If
 /// the leader lacks entries up to there, its mark is red and its log shows the gap.
 pub fn marks(
@@ -68,9 +83,6 @@ pub fn marks(
     let now = ids.filter_map(|id| Some(sources.value(source, id)?.number()?.min(length(id))));
     let now = now.max().unwrap_or(0);
     let mut mark = Part::new(PartKind::Mark, &worded!("{0} {1}", name, now), now, Vec::new());
-    if view::committed_field(sources.program) == Some(source) {
-        mark.note.push_str("dashed: not known to be committed");
-    }
     let mut former = 0;
     if let Some(place) = sources.field(source) {
         for past in seen.backwards() {
@@ -79,6 +91,18 @@ pub fn marks(
                     former.max(field_at(&past, id, place).and_then(|it| it.number()).unwrap_or(0));
             }
         }
+    }
+    if view::committed_field(sources.program) == Some(source) {
+        let knows = |id: &NodeId| {
+            sources.value(source, *id).and_then(|it| it.number()).is_some_and(|it| it >= now)
+        };
+        if let Some(witness) = leader.or_else(|| seen.ids().find(knows)) {
+            settle_copies(figure, witness, now);
+        }
+        mark.note.push_str(match former > now {
+            true => "dashed: not known to be committed",
+            false => "← committed · not committed →",
+        });
     }
     // A number far beyond all logs is no index.
     let Some(leader) = leader.filter(|_| (now + 1..=now + 16).contains(&former)) else {

@@ -48,7 +48,13 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let mut panel = Vec::new();
     match word {
         "line" => figure.parts.push(across::line(sources, call, authority, order)),
-        "rows" => figure.parts.extend(across::arcs(sources)),
+        "rows" => {
+            figure.parts.extend(across::arcs(sources));
+            for (id, tile) in seen.ids().zip(&mut figure.tiles) {
+                let colour = call.text("colour").and_then(|it| sources.value(it, id)?.number());
+                tile.colour = colour.unwrap_or(0).min(u32::MAX.into());
+            }
+        }
         "ring" => panel.extend(panel::ring(sources, call, authority, &order).into_iter().flatten()),
         "lanes" => {
             for tile in &mut figure.tiles {

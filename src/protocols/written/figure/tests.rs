@@ -105,6 +105,17 @@ fn an_unclean_election_shows_the_truncated_record_and_the_former_watermark() {
 }
 
 #[test]
+fn a_copy_of_a_committed_record_is_solid_although_its_node_has_not_heard_so() {
+    let figure = &shipped("lagging-replica")[44];
+    let states = |node: usize| {
+        figure.tiles[node].parts[0].cells.iter().map(|it| it.state).collect::<Vec<_>>()
+    };
+    assert_eq!(states(2), [CellState::Settled, CellState::Settled, CellState::Open]);
+    assert_eq!(states(3), [CellState::Settled]);
+    assert_eq!(figure.parts[1].note, "← committed · not committed →");
+}
+
+#[test]
 fn a_view_change_shows_whose_logs_the_primary_has_and_loses_nothing() {
     let all = shipped("next-in-turn");
     let reporters =
@@ -125,6 +136,11 @@ fn each_letter_points_to_the_one_that_it_was_typed_behind() {
         (rows(reading), rows(log)[2]),
         (vec![("aX", "reads")], ("b", "tombstone · (2, n1)"))
     );
+    assert_eq!(
+        (rows(log)[3], log.cells[3].state),
+        (("Y", "not here yet · (3, n2)"), CellState::Missing)
+    );
+    assert_eq!(figure.tiles.iter().map(|tile| tile.colour).collect::<Vec<_>>(), [1, 2]);
     let odd =
         own("disk(log = [1, 2, 3, 4], to = [0, 9, 'x', 1])\nshow(arrange = 'rows', arcs = 'to')\n");
     assert_eq!(odd.parts[0].cells.iter().map(|it| (it.at, it.to)).collect::<Vec<_>>(), [(4, 2)]);
@@ -158,7 +174,7 @@ fn the_ends_of_a_chain_follow_its_rules_and_its_length() {
     let lone = figures("protocol written craq\nnodes 1\npace by-hand\n").remove(0);
     assert_eq!(texts(&lone.parts[0]), ["HEAD · TAIL"]);
     let head = &shipped("read-at-every-node")[6].tiles[0].parts[0];
-    assert_eq!(rows(head), [("v0 x = absent", "clean"), ("v1 x = tea", "dirty")]);
+    assert_eq!(rows(head), [("v0 · x = absent", "clean"), ("v1 · x = tea", "dirty")]);
 }
 
 #[test]

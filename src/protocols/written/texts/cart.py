@@ -42,14 +42,22 @@ def eventually_equal(nodes):
 show(message = "Cart", label = "cart_label")
 
 def cart_label(cart, removed):
+    tags = ["(n%d, %d)" % (node + 1, count) for node, count in sorted(cart | removed)]
+    if len(tags) == 1 and not cart:
+        return ("removed {}", tags[0])
+    if len(tags) in [1, 2] and not removed:
+        return ("added {}", " ".join(tags))
     if removed:
         return ("tags: {}, removed: {}", len(cart), len(removed))
     return ("tags: {}", len(cart))
 
 # The figure.
 
-show(arrange = "rows", role = "duty", log = "things", name = "")
+show(arrange = "rows", role = "duty", log = "things", name = "", colour = "own_colour")
 show(table = "content", rows = 1)
+
+def own_colour():
+    return me + 1
 
 def duty():
     return "replica"
@@ -70,6 +78,6 @@ def things(nodes):
         if thing in my.cart:
             note, state = ("came back", "bad") if thing in my.taken else ("added", "")
         else:
-            note, state = ("tombstone", "gone") if thing in my.removed else ("not here", "missing")
+            note, state = ("tombstone", "gone") if thing in my.removed else ("not here yet", "missing")
         cells.append((product(thing), "%s · (n%d, %d)" % (note, node + 1, count), state, node + 1))
     return cells

@@ -112,7 +112,7 @@ def position(nodes):
     return " and ".join(["head"] * (me == live[0]) + ["tail"] * (me == live[-1])) or "middle"
 
 def version(log, number):
-    return "v%d %s = %s" % (number, log[number - 1][0], log[number - 1][1]) if number else "v0 empty"
+    return "v%d · %s = %s" % (number, log[number - 1][0], log[number - 1][1]) if number else "v0 · empty"
 
 def versions(nodes):
     """The newest version that the tail has too, and the newest one beyond it."""
@@ -120,7 +120,7 @@ def versions(nodes):
         return None
     logs = [a.log for a in nodes[1:] if a.id not in nodes[0].removed]
     clean = len([pair for pair in zip(my.log, logs[-1]) if pair[0] == pair[1]])
-    before = ("v0 {} = absent", logs[0][0][0]) if logs[0] and clean == 0 else version(my.log, clean)
+    before = ("v0 · {} = absent", logs[0][0][0]) if logs[0] and clean == 0 else version(my.log, clean)
     rows = [(before, "clean", "", 3)]
     if len(my.log) > clean:
         rows.append((version(my.log, len(my.log)), "dirty", "open", 1))

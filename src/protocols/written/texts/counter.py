@@ -44,8 +44,11 @@ show(message = "Count", label = "count {count}")
 
 # The figure.
 
-show(arrange = "rows", role = "reading", log = "counts", name = "node")
+show(arrange = "rows", role = "reading", log = "counts", name = "node", colour = "own_colour")
 show(table = "addition", rows = 1)
+
+def own_colour():
+    return me + 1
 
 def reading():
     return ("total {}", my.own + sum(my.others.values()))

@@ -76,13 +76,13 @@ def position():
     return " and ".join(words) or "middle"
 
 def version(log, number):
-    return "v%d %s = %s" % log[number - 1][:3] if number else "v0 empty"
+    return "v%d · %s = %s" % log[number - 1][:3] if number else "v0 · empty"
 
 def versions(nodes):
     """The newest version that the node knows to be committed, and the newest one beyond it."""
     clean = min(my.committed, len(my.log))
     first = nodes[0].log
-    before = ("v0 {} = absent", first[0][1]) if first and clean == 0 else version(my.log, clean)
+    before = ("v0 · {} = absent", first[0][1]) if first and clean == 0 else version(my.log, clean)
     rows = [(before, "clean", "", 3)]
     if len(my.log) > clean:
         rows.append((version(my.log, len(my.log)), "dirty", "open", 1))

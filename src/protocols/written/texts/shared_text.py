@@ -86,7 +86,7 @@ def edit_colour(edits):
 
 # The figure.
 
-show(arrange = "rows", role = "duty", log = "cells", name = "")
+show(arrange = "rows", role = "duty", log = "cells", name = "", colour = "own_colour")
 show(arcs = "targets", name = "inserted after")
 show(table = "reading", rows = 1)
 
@@ -96,15 +96,36 @@ def duty():
 def reading():
     return [(my.text if len(my.text) <= 24 else "…" + my.text[-23:], "reads")]
 
-def cells():
-    typed = {id: letter for id, target, letter in my.edits}
+def own_colour():
+    return me + 1
+
+def slots(nodes):
+    """The ids of this node's letters, and between them those that only others have, where they will stand."""
+    ids = [id for id, shown in my.letters]
+    known = {id for id, target, letter in my.edits}
+    for id, target, letter in sorted({new for a in nodes for new in a.edits if new[0] not in known}):
+        if letter != "" and (target == () or target in ids):
+            place = ids.index(target) + 1 if target else 0
+            for other in ids[place:]:
+                if other < id or not rule("greater-id-first"):
+                    break
+                place += 1
+            ids.insert(place, id)
+    return ids
+
+def cells(nodes):
+    typed = {id: letter for a in nodes for id, target, letter in a.edits}
+    here = {id: shown for id, shown in my.letters}
     found = []
-    for id, shown in my.letters:
-        note = "(%d, n%d)" % (id[0], id[1] + 1)
-        found.append((typed[id], note if shown else "tombstone · " + note, "" if shown else "gone", id[1] + 1))
+    for id in slots(nodes):
+        note, state = ("", "") if here.get(id) else ("tombstone · ", "gone")
+        if id not in here:
+            note, state = ("not here yet · ", "missing")
+        found.append((typed[id], note + "(%d, n%d)" % (id[0], id[1] + 1), state, id[1] + 1))
     return found
 
-def targets():
-    places = {my.letters[place][0]: place for place in range(len(my.letters))}
+def targets(nodes):
+    ids = slots(nodes)
+    places = {ids[place]: place for place in range(len(ids))}
     behind = {id: target for id, target, letter in my.edits}
-    return [places.get(behind[id]) for id, shown in my.letters]
+    return [places.get(behind.get(id)) for id in ids]
