@@ -404,7 +404,7 @@ state: CellState,
 /**
  * States look alike in all parts.
  */
-export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "now" | "locked";
+export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
 
 /**
  * Something that a learner is to bring about.
@@ -2123,7 +2123,7 @@ status: string | null,
  */
 chip: string | null,
 /**
- * The period whose colour that label has.
+ * The period whose colour that label has. Without a label of its own, the head of a row has it.
  */
 colour: number,
 /**
