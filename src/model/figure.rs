@@ -65,7 +65,7 @@ pub(crate) struct Tile {
     pub status: Option<String>,
     /// The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
     pub chip: Option<String>,
-    /// The period whose colour that label has; in a figure of lanes, the lane has it too.
+    /// The period whose colour that label has. So has its lane, or the head of its row if it has no label.
     pub colour: u64,
     /// True if it is drawn as the leader; `None` to go by the shape of the node's role.
     pub leads: Option<bool>,
@@ -156,8 +156,10 @@ pub(crate) enum CellState {
     Missing,
     /// Struck out: overwritten or deleted.
     Gone,
-    /// Red: stale, in conflict or stuck.
+    /// Red: stale, wrong or stuck.
     Bad,
+    /// Red and dashed: not settled, and in conflict with the leader.
+    Conflict,
     /// Inverted: the present step.
     Now,
     /// With a padlock.
