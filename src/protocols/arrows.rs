@@ -61,16 +61,26 @@ pub fn with_all<P: Protocol>(figure: Figure, seen: &Observation<'_, P>) -> Figur
 
 /// The same, where only some messages matter.
 pub fn with<P: Protocol>(
-    mut figure: Figure,
+    figure: Figure,
     seen: &Observation<'_, P>,
     matters: impl Fn(&P::Message) -> bool,
+) -> Figure {
+    with_chosen(figure, seen, |_, message, _| matters(message))
+}
+
+/// The same, where that also depends on the way and on whether the message has arrived. The latest is
+/// asked about first.
+pub fn with_chosen<P: Protocol>(
+    mut figure: Figure,
+    seen: &Observation<'_, P>,
+    mut matters: impl FnMut((NodeId, NodeId), &P::Message, bool) -> bool,
 ) -> Figure {
     let protocol = P::default();
     let mut gone = Vec::new();
     for (age, step) in seen.backwards().take(COMPARED_STEPS).enumerate() {
         if let Some((from, to, message, has_arrived)) = step.departed()
             && from != to
-            && matters(message)
+            && matters((from, to), message, has_arrived)
         {
             let state = if has_arrived { CellState::Settled } else { CellState::Gone };
             let (kind, label) = (protocol.message_kind(message), protocol.label(message));

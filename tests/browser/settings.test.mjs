@@ -253,6 +253,10 @@ test("meters are in sight without opening anything, and read aloud", async () =>
   assert.match(await meter.innerText(), /2 of 3/);
   const [stage, bar] = [await page.locator("#stage").boundingBox(), await meter.boundingBox()];
   assert.ok(bar.y + bar.height <= stage.y, "it does not cover the picture");
+  const goals = ["All agree.", "A node leads."].map((name, value) => ({ name, value, of: 1 }));
+  await page.evaluate((all) => probe.showMeters(all), goals);
+  await page.getByRole("meter", { name: "All agree." }).waitFor();
+  assert.equal(await meters.innerText(), "Not true now: All agree.", "a goal shows only while it is false");
   calm();
   await page.close();
 });

@@ -309,7 +309,10 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
     ["quorum/quorums-overlap", 12, /in both R \+ W > N/, /kept/],
     ["shared_memory/with-a-lock", 10, /x is half written/],
     ["shared_memory/with-a-lock", 12, /memory/, /half written/],
-    ["written/all-stand-for-election", 4, /stops n1/, /stops n4/],
+    ["written/all-stand-for-election", 4, /sent n1/, /stopped|passed/],
+    ["written/all-stand-for-election", 11, /stopped n1/, /stopped n4/],
+    ["written/three-votes-of-five", 22, /majority/],
+    ["gossip/one-write-spreads", 18, /hop 2: x=1/, /hop 3/],
     ["written/counter", 58, /1\+2\+0 = 3/],
     ["written/one-inside", 13, /\(1, n1\) < \(1, n2\)/, /defers n1/],
     ["written/one-liar-of-four", 31, /f \+ 1 = 2 are ready/],
@@ -407,7 +410,7 @@ test("the figures of Kafka, the chain, the ring and the text have the words of t
     ["unclean-election", 31, ["never had it", "append payment", "was told ok"]],
     ["next-in-turn", 10, ["view 1: n2", "next in turn", "my log: tea"]],
     ["chain", 6, ["HEAD", "TAIL", "dirty", "outside the chain", "configuration master", "v0 x = absent", "read x?"]],
-    ["only-a-neighbour-gives", 23, ["1 of 3 keys", "(y, j]", "was n2’s"]],
+    ["only-a-neighbour-gives", 23, ["1 of 3 keys", "moves from n2 to n4", "owns (y, j]", "was n2’s"]],
     ["typing-together", 8, ["inserted after", "tombstone", "aX", "aXbY"]],
   ]) {
     const { texts } = at(`written/${id}`, index);

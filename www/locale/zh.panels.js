@@ -27,6 +27,7 @@ export default {
   "action.restart": "重启",
 
   "meters.label": "对整个集群的度量",
+  "meters.unmet": "目前不成立：{name}",
   "meters.of": "{value} / {of}",
 
   "share.copied": "已复制。",

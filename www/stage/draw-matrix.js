@@ -9,10 +9,13 @@ import { font, paint, textWidth, write } from "./pen.js";
  * @param {import("./place.js").Rect} box
  * @param {import("./scene.js").Scene} scene
  */
-export function drawMatrix(pen, box, { figure, layout: { small }, colours }) {
+export function drawMatrix(pen, box, { figure, layout, colours }) {
   const matrix = partOfKind(figure, "matrix");
   if (!matrix) return;
   const { size: count, name } = matrix;
+  // The type grows with the cells.
+  const small = Math.max(layout.small, Math.min(layout.em, box.w / (count + 1) / 7.5, box.h / (count + 1) / 4));
+  const isQuiet = matrix.cells.every(({ colour }) => colour === 0);
   const edge = Math.min(2 * small, box.h / (count + 2));
   const first = Math.min(5 * small, box.w / (count + 1));
   const [w, h] = [(box.w - first) / count, (box.h - 2 * edge) / count];
@@ -29,14 +32,17 @@ export function drawMatrix(pen, box, { figure, layout: { small }, colours }) {
     };
     const isInner = !isTop && !isLast && to > 0;
     const truth = cell.state === "bad" ? colours.bad : to > 0 ? colours.ok : colours.soft;
-    const colour = isInner ? drawCell(pen, cell, room, colours) : isLast ? truth : colours.ink;
+    // Beside a disagreement, what all agree on steps back.
+    const inks = isQuiet || cell.colour > 0 ? colours : { ...colours, ink: colours.soft, soft: colours.line };
+    const colour = isInner ? drawCell(pen, cell, room, inks) : isLast ? truth : colours.ink;
     const style = { size: small, colour, room: room.w - 4, align: /** @type {const} */ ("center") };
     const weight = isInner && cell.colour === 0 ? 400 : 700;
     const title = fitting([...(isTop ? [`${note} ${text}`] : []), text, text.slice(0, 4)], style.room, weight);
     const notes = isInner && note ? [`${name} ${note}`.trim(), note] : [note];
     const remark = room.h >= 2.3 * small && !isTop ? fitting(notes, style.room) : "";
     const [x, y] = [room.x + room.w / 2, room.y + room.h / 2];
-    write(pen, title, x, y - (remark ? 0.58 * small : 0), { ...style, weight });
+    const isLarge = remark && room.h >= 4 * small && textWidth(pen, title, font(1.2 * small, weight)) <= style.room;
+    write(pen, title, x, y - (remark ? 0.62 * small : 0), { ...style, size: isLarge ? 1.2 * small : small, weight });
     write(pen, remark, x, y + 0.62 * small, style);
   }
   pen.beginPath();

@@ -99,7 +99,7 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
   const large = radius > 9 * em ? 1.8 * em : small;
   // The words in the middle give way to the keys. The count then stands beside the arc that it is about.
   const [x, y] = point(0, 0);
-  const lines = wrap(pen, note, font(small), Math.max(9 * small, radius * 0.68), 9);
+  const lines = wrap(pen, note, font(small), Math.max(9 * small, radius * 0.8), 9);
   const widths = [textWidth(pen, name, font(large, 700)), ...lines.map((line) => textWidth(pen, line, font(small)))];
   const above = name ? 1.3 * large : 0;
   const middle = pillOf({ x, y, w: Math.max(...widths), h: above + lines.length * 1.3 * small });

@@ -1,12 +1,14 @@
 // The arrangement with a panel. A ring stands in the middle, with the nodes at its sides. A matrix, and a ring that has
-// no room for that, stands beside the nodes' circle, and on a phone above it.
+// no room for that, stands beside the nodes' circle, and on a phone above it. A ring without ticks is the nodes' own.
 
 import { circleLayout } from "./circle.js";
 import { drawCard } from "./draw-card.js";
 import { drawMatrix } from "./draw-matrix.js";
+import { drawNodeRing } from "./draw-node-ring.js";
 import { drawRing } from "./draw-ring.js";
 import { cardHeight, linesWanted, partOfKind } from "./figure.js";
 import parts from "./parts.js";
+import { giveLabels } from "./place.js";
 
 /** The least sizes, in px: of a ring, and of a matrix's column and row. */
 const LEAST = { ring: 220, column: 58, row: 24 };
@@ -19,22 +21,38 @@ function arrange(room) {
   const { figure, count, box, narrow } = room;
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
   const isRing = Boolean(partOfKind(figure, "ring"));
+  if (!isRing && !partOfKind(figure, "matrix")) {
+    const arranged = circleLayout(room);
+    return arranged && { ...arranged, drawBehind: drawNodeRing };
+  }
+  const label = isRing ? labelForOwners : undefined;
   const centred = isRing && !narrow ? aroundRing(room) : null;
-  if (centred) return centred;
-  const w = narrow ? wide : Math.min(wide * 0.44, isRing ? high : 130 * (count + 1));
+  if (centred) return { ...centred, label };
+  const w = narrow ? wide : Math.min(wide * (isRing ? 0.44 : 0.47), isRing ? high : 145 * (count + 1));
   const h = narrow
     ? isRing
       ? Math.max(240, Math.min(wide, high - 290))
       : 34 * (count + 2)
     : isRing
       ? w
-      : Math.min(high, 84 * (count + 1));
+      : Math.min(high, 100 * (count + 1));
   if (isRing ? Math.min(w, h) < LEAST.ring : w < LEAST.column * (count + 1) || h < LEAST.row * (count + 2)) return null;
   const panel = { x: box.right - w, y: narrow ? box.top : box.top + (high - h) / 2, w, h };
   const rest = narrow ? { ...box, top: box.top + h + 10 } : { ...box, right: panel.x - 24 };
   const arranged = circleLayout({ ...room, box: rest });
   const draw = isRing ? drawRing : drawMatrix;
-  return arranged && { ...arranged, reserved: [panel], drawBehind: (pen, scene) => draw(pen, panel, scene) };
+  return arranged && { ...arranged, label, reserved: [panel], drawBehind: (pen, scene) => draw(pen, panel, scene) };
+}
+
+/**
+ * On a ring a colour means an owner, so a message to a member has that member's, unless it has its own.
+ * @type {typeof giveLabels}
+ */
+function labelForOwners(placed, input) {
+  const moved = giveLabels(placed, input);
+  const members = partOfKind(input.frame.figure ?? { parts: [] }, "order")?.cells ?? [];
+  for (const message of placed) message.period ||= members.find(({ at }) => at === message.to)?.colour ?? 0;
+  return moved;
 }
 
 /**

@@ -71,7 +71,7 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
         ("show(first = 0)", 1, "expected one of: log"),
         ("disk(log = [])\nshow(ends = \"log\")", 2, "expected one of: arrange"),
         ("show(arcs = \"behind\")", 1, "no field or function “behind”"),
-        ("show(arrange = \"ring\")", 1, "expected one of: ticks"),
+        ("show(arrange = \"ring\", keys = \"keys\")", 1, "expected one of: ticks"),
         ("show(arrange = \"line\", apart = \"n1\")", 1, "a number from 0 to 8"),
         ("show(table = \"nothing\")", 1, "no field or function “nothing”"),
         ("show(table = 3)", 1, "in quotation marks"),

@@ -65,6 +65,10 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<C
         match (after.received(id), version.value()) {
             (Some((from, message)), value) => {
                 let text = format!("{key}={}", value.map_or("∅", |value| value));
+                let text = match hops(&before, from, key, version) {
+                    Some(hops) => worded!("hop {0}: {1}", hops + 1, text),
+                    None => text,
+                };
                 let told = arrows::trace(from, id, message.kind(), &text, CellState::Now);
                 Some((
                     worded!("got {0} from {1}", key, from),
@@ -76,4 +80,19 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<C
             (None, None) => Some((worded!("deleted {0}", key), None)),
         }
     })
+}
+
+/// How many messages have carried a version from its writer to a node; `None` if that is too long ago.
+fn hops(seen: &Seen<'_>, mut id: NodeId, key: &Text, version: &Version) -> Option<u32> {
+    let mut count = 0;
+    for (before, after, changed) in seen.changes() {
+        if id == version.stamp.node {
+            break;
+        }
+        let has = |step: &Seen<'_>| step.disk(id).items.get(key) == Some(version);
+        if changed == id && has(&after) && !has(&before) {
+            (id, count) = (after.received(id)?.0, count + 1);
+        }
+    }
+    (id == version.stamp.node).then_some(count)
 }

@@ -7,6 +7,12 @@ import { PLAYING_INTERVAL_MS, throttle } from "../../lib/throttle.js";
 /** @typedef {import("../../core/types.js").Meter} Meter */
 
 /**
+ * A meter that is named by a sentence is a goal. It is news only while it is false, and then must say so.
+ * @param {Meter} meter
+ */
+const isGoal = ({ name, of }) => of === 1 && /[.。]$/.test(name);
+
+/**
  * @param {HTMLElement} host
  * @param {import("../../run/app.js").App} app
  */
@@ -25,7 +31,7 @@ export function createMeters(host, app) {
     while (list.children.length > meters.length) list.lastChild?.remove();
     meters.forEach((meter, index) => {
       const row = list.children[index] ?? list.appendChild(emptyRow());
-      showMeter(row, meter, app.t("meters.of", { value: meter.value, of: meter.of }));
+      showMeter(row, meter, app);
     });
   };
   app.on(["refresh", "language"], () => (isNew = true));
@@ -42,7 +48,7 @@ export function createMeters(host, app) {
  */
 function measured(app) {
   try {
-    return app.run.playground?.meters() ?? null;
+    return app.run.playground?.meters().filter((meter) => !isGoal(meter) || !meter.value) ?? null;
   } catch {
     return null;
   }
@@ -54,9 +60,12 @@ function emptyRow() {
   return h("div", { class: "meter", role: "meter", "aria-valuemin": 0 }, part("name"), track, part("value"));
 }
 
-/** @param {Element} row @param {Meter} meter @param {string} words */
-function showMeter(row, { name, value, of }, words) {
-  const [label, , bar, figure] = row.querySelectorAll("span");
+/** @param {Element} row @param {Meter} meter @param {import("../../run/app.js").App} app */
+function showMeter(row, meter, app) {
+  const { value, of } = meter;
+  const [label, track, bar, figure] = row.querySelectorAll("span");
+  track.hidden = figure.hidden = isGoal(meter);
+  const [name, words] = [track.hidden ? app.t("meters.unmet", meter) : meter.name, app.t("meters.of", meter)];
   const states = { label: name, valuemax: of, valuenow: Math.min(value, of), valuetext: words };
   for (const [state, text] of Object.entries(states)) row.setAttribute(`aria-${state}`, String(text));
   label.textContent = name;

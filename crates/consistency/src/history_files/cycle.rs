@@ -44,16 +44,25 @@ struct Access<'a> {
     /// The operation without its key, such as `append 3`.
     text: String,
     written: Option<String>,
+    /// True if what is written stays beside later writes.
+    appends: bool,
+    /// The items of a list that was read.
+    items: Vec<String>,
 }
 
 fn accesses(record: &Record) -> Vec<Access<'_>> {
     let read = |key, found: Option<&str>| {
         let text = ["read ", &short(found.unwrap_or("?"), VALUE_MAX)].concat();
-        Access { key, text, written: None }
+        Access { key, text, written: None, appends: false, items: Vec::new() }
+    };
+    let read_list = |key, items: Option<&[Text]>| Access {
+        items: items.into_iter().flatten().map(|item| short(item, VALUE_MAX)).collect(),
+        ..read(key, items.map(list).as_deref())
     };
     let write = |key, verb: &str, value: &str| {
         let value = short(value, VALUE_MAX);
-        Access { key, text: [verb, " ", &value].concat(), written: Some(value) }
+        let text = [verb, " ", &value].concat();
+        Access { key, text, written: Some(value), appends: verb == "append", items: Vec::new() }
     };
     let key: &str = &record.key;
     match (&record.command, &record.answer) {
@@ -62,7 +71,7 @@ fn accesses(record: &Record) -> Vec<Access<'_>> {
             for step in steps {
                 all.push(match step {
                     Step::Read(key, found) => read(key, found.as_ref().map(|it| held(it.as_ref()))),
-                    Step::ReadList(key, items) => read(key, items.as_deref().map(list).as_deref()),
+                    Step::ReadList(key, items) => read_list(key, items.as_deref()),
                     Step::Write(key, value) => write(key, "write", held(value.as_ref())),
                     Step::Append(key, item) => write(key, "append", item),
                     Step::Transfer(..) => continue,
@@ -73,7 +82,7 @@ fn accesses(record: &Record) -> Vec<Access<'_>> {
         (Command::Write(value), _) => vec![write(key, "write", held(value.as_ref()))],
         (Command::Append(item), _) => vec![write(key, "append", item)],
         (_, Answer::Found(value)) => vec![read(key, Some(held(value.as_ref())))],
-        (_, Answer::Items(items)) => vec![read(key, Some(&list(items)))],
+        (_, Answer::Items(items)) => vec![read_list(key, Some(items))],
         _ => Vec::new(),
     }
 }
@@ -204,7 +213,7 @@ impl Drawing<'_> {
         let ends_at_write = anomaly.circle[before].kind != Kind::Read.name();
         let begins_at_write = one.kind != Kind::Anti.name();
         let mut rows = Vec::new();
-        for Access { key, text, written } in self.accesses(one) {
+        for Access { key, text, written, .. } in self.accesses(one) {
             let is_shown = (coming, going) == (None, None)
                 || (coming, ends_at_write) == (Some(key), written.is_some())
                 || (going, begins_at_write) == (Some(key), written.is_some());
@@ -255,12 +264,20 @@ impl Drawing<'_> {
     /// The rest of an arrow's opening tag, and its labels.
     fn arrow(&mut self, anomaly: &AnomalyView, index: usize) {
         let (one, key) = (&anomaly.circle[index], self.keys[index].clone());
-        let written = |index: usize| {
-            let mut all = self.accesses(&anomaly.circle[index]).into_iter().rev();
-            all.find_map(|access| access.written.filter(|_| Some(access.key) == key.as_deref()))
+        let of_key = |index: usize| {
+            let mut all = self.accesses(&anomaly.circle[index % anomaly.circle.len()]);
+            all.retain(|access| Some(access.key) == key.as_deref());
+            all
         };
+        let (own, next) = (of_key(index), of_key(index + 1));
+        let last = |all: &[Access<'_>]| all.iter().rev().find_map(|it| it.written.clone());
+        // An arrow ends at the next version: of appends the first that was not read, of writes the last.
+        let is_unread =
+            |item: &String| own.iter().any(|it| it.written.is_none() && !it.items.contains(item));
         let kind = kind_of(one);
-        let label = match (kind, written(index), written((index + 1) % anomaly.circle.len())) {
+        let mut appended = next.iter().filter(|it| it.appends).filter_map(|it| it.written.clone());
+        let following = appended.find(|item| kind != Kind::Anti || is_unread(item));
+        let label = match (kind, last(&own), following.or_else(|| last(&next))) {
             (Kind::Write, Some(first), Some(then)) => worded!("{0} follows {1}", then, first),
             (Kind::Read, Some(value), _) => worded!("the read saw {0}", value),
             (Kind::Anti, _, Some(value)) => worded!("the read missed {0}", value),
@@ -296,6 +313,23 @@ mod tests {
             }
         }
         Judging::open(&events.join("\n"), None, None, "", Limits::default()).unwrap()
+    }
+
+    #[test]
+    fn a_read_has_missed_the_first_of_several_appends() {
+        let event = |client, kind, steps: &str| {
+            format!("{{:process {client} :type :{kind} :f :txn :value [{steps}]}}\n")
+        };
+        let text = [
+            event(0, "invoke", "[:r 1 nil] [:append 2 6] [:append 2 7]"),
+            event(1, "invoke", "[:r 2 nil] [:append 1 3]"),
+            event(0, "ok", "[:r 1 []] [:append 2 6] [:append 2 7]"),
+            event(1, "ok", "[:r 2 []] [:append 1 3]"),
+        ];
+        let mut judging = Judging::open(&text.concat(), None, None, "", Limits::default()).unwrap();
+        judging.levels();
+        let texts = judging.cycle("serializable").texts;
+        assert!(texts.iter().any(|text| text == "the read missed 6"), "{texts:?}");
     }
 
     #[test]

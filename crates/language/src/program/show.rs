@@ -61,8 +61,9 @@ impl Program {
             }
             let mut needed = Vec::new();
             needed.extend(COMPANIONS.iter().filter(|it| *it.0 == *name.text).map(|it| it.1));
-            if *name.text == *"arrange" && call.last().is_some_and(|it| it.1 == Value::text("ring"))
-            {
+            let is_ring = call.last().is_some_and(|it| it.1 == Value::text("ring"));
+            let has_places = ["ticks", "place", "keys", "order"].into_iter().any(has);
+            if *name.text == *"arrange" && is_ring && has_places {
                 needed.extend([&["ticks"][..], &["place"]]);
             }
             if let Some(words) = needed.iter().find(|words| !words.iter().any(|word| has(word))) {
@@ -147,7 +148,9 @@ impl Program {
             let text = match (word, &function.inputs[..]) {
                 ("place", [_]) => return Ok(()),
                 ("place", _) => worded!("expected “def {0}({1}):”", source, "node"),
-                ("stamp" | "span" | "phase" | "main", [input]) if *input.text == *"message" => {
+                ("stamp" | "span" | "phase" | "main" | "table", [input])
+                    if *input.text == *"message" =>
+                {
                     return Ok(());
                 }
                 ("phase" | "main", _) => worded!("expected “def {0}({1}):”", source, "message"),

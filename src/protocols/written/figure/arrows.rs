@@ -1,13 +1,28 @@
 //! The arrows of a written protocol's figure: its traces, and the clients whose acknowledged write is lost.
 
-use super::sources::Seen;
+use super::sources::{Seen, Sources};
 use crate::model::figure::{Arrangement, Cell, CellState, Figure, PartKind, Tile};
+use crate::model::ids::NodeId;
 use crate::model::operation::{Operation, Outcome};
 use crate::protocols::arrows;
+use stdx::meter::Meter;
 
 /// The figure with its arrows.
 pub fn with_arrows(figure: Figure, seen: &Seen<'_>) -> Figure {
-    let mut figure = arrows::with_all(figure, seen);
+    let _meter = Meter::start(super::WORK_MAX);
+    // Lanes draw no traces, and should not wait for them.
+    let code = super::super::code_of(seen.disk(NodeId(0)));
+    let code = code.filter(|_| figure.arrangement != Arrangement::Lanes);
+    let sources = code.as_ref().map(|code| Sources::new(seen, &code.program));
+    // A minor message leaves no trace, and what went its way before is no news either.
+    let mut quiet = Vec::new();
+    let mut figure = arrows::with_chosen(figure, seen, |way, message, has_arrived| {
+        let is_minor = |it: &Sources<'_>| !it.is_main(way.0, &message.held);
+        if has_arrived && !quiet.contains(&way) && sources.as_ref().is_some_and(is_minor) {
+            quiet.push(way);
+        }
+        !has_arrived || !quiet.contains(&way)
+    });
     if figure.arrangement != Arrangement::Rows {
         return figure;
     }

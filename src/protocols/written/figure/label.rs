@@ -205,9 +205,13 @@ mod tests {
                 all.push(label);
             }
         }
-        for label in
-            ["token 2", "write, token 1", "ack, n2 alive 2", "insert Y after (2, n1)", "marker"]
-        {
+        for label in [
+            "token 2",
+            "write, token 1",
+            "ack: n2 alive (inc. 2)",
+            "insert Y after (2, n1)",
+            "marker",
+        ] {
             assert!(all.iter().any(|known| known == label), "{label}");
         }
     }

@@ -68,12 +68,8 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
     if let Some(before) = &before {
         seen.ids().for_each(|id| receipt(before, seen, id, &mut marks));
     }
-    let main = now.calls("main").next().map(|(_, source)| {
-        let colour = |(from, message): &(NodeId, &Message)| {
-            let answer = now.value_for(source, *from, Some((*from, &message.held)));
-            answer.is_none_or(|it| it.value != Value::Bool(false)).then_some(0)
-        };
-        sent.iter().map(colour).collect()
+    let main = now.calls("main").next().map(|_| {
+        sent.iter().map(|(from, message)| now.is_main(*from, &message.held).then_some(0)).collect()
     });
     Some(LaneAdditions { marks, phases, main })
 }

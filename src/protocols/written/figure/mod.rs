@@ -49,6 +49,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     match word {
         "line" => figure.parts.push(across::line(sources, call, authority, order)),
         "rows" => figure.parts.extend(across::arcs(sources)),
+        "ring" if call.text("ticks").is_none() => {
+            panel.push(Part::new(PartKind::Order, "", 0, seen.ids().map(member).collect()));
+        }
         "ring" => panel.extend(panel::ring(sources, call, authority, &order).into_iter().flatten()),
         "lanes" => {
             for tile in &mut figure.tiles {

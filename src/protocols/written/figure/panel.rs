@@ -51,10 +51,11 @@ pub fn ring(
         nodes.into_iter().map(member).collect::<Option<Vec<Cell>>>()
     };
     let nodes: Vec<NodeId> = order.iter().map(|it| NodeId(it.at as u16)).collect();
-    let former = call.text("order").and_then(|order| sources.field(order)).and_then(|place| {
-        let then = |past| Some(field_at(&past, at, place)?.nodes(sources.count()));
-        placed(sources.seen.backwards().filter_map(then).find(|then| *then != nodes)?)
+    let before = call.text("order").and_then(|order| sources.field(order)).and_then(|place| {
+        let then = |past| Some((field_at(&past, at, place)?.nodes(sources.count()), past));
+        sources.seen.backwards().filter_map(then).find(|(then, _)| *then != nodes)
     });
+    let former = before.as_ref().and_then(|(then, _)| placed(then.clone()));
     let members = placed(nodes)?;
     let cell = |tick, text| Cell::entry(tick, text, owner(&members, tick), CellState::Settled);
     let arcs = (0..).zip(&ticks).map(|(tick, (_, text))| cell(tick, text.clone())).collect();
@@ -74,15 +75,24 @@ pub fn ring(
         given.iter().take(KEYS_MAX).filter_map(|key| Some(cell(tick_of(key)?, key.words(false))));
     let mut keys = Part::new(PartKind::Keys, "", 0, drawn.collect());
     let change = |old: &Cell| (owner(&members, old.at), old.colour);
+    let count = given.iter().filter(is_moved).count();
+    // A key that was first written after the change lies in the arc, but does not move.
+    let keys_before = before
+        .and_then(|(_, past)| Sources::new(&past, sources.program).value(call.text("keys")?, at));
+    let are_old = !given.is_empty() && keys_before.is_some_and(|it| it.len() == given.len());
     keys.note = match moved.first().map(change) {
         None => "A key belongs to the next node clockwise.".to_owned(),
         Some((new, old)) if new != 0 && moved.iter().all(|it| change(it) == (new, old)) => {
-            worded!("in the arc that {0} took from {1}", name(new), name(old))
+            match count {
+                1 if are_old => worded!("moves from {0} to {1}", name(old), name(new)),
+                _ if are_old => worded!("move from {0} to {1}", name(old), name(new)),
+                _ => worded!("in the arc that {0} took from {1}", name(new), name(old)),
+            }
         }
         Some(_) => "in the arcs that changed their owner".to_owned(),
     };
     if !moved.is_empty() {
-        keys.name = worded!("{0} of {1} keys", given.iter().filter(is_moved).count(), given.len());
+        keys.name = worded!("{0} of {1} keys", count, given.len());
     }
     Some([
         Part::new(PartKind::Ring, "", 0, arcs),
@@ -122,7 +132,7 @@ pub fn chips(panel: &[Part], tiles: &mut [Tile]) {
 fn arc(ticks: &[Cell], members: &[Cell], node: u64) -> Option<String> {
     let to = members.iter().find(|it| it.at == node && owner(members, it.to) == it.colour)?.to;
     let from = members.iter().map(|it| it.to).max_by_key(|from| (*from < to, *from))?;
-    Some(format!("({}, {}]", ticks[from as usize].text, ticks[to as usize].text))
+    Some(worded!("owns ({0}, {1}]", ticks[from as usize].text, ticks[to as usize].text))
 }
 
 /// A row for each node's beliefs, and a last one for the truth. Row and column 0 are the headings.

@@ -12,6 +12,9 @@ use crate::protocol::observation::Observation;
 
 pub type Seen<'a> = Observation<'a, Written>;
 
+/// How many of the messages that a node has handled a table is asked about.
+const HANDLED_MAX: usize = 8;
+
 /// One `show(…)`.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Call<'a>(pub &'a [(Arc<str>, Value)]);
@@ -93,6 +96,28 @@ impl<'a> Sources<'a> {
             None => self.program.evaluate_shown(name, state, &nodes, surroundings),
         };
         Datum::root(Arc::new(graph?), 0)
+    }
+
+    /// The same; of a function that asks for a message, what it said of the last one that the node handled,
+    /// leaving out those of which it says `None`.
+    pub fn last_value(&self, name: &str, id: NodeId) -> Option<Datum> {
+        if !self.program.takes_message(name) {
+            return self.value(name, id);
+        }
+        let handled =
+            self.seen.backwards().filter_map(|step| Some((step.received(id)?, step.before()?)));
+        handled.take(HANDLED_MAX).find_map(|((from, message), before)| {
+            let then = Sources::new(&before, self.program);
+            then.value_for(name, id, Some((from, &message.held)))
+                .filter(|it| it.value != Value::None)
+        })
+    }
+
+    /// False for a message that the text calls beside the point.
+    pub fn is_main(&self, from: NodeId, message: &language::Message) -> bool {
+        let source = self.calls("main").next();
+        let answer = source.and_then(|(_, it)| self.value_for(it, from, Some((from, message))));
+        answer.is_none_or(|it| it.value != Value::Bool(false))
     }
 
     /// True if a node's role says that it leads.

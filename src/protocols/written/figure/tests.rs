@@ -171,10 +171,24 @@ fn a_ring_counts_the_keys_in_the_arc_that_moved() {
         (0..10).chain([25]).map(|tick| (tick, 2)).collect::<Vec<_>>(),
         "z to j were n2's"
     );
-    assert_eq!((&*keys.name, &*keys.note), ("1 of 3 keys", "in the arc that n4 took from n2"));
+    assert_eq!((&*keys.name, &*keys.note), ("1 of 3 keys", "moves from n2 to n4"));
+    assert!(all[23].arrows.iter().all(|it| it.at != 0), "the directory's traces are no news");
     let chips: Vec<_> = all[23].tiles.iter().map(|tile| tile.chip.as_deref()).collect();
-    assert_eq!(chips, [None, Some("(j, n]"), Some("(n, y]"), Some("(y, j]")]);
+    assert_eq!(chips, [None, Some("owns (j, n]"), Some("owns (n, y]"), Some("owns (y, j]")]);
     assert!(all[0].parts[1].cells.is_empty() && all[0].parts[2].name.is_empty());
+}
+
+#[test]
+fn a_table_tells_of_a_message_only_once_it_is_handled() {
+    let all = shipped("all-stand-for-election");
+    let fates = |step: usize| -> Vec<&str> {
+        all[step].tiles.iter().filter_map(|it| Some(&*it.parts[0].cells.get(1)?.text)).collect()
+    };
+    assert_eq!((fates(4).len(), fates(5).len()), (0, 1));
+    assert_eq!(fates(11), ["passed n4 on", "stopped n1", "stopped n2", "stopped n3"]);
+    let mut traces: Vec<_> = all[11].arrows.iter().map(|it| &*it.text).collect();
+    traces.sort_unstable();
+    assert_eq!(traces, ["elect n1", "elect n2", "elect n3", "elect n4"], "acks leave no trace");
 }
 
 #[test]

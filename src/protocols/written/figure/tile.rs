@@ -164,7 +164,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
         call.map_or_else(|| usual_fields(sources), |it| it.texts("table").take(9).collect());
     let (mut cells, mut rows) = (Vec::new(), 0);
     for name in &names {
-        let (datum, field) = (sources.value(name, id), sources.field(name));
+        let (datum, field) = (sources.last_value(name, id), sources.field(name));
         let last = |datum: &Datum| -> Vec<(Datum, Datum)> {
             (datum.len().saturating_sub(ENTRIES_MAX)..datum.len())
                 .map_while(|at| datum.pair(at))

@@ -79,7 +79,16 @@ def vote_label(granted):
 
 # The figure.
 
-show(role = "duty", table = "ballot", rows = 1, tally = "votes")
+show(role = "duty", table = "ballot", rows = 1, tally = "votes", main = "is_main")
+show(group = "voters", name = "majority")
+
+def is_main(message):
+    return message["kind"] != "Heartbeat" and message.get("granted", True)
+
+def voters(nodes):
+    latest = max([a.term for a in nodes])
+    leaders = [a for a in nodes if a.role == "leader" and a.term == latest]
+    return leaders[0].votes if len(leaders) == 1 else []
 
 def duty():
     return ("follows {}", "n%d" % (my.leader + 1)) if my.leader not in [None, me] else my.role
@@ -87,4 +96,4 @@ def duty():
 def ballot():
     if my.voted_for == None:
         return [("has not voted", "", "missing")]
-    return [(("voted for {}", "n%d" % (my.voted_for + 1)), "", "", my.term)]
+    return [(("voted for {}", "n%d" % (my.voted_for + 1)), "", "", my.voted_for + 2)]

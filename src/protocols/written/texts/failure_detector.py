@@ -123,12 +123,21 @@ def with_news(kind, known):
     if latest(known) == None:
         return kind
     number, is_bad, state, node = latest(known)
-    return ("{}, {} {} {}", kind, "n%d" % (node + 1), state, number)
+    name = "n%d" % (node + 1)
+    if is_bad:
+        return ("{}: {} suspected" if state == "suspected" else "{}: {} dead", kind, name)
+    return ("{}: {} alive (inc. {})", kind, name, number)
 
 # The figure.
 
 show(role = "opinion", table = "nothing")
 show(matrix = "known", name = "incarnation")
+show(main = "is_main")
+
+def is_main(message):
+    """Doubt in an ack is mostly the echo of its ping."""
+    news = latest(message["known"]) if message["kind"] == "Alive" else None
+    return news == None or not news[1]
 
 def nothing():
     """The matrix says it all."""

@@ -95,12 +95,15 @@ def members_label(members):
 
 def keys_label(log):
     keys = sorted({entry[0] for entry in log})
-    return ("{}" if len(keys) == 1 else "keys: {}", keys) if keys else "no keys"
+    return ("key: {}" if len(keys) == 1 else "keys: {}", keys) if keys else "no keys"
 
 # The figure.
 
 show(arrange = "ring", apart = 0, order = "members", ticks = "letters", place = "place", keys = "all_keys")
-show(role = "duty", table = "held", rows = 3, log = "directory")
+show(role = "duty", table = "held", rows = 2, log = "directory", main = "is_main")
+
+def is_main(message):
+    return message["kind"] != "Members"
 
 def directory():
     return [("n%d" % (node + 1), "", "", node + 1) for node in my.members] if me == 0 else None
@@ -117,9 +120,11 @@ def held(nodes):
     values = {key: value for key, value, writer in my.log}
     rows = []
     for key in all_keys(nodes):
-        is_mine = owner(key, nodes[0].members) == me
-        if key in values:
-            rows.append(("%s = %s" % (key, values[key]), "" if is_mine else "given up", "" if is_mine else "gone", me + 1))
-        elif is_mine:
-            rows.append((key, "not here", "missing"))
+        holder = owner(key, nodes[0].members)
+        if key in values and holder == me:
+            rows.append(("%s = %s" % (key, values[key]), "", "", me + 1))
+        elif key in values:
+            rows.append((key, ("now {}’s", "n%d" % (holder + 1)), "missing"))
+        elif holder == me:
+            rows.append((key, "not here" if my.ready else "not here yet", "missing"))
     return rows if me != 0 else None

@@ -69,24 +69,25 @@ def colour(number):
 
 # The figure.
 
-show(table = "progress", rows = 2)
+show(arrange = "ring", table = ["sent", "fate"], rows = 2, main = "is_main")
 
-def progress(nodes):
-    return sent() + fate(nodes)
+def is_main(message):
+    return message["kind"] != "Got"
 
-def fate(nodes):
-    """What this node does with the number that the one before it has sent last."""
-    before = [a.passed for a in nodes if a.id != me and (a.id + 1 + len(a.skipped)) % node_count() == me]
-    if before == [] or before[0] == None:
-        return []
-    number = before[0]
+def fate(message):
+    """What the node does with a number that has reached it."""
+    if message["kind"] != "Number":
+        return None
+    number = message["number"]
     name, own = "n%d" % (number + 1), "n%d" % (me + 1)
     if number == me:
-        return [(("{} comes round", name), "", "", colour(number))]
+        return [(("{} came round", name), "", "", colour(number))]
     reason = ("{} > {}" if number > me else "{} < {}", name, own)
-    if number > me or not rule("smaller-stops"):
-        return [(("passes {} on", name), reason, "", colour(number))]
-    return [(("stops {}", name), reason, "bad")]
+    if number < me and rule("smaller-stops"):
+        return [(("stopped {}", name), reason, "bad")]
+    if number in my.skipped or next_node() == me:
+        return []
+    return [(("passed {} on", name), reason, "", colour(number))]
 
 def sent():
     onward = ("next: {}", "n%d" % (next_node() + 1))
