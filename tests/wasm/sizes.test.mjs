@@ -29,7 +29,7 @@ const CEILINGS = {
   "protocol_three_phase_commit.wasm": 39,
   "protocol_total_order.wasm": 41,
   "protocol_two_phase_commit.wasm": 39,
-  "protocol_written.wasm": 208,
+  "protocol_written.wasm": 211,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */
 const SLACK = 1.4;

@@ -310,7 +310,7 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
     ["shared_memory/with-a-lock", 10, /x is half written/],
     ["shared_memory/with-a-lock", 12, /memory/, /half written/],
     ["written/all-stand-for-election", 4, /sent n1/, /stopped|passed/],
-    ["written/all-stand-for-election", 11, /stopped n1/, /stopped n4/],
+    ["written/all-stand-for-election", 12, /stopped n1/, /stopped n4/],
     ["written/three-votes-of-five", 22, /majority/],
     ["gossip/one-write-spreads", 18, /hop 2: x=1/, /hop 3/],
     ["written/counter", 58, /1\+2\+0 = 3/],

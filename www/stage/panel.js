@@ -28,7 +28,7 @@ function arrange(room) {
   const label = isRing ? labelForOwners : undefined;
   const centred = isRing && !narrow ? aroundRing(room) : null;
   if (centred) return { ...centred, label };
-  const w = narrow ? wide : Math.min(wide * (isRing ? 0.44 : 0.47), isRing ? high : 145 * (count + 1));
+  const w = narrow ? wide : Math.min(wide * 0.44, isRing ? high : 140 * (count + 1));
   const h = narrow
     ? isRing
       ? Math.max(240, Math.min(wide, high - 290))

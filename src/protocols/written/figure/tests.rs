@@ -185,8 +185,8 @@ fn a_table_tells_of_a_message_only_once_it_is_handled() {
         all[step].tiles.iter().filter_map(|it| Some(&*it.parts[0].cells.get(1)?.text)).collect()
     };
     assert_eq!((fates(4).len(), fates(5).len()), (0, 1));
-    assert_eq!(fates(11), ["passed n4 on", "stopped n1", "stopped n2", "stopped n3"]);
-    let mut traces: Vec<_> = all[11].arrows.iter().map(|it| &*it.text).collect();
+    assert_eq!(fates(12), ["passed n4 on", "stopped n1", "stopped n2", "stopped n3"]);
+    let mut traces: Vec<_> = all[12].arrows.iter().map(|it| &*it.text).collect();
     traces.sort_unstable();
     assert_eq!(traces, ["elect n1", "elect n2", "elect n3", "elect n4"], "acks leave no trace");
 }
