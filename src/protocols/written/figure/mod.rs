@@ -55,6 +55,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
                 tile.colour = colour.unwrap_or(0).min(u32::MAX.into());
             }
         }
+        "ring" if call.text("ticks").is_none() => {
+            panel.push(Part::new(PartKind::Order, "", 0, seen.ids().map(member).collect()));
+        }
         "ring" => panel.extend(panel::ring(sources, call, authority, &order).into_iter().flatten()),
         "lanes" => {
             for tile in &mut figure.tiles {
