@@ -131,6 +131,15 @@ test("playing and scrubbing show no mark before its time", async () => {
   await page.close();
 });
 
+test("a read's answer never stands before it, and a read that is left open is not blank", async () => {
+  const script = "cut-n3-420-820.A-write-140.B-read-300.B-read-800.A-write-550.B-read-550.A-write-750";
+  const { page, calm } = await figure(`#s1.${script}.end`);
+  const marks = ["waits 420 ms, then gets v3", "read v3", "?"];
+  assert.deepEqual(await Promise.all(marks.map((mark) => labels(page, mark))), [1, 0, 1]);
+  calm();
+  await page.close();
+});
+
 test("it is the first entry of the course, and leads to the first lesson and to each run", async () => {
   const { page, calm } = await open(browser, server.address, "", { reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Course" }).click();

@@ -341,8 +341,15 @@ test("a lease is compared with itself without its rule, which either side can sw
   const { page, calm } = await compareFrom("?scenario=written/late-holder");
   assert.equal(await page.locator("#error:visible, .side-problem:visible").count(), 0);
   assert.deepEqual(await rulesOff(page), ["", "newest-number"]);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await goTo(page, 490);
+  await page.locator("#left").getByText("On this side every invariant holds.").waitFor();
   await goTo(page, 2000);
-  await page.locator("#right .side-broken").waitFor();
+  await page.locator("#left .side-last", { hasText: "has refused" }).waitFor();
+  const caption = page.locator("#right .side-caption");
+  assert.match(await caption.innerText(), /^\s*Violated: Nobody writes after a later holder\. This fails at n1\.\s*$/);
+  assert.ok((await caption.boundingBox()).y < 400);
+  assert.equal(await page.locator("#cap:visible, .figures, #spoken p").count(), 0, "nothing is there to measure");
   assert.equal(await page.locator("#left .side-broken").isVisible(), false);
 
   await page.locator("#left .side-summary").click();

@@ -13,20 +13,27 @@ const columns = (page) =>
   page.$$eval(".endpoint", (all) => new Set(all.slice(0, 5).map((one) => one.getBoundingClientRect().x)).size);
 
 test("the landing run explains a crash of its leader, and leads on to the lesson", async () => {
-  const { page, calm } = await open(browser, server.address, "", { ...LAPTOP, landing: true });
+  const { page, calm } = await open(browser, server.address, "", { ...LAPTOP, landing: true, clock: true });
   await page.evaluate(() => probe.seek(20));
-  await page.getByRole("button", { name: /^Node n1, leader/ }).focus();
+  await page.getByRole("button", { name: /^Node n1, leader/ }).click();
+  await page.locator("#panel-inspector").waitFor();
   await idle(page);
   await act(page, { type: "crash", node: 0 });
   const sentence = page.locator("#sentence");
   await sentence.getByText(/No node leads\./).waitFor();
+  const offer = page.getByRole("button", { name: "Open the Raft lesson" });
+  assert.equal(await offer.count(), 0, "the offer comes with the outcome");
   await page.evaluate(() => {
     for (let step = 0; step < 60; step++) probe.core.forward();
     probe.seek(probe.core.cursor().index, probe.core.cursor().branch);
   });
   await sentence.getByText(/n[2-5] leads term \d\./).waitFor();
-  await page.getByRole("button", { name: "Open the Raft lesson" }).click();
+  await offer.waitFor();
+  await page.clock.fastForward(60_000);
+  await page.evaluate(() => probe.toast("Of the former run."));
+  await offer.click();
   await page.waitForFunction(() => location.search.includes("lesson=election"));
+  assert.equal(await page.locator(".toast, #side:visible").count(), 0);
   calm();
   await page.close();
 });
@@ -146,6 +153,7 @@ test("a new run keeps a built-in subject, and the end of a manual run offers to 
   await page.getByRole("button", { name: "Play from here" }).waitFor();
   await act(page, { type: "crash", node: 0 });
   await page.getByRole("button", { name: "Replay", exact: true }).waitFor();
+  await page.locator("#bar").getByText("click a message to deliver it").waitFor();
   await page.getByRole("button", { name: "New run" }).click();
   await page.getByRole("radio", { name: /Chandy/, checked: true }).waitFor();
   calm();

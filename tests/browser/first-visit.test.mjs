@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { browser, open, server, showPanel, useBrowser } from "./lib.mjs";
+import { browser, open, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -100,14 +100,21 @@ test("on a phone the product's name is whole and on one line", async () => {
   await page.close();
 });
 
-test("a long toast leaves the header's buttons free", async () => {
-  const { page } = await open(browser, server.address, "?lang=en");
-  await page.evaluate(() => probe.toast("A long sentence. ".repeat(9), "bad"));
-  for (const width of [861, 1280, 1920]) {
+test("toasts leave the header, the caption and the bar free, however many and long", async () => {
+  const { page } = await open(browser, server.address, "?lang=en", { reducedMotion: "reduce" });
+  for (const width of [390, 861, 1280, 1440]) {
     await page.setViewportSize({ width, height: 720 });
-    const [toast, buttons] = [await box(page, ".toast"), await box(page, ".header-end")];
-    assert.ok(toast.x + toast.width <= buttons.x, `at ${width} px`);
+    await page.evaluate(() => [1, 2, 9].forEach((times) => probe.toast("A long sentence. ".repeat(times), "bad")));
+    const [toasts, caption, play] = await Promise.all(["#toasts", "#sentence", ".play"].map((it) => box(page, it)));
+    assert.ok(caption.y + caption.height <= toasts.y && toasts.y + toasts.height <= play.y, `at ${width} px`);
   }
+  await page.close();
+});
+
+test("the end of a run without clients asks for no request", async () => {
+  const { page } = await open(browser, server.address, "?lang=en&scenario=written/late-holder&at=999", LAPTOP);
+  await stepForward(page);
+  assert.match(await page.locator(".toast").innerText(), /^Nothing is left to happen\. Click a node/);
   await page.close();
 });
 

@@ -45,6 +45,8 @@ export default {
   "bands.readValue": "read {value}",
   "bands.writeValue": "write {value}",
   "bands.waits": "waits {ms} ms",
+  "bands.waitsThen": "waits {ms} ms, then gets {value}",
+  "bands.waitsThenShort": "{ms} ms, then {value}",
   "bands.unanswered": "no answer yet",
   "bands.waitsUnanswered": "waits {ms} ms, no answer yet",
   "bands.staleRead": "stale read",

@@ -46,6 +46,8 @@ export default {
   "bands.readValue": "读到{value}",
   "bands.writeValue": "写入{value}",
   "bands.waits": "等待 {ms} ms",
+  "bands.waitsThen": "等待 {ms} ms 后读到 {value}",
+  "bands.waitsThenShort": "{ms} ms 后：{value}",
   "bands.unanswered": "尚无答复",
   "bands.waitsUnanswered": "已等待 {ms} ms，尚无答复",
   "bands.staleRead": "陈旧读",

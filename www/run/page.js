@@ -67,7 +67,7 @@ export class Page extends Emitter {
 
   /**
    * @param {string} text
-   * @param {string} [kind] `info` or `bad`
+   * @param {string} [kind] `info`, `bad`, or `offer`, which stays until it is closed
    * @param {ToastButton} [button]
    */
   toast(text, kind = "info", button) {

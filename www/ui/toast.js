@@ -1,4 +1,4 @@
-// Short messages at the edge of the page, spoken politely; they go by themselves.
+// Short messages at the edge of the page, spoken politely; all but an offer go by themselves.
 
 import { fill, h, icon } from "../lib/dom.js";
 import { createProgress } from "./progress.js";
@@ -48,7 +48,8 @@ export function createToasts(host, page) {
     fill(dismiss, icon("cross", 12));
     toast.append(dismiss);
     host.append(toast);
-    while (host.childElementCount > SHOWN_MAX) host.firstElementChild?.remove();
-    window.setTimeout(close, button ? STAYS_WITH_BUTTON_MS : kind === "bad" ? STAYS_WHEN_BAD_MS : STAYS_MS);
+    if (host.childElementCount > SHOWN_MAX) host.querySelector(".info,.bad")?.remove();
+    if (kind !== "offer")
+      window.setTimeout(close, button ? STAYS_WITH_BUTTON_MS : kind === "bad" ? STAYS_WHEN_BAD_MS : STAYS_MS);
   });
 }

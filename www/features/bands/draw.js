@@ -226,6 +226,13 @@ function nameOperation({ page, labels, nowMs }, operation) {
   const { box, row, above, isWrite, isAnswered, isStale, isStillStale, waits, value, sentMs, answeredMs } = operation;
   const name = operationName(page, isWrite, value);
   const values = value === null ? [] : [valueName(page, value)];
+  const verb = operationName(page, isWrite, null);
+  const isLeftOpen = !isAnswered && nowMs >= page.figure.endMs;
+  /** Names it beside its mark, and says whether with its value: left of a read, that would stand before it was known. */
+  const nameBeside = () => {
+    if (isAnswered && labels.naming(row, box, [name, ...values], isWrite ? beside(box) : after(box))) return true;
+    return labels.naming(row, box, isWrite ? [name, ...values] : [verb], before(box)) !== null && isWrite;
+  };
   if (isStale) {
     labels.inside(box, values, { isBold: true, look: "inverse" });
     const text = page.t(isStillStale ? "bands.stillStale" : "bands.staleRead");
@@ -238,22 +245,25 @@ function nameOperation({ page, labels, nowMs }, operation) {
     if (!isNamed) labels.naming(row, box, [page.t("bands.stale"), ""], beside(box), style);
   } else if (waits) {
     const ms = Math.floor(Math.min(nowMs, answeredMs ?? nowMs)) - (sentMs ?? 0);
-    const isLeftOpen = !isAnswered && nowMs >= page.figure.endMs;
     const texts = isLeftOpen
       ? [page.t("bands.waitsUnanswered", { ms }), page.t("bands.unanswered")]
       : [page.t("bands.waits", { ms }), page.t("bar.ms", { ms })];
+    if (!nameBeside() && !isWrite && value !== null) {
+      const answer = { ms, value: values[0] };
+      texts.unshift(page.t("bands.waitsThen", answer), page.t("bands.waitsThenShort", answer));
+    }
     const words = labels.inside(box, texts, { isBold: true, look: "inverse" });
-    labels.naming(row, box, [name, ...values], isAnswered ? beside(box) : before(box));
     if (!words || words.x - box.x < 36) return null;
     const [y, from, to] = [middle(box), box.x + 8, box.x + box.width - 8];
     const head = (/** @type {number} */ x, /** @type {number} */ back) => `M${x + back} ${y - 4}L${x} ${y}l${back} 4`;
     const shafts = `M${from} ${y}H${words.x - 9}M${words.x + words.width + 9} ${y}H${to}`;
     return path(shafts + head(from, 7) + head(to, -7), "arrows");
   } else if (!labels.inside(box, [name], STRONG)) {
-    const hasValue = labels.inside(box, values, STRONG) ?? labels.inside(box, values);
+    const short = isLeftOpen && !isWrite ? ["?"] : values;
+    const hasValue = labels.inside(box, short, STRONG) ?? labels.inside(box, short);
     const left = (/** @type {number} */ width) => beside(box)(width).reverse();
-    if (hasValue) labels.naming(row, box, [operationName(page, isWrite, null)], left);
-    else labels.naming(row, box, [name, ...values], isAnswered ? beside(box) : before(box));
+    if (hasValue) labels.naming(row, box, [verb], left);
+    else nameBeside();
   }
   return null;
 }

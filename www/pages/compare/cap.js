@@ -27,9 +27,12 @@ export function createCap(host, page) {
   let shown = null;
   let timer = 0;
 
+  /** The experiment reads and writes a register. */
+  const measurable = () => page.runs().filter((run) => run.hasRegister);
+
   /** Computes one run at a time, so that a frame can be drawn between them. */
   function compute() {
-    const runs = page.runs();
+    const runs = measurable();
     const known = (cache[cut] ??= []);
     if (known.length < runs.length) {
       try {
@@ -51,7 +54,8 @@ export function createCap(host, page) {
 
   function show() {
     const nodes = page.columns[0].about?.nodes ?? 0;
-    const runs = page.runs();
+    const runs = measurable();
+    host.hidden = runs.length === 0;
     if (cache[cut]?.length === runs.length) {
       const results = cache[cut].map((costs, side) => {
         const name = runs[side].sheet.title;
@@ -129,13 +133,14 @@ function meter(page, name, what, part, whole) {
  * @param {Result[]} results
  */
 function sentence(page, cut, nodes, results) {
-  const clauses = results.map((result) => {
+  const clauses = results.flatMap((result) => {
     const { name } = result;
-    if ("error" in result) return page.t("compare.seen.none", { name });
+    if ("error" in result) return [];
     const { asked, answered, reads, fresh } = result.costs;
     const key = `${answered === asked ? "all" : answered === 0 ? "nothing" : "some"}${answered === 0 ? "" : fresh === reads ? "Fresh" : "Stale"}`;
     return page.t(`compare.seen.${key}`, { name, unanswered: asked - answered, asked, stale: reads - fresh, reads });
   });
+  if (clauses.length === 0) return "";
   const start = page.t(cut === 0 ? "compare.seen.whole" : "compare.seen.cut", { cut, nodes });
   return start + clauses.join(page.t("compare.seen.and")) + page.t("compare.seen.end");
 }

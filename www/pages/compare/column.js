@@ -1,5 +1,6 @@
 // One of the two runs, with its metrics. It has no clock of its own.
 
+import { reasonOf } from "../../features/rules/violation.js";
 import { Simulation } from "../../run/simulation.js";
 
 /** @typedef {import("../../core/types.js").Metrics} Metrics */
@@ -44,9 +45,18 @@ export class Column extends Simulation {
     return (this.#metrics ??= this.playground.metrics());
   }
 
-  /** @returns {string[]} the violated invariants */
+  /** Whether anybody can send a request: without, there is nothing to measure. */
+  get hasClients() {
+    return this.about.clients > 0 && this.sheet.operations.length > 0;
+  }
+
+  get hasRegister() {
+    return this.about.workloads.some(({ id }) => id === "register");
+  }
+
+  /** @returns {string[]} for each violated invariant, the sentence that says why */
   violated() {
-    return this.frame.checks.flatMap(({ id, violated }) => (violated ? [this.sheet.names?.[id] ?? id] : []));
+    return this.frame.checks.flatMap(({ violated }) => (violated ? [reasonOf(this.page, violated).why] : []));
   }
 
   /** @param {import("../../run/page.js").ChangeKind} kind */

@@ -117,7 +117,7 @@ function createSpeech(host) {
     if (page.playback.playing && now - spokenMs < SPOKEN_EVERY_MS) return;
     spokenMs = now;
     render(
-      page.runs().map((run) => html`<p>${figuresSentence(run)}</p>`),
+      page.runs().map((run) => run.hasClients && html`<p>${figuresSentence(run)}</p>`),
       host,
     );
   };

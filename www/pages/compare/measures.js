@@ -1,4 +1,4 @@
-// A run's costs and results, in figures: the six tiles under each stage, and the same as a
+// A run's costs and results, in figures: the tiles under each stage, and the same as a
 // sentence for those who listen.
 
 import { html } from "../../ui/html.js";
@@ -22,7 +22,7 @@ export function figures(run) {
   const each = (/** @type {number} */ sum, /** @type {number} */ digits) =>
     answered > 0 ? number(sum / answered, digits) : NOTHING;
   const unit = answered > 0 ? run.page.t("compare.unit.ms") : "";
-  return [
+  const costs = [
     { key: "messages", value: each(messages, 1), of: "", bad: false },
     { key: "trips", value: each(hops / 2, 1), of: "", bad: false },
     { key: "latency", value: each(latencyMs, 0), of: unit, bad: false },
@@ -32,6 +32,10 @@ export function figures(run) {
       of: run.page.t("compare.of", { count: number(called, 0) }),
       bad: false,
     },
+  ];
+  if (!run.hasRegister && reads === 0) return costs;
+  return [
+    ...costs,
     {
       key: "stale",
       value: reads > 0 ? number(stale, 0) : NOTHING,

@@ -79,8 +79,9 @@ export class PairPlayback extends Playback {
       const former = run.violated().length;
       if (run.runTo(this.wholeMs) === 0) continue;
       run.refresh("play");
-      const what = run.violated().slice(former).join(page.t("page.and"));
-      if (what) this.#stop(page.t("compare.violated", { name: run.sheet.title, what }), "bad");
+      // Both sides may have one name, so the side is named; its caption says why.
+      const side = run === page.columns[0] ? "left" : "right";
+      if (run.violated().length > former) this.#stop(page.t(`compare.violated.${side}`), "bad");
     }
     this.#sinceBoundsMs += passedMs;
     if (this.#sinceBoundsMs <= BOUNDS_EVERY_MS) return;
@@ -89,6 +90,10 @@ export class PairPlayback extends Playback {
       .runs()
       .flatMap((run) => run.playground.bounds().map((words) => `${run.sheet.title}: ${words}`));
     if (reached.length > 0) this.#stop(reached.join("; "));
+  }
+
+  end() {
+    this.#stop(this.page.t("compare.end"));
   }
 
   /** @param {string} why @param {string} [kind] */

@@ -1,5 +1,5 @@
-// One side of the comparison: its protocol, settings and guarantee, the stage, the last action, the metrics, and the
-// invariants that are violated.
+// One side of the comparison: its protocol and settings, what has just happened or what is violated, the stage, the
+// guarantee and the metrics.
 
 import { noteWords } from "../../core/frame.js";
 import { h } from "../../lib/dom.js";
@@ -74,15 +74,22 @@ export function createSide(host, page, side) {
       </div>`;
   }
 
-  function results() {
-    const violated = run.violated().join(page.t("page.and"));
+  /** A violation is the outcome, whatever the scenario's notes had expected. */
+  function caption() {
+    const violated = run.violated().join(" ");
     return html`
-      <p class="side-last">${last}</p>
+      <div class="side-caption">
+        <p class="side-last" ?hidden=${Boolean(violated)}>${last}</p>
+        <p class="side-broken" role="alert" ?hidden=${!violated}>
+          ${violated && [icon("warning", 15), page.t("compare.broken", { what: violated })]}
+        </p>
+      </div>`;
+  }
+
+  function results() {
+    return html`
       <p class="side-guarantee">${run.sheet.guarantee}</p>
-      <p class="side-broken" role="alert" ?hidden=${!violated}>
-        ${violated && [icon("warning", 15), page.t("compare.broken", { what: violated })]}
-      </p>
-      <dl class="figures">${figureTiles(run)}</dl>
+      ${run.hasClients && html`<dl class="figures">${figureTiles(run)}</dl>`}
       <ul class="unseen" aria-label=${page.t("compare.nodes", { name: run.sheet.title })}>
         ${nodes.map((words) => html`<li>${words}</li>`)}
       </ul>`;
@@ -91,7 +98,7 @@ export function createSide(host, page, side) {
   /** @param {boolean} withFields only when the setup has changed: a field is ahead of the run while a change is applied */
   function show(withFields) {
     const view = html`
-      ${withFields ? head() : noChange}${stage}
+      ${withFields ? head() : noChange}${run.playground && caption()}${stage}
       <div class="side-problem" role="alert" ?hidden=${run.playground || !page.problem}>${withFields ? !run.playground && problem() : noChange}</div>
       ${run.playground && results()}`;
     render(view, host);
@@ -104,7 +111,11 @@ export function createSide(host, page, side) {
       () => (page.playback.playing ? intervalMs : 0),
     );
   const readLast = whilePlaying(LAST_EVERY_MS, () => {
-    last = noteWords(run.frame.note, page) || run.frame.last.text || page.t("compare.nothingYet");
+    const { note, last: action } = run.frame;
+    // Where the other side has failed, the outcome here is that this one has not.
+    const holds = page.runs().some((other) => other.violated().length > 0) && page.t("compare.holds");
+    const told = noteWords(note, page);
+    last = (!note?.isPast && told) || holds || told || action.text || page.t("compare.nothingYet");
   });
   const readNodes = whilePlaying(
     NODES_EVERY_MS,

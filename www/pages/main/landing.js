@@ -1,16 +1,32 @@
-// What follows the landing run: whoever has crashed a node in it is offered the lesson that explains the rest.
+// What follows the landing run: whoever has crashed a node in it, and has seen who leads afterwards, is offered the
+// lesson that explains the rest.
 
 import { openLesson } from "./course-loader.js";
 import { DEFAULT_SCENARIO } from "./url.js";
 
 const LESSON = "election";
+const LEADER = "leader";
 
 /** @param {import("../../run/app.js").App} app */
 export function offerLessonAfterCrash(app) {
-  const off = app.on("act", () => {
-    if (app.run.scenarioId !== DEFAULT_SCENARIO || app.undo.last?.action.type !== "crash") return;
-    off();
+  const offer = () => {
     const run = () => void openLesson(app, LESSON).catch((error) => app.reportError(error));
-    app.toast(app.t("landing.next"), "info", { words: app.t("landing.lesson"), run });
+    app.toast(app.t("landing.next"), "offer", { words: app.t("landing.lesson"), run });
+  };
+  let hasCrashed = false;
+  app.on("closing", () => (hasCrashed = false));
+  app.on("act", () => {
+    hasCrashed ||= app.run.scenarioId === DEFAULT_SCENARIO && app.undo.last?.action.type === "crash";
+  });
+  const off = app.on("change", () => {
+    if (!hasCrashed || !app.undo.last) return;
+    if (!app.run.frame.nodes.some(({ status, view }) => status === "up" && view.role === LEADER)) return;
+    off();
+    offer();
+  });
+  app.on("language", () => {
+    const shown = document.querySelector(".toast.offer");
+    shown?.remove();
+    if (shown) offer();
   });
 }

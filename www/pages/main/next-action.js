@@ -28,7 +28,9 @@ export function nextWords(app) {
     );
   }
   const due = app.run.playground.nextMs();
-  return due === undefined ? "" : flight(app, MESSAGE.dueMs, due) || timeout(app, due);
+  if (due !== undefined) return flight(app, MESSAGE.dueMs, due) || timeout(app, due);
+  // Where a manual run's recording ends, its messages wait for the user.
+  return app.run.byHand && app.run.frame.messages.length > 0 ? app.t("bar.yours") : "";
 }
 
 /** A client's operation or an operator's command in words; other lines of a scenario speak for themselves. @param {App} app @param {string} line */

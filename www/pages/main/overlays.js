@@ -16,6 +16,10 @@ document.addEventListener("click", submits);
 /** Called before anything opens. @param {import("../../run/app.js").App} app */
 export async function prepare(app) {
   offerLessonAfterCrash(app);
+  // What was said of a run goes with it, but for a warning or a button: they may be about the work that is left.
+  app.on("closing", () => {
+    for (const toast of document.querySelectorAll(".toast:is(.offer, .info:not(:has(.edge)))")) toast.remove();
+  });
   await addStyles("pages/main/overlays.css");
   createEditButton(app);
 }

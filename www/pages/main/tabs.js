@@ -186,6 +186,8 @@ export function createTabs(host, app) {
     throttle(update, () => (app.playback.playing ? PLAYING_INTERVAL_MS : 0)),
   );
   app.on("selection", update);
+  // It was opened for a node of the former run. The other panels open runs themselves, and go on with them.
+  app.on("open", ({ isSame, replaces }) => !isSame && !replaces && current?.id === "inspector" && hide());
   app.on("language", showTabs);
   showTabs();
   // Escape closes a menu or a form first.
