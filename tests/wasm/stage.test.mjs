@@ -644,3 +644,21 @@ test("where a partition is several lines between rows, the smaller side is marke
   };
   assert.equal(bars([1, 3]) - bars([0, 1]), 2);
 });
+
+test("in lanes a partition runs between the lanes to their end", () => {
+  for (const size of [LAPTOP, PHONE]) {
+    const playground = openPlayground("written/past-and-future");
+    playground.seek(0, 9);
+    playground.act({ type: "partition", side: [2] });
+    const { cuts, layout } = draw(playground, size).scene;
+    const [[from, to], across] = [cuts[0].points, layout.narrow ? "x" : "y"];
+    assert.ok(Math.hypot(to.x - from.x, to.y - from.y) >= 5 * layout.em);
+    assert.ok(from[across] > layout.nodes[1][across] && from[across] < layout.nodes[2][across]);
+  }
+});
+
+test("in a saved picture of rows, no note lies on the ways of the messages", () => {
+  const { annotations, layout } = at("raft/figure-8", 86, [800, 390]).scene;
+  for (const { rect, lines } of annotations) assert.ok(!touches(rect, layout.ways, 0), lines[0]);
+  assert.ok(at("raft/figure-8", 86).scene.annotations.length >= 2);
+});

@@ -64,7 +64,7 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
   /** @type {Annotation[]} */
   const annotations = [];
   for (const label of labels) {
-    const taken = [...obstacles, ...endRects(layout)];
+    const taken = [obstacles, endRects(layout), layout.ways ?? []].flat();
     const placed = place(pen, layout, label, taken, JSON.stringify([label, obstacles]));
     if (!placed) continue;
     annotations.push(placed);

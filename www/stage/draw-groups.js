@@ -19,7 +19,7 @@ const MARGIN = 5,
 
 /** @param {Figure} figure @param {Layout} layout */
 function groupsOf({ parts, tiles }, layout) {
-  const groups = layout.isDots ? [] : parts.filter(({ kind, name }) => kind === "group" && name !== "");
+  const groups = layout.isDots || layout.plot ? [] : parts.filter(({ kind, name }) => kind === "group" && name !== "");
   // A ballot's quorum has the ballot's colour, where that tells the groups apart.
   const own = groups.map(({ cells }) => INKS[((cells[0]?.colour ?? 0) - 1) % INKS.length]);
   const inks = new Set(own.filter(Boolean)).size === groups.length ? own : COLOURS;

@@ -34,6 +34,7 @@ import { STEP_SIGNS } from "./pen.js";
  *   the usual bows
  * @property {(members: number[], isCallout?: boolean) => Rect | undefined} [besideGroup] where the name of a group or a
  *   callout belongs, if not beside a member
+ * @property {Rect} [ways] where messages go, and no other words stand
  * @property {(tile: number) => Rect} [belowTile] the room that is kept for the name of a tile's group
  * @property {Box} [cutBox] where a partition's lines run: straight across, with their caption on the right
  * @property {ClientPlace[]} [clients] in place of the usual ones

@@ -116,6 +116,7 @@ function arrange({ figure, count, clients, box, narrow, ems }) {
       isFacing ? { ...all, h: headings } : all,
       ...(panel ? [panel.box] : []),
     ],
+    ways: gutter ? { x: box.left + 10, y: top + 10, w: gutter - 20, h: tall - 20 } : undefined,
     // A partition crosses the ways, so that it is seen to stop messages.
     cutBox: {
       left: Math.min(left - gutter, left - 4),

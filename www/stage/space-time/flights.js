@@ -22,12 +22,12 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
   const [{ board, cutFrom }, { ways, glides }] = [picture, glideTo(picture, viewer)];
   // A partition parts the lanes only from the step at which it began.
   const [along, since] = [layout.narrow ? "y" : "x", Math.min(cutFrom, board.plot.end - 6 * layout.em)];
-  for (const cut of cuts)
-    if (cut.kind === "line")
-      cut.points = cut.points.map((point) => ({
-        ...point,
-        [along]: Math.max(since, layout.narrow ? point.y : point.x),
-      }));
+  for (const cut of cuts) {
+    if (cut.kind !== "line") continue;
+    // The line was found between the heads, and runs on straight.
+    const middle = cut.points[cut.points.length >> 1];
+    cut.points = [since, board.plot.end].map((at) => ({ ...middle, [along]: at }));
+  }
   const flights = [];
   for (let at = 0, row = 0; at < messages.length; at += MESSAGE_STRIDE, row++) {
     const [id, sentMs, lost] = [
