@@ -103,12 +103,15 @@ export function drawRows(pen, scene, rows) {
     const box = { ...whole, h: whole.h - under };
     // A result that has no room of its own takes that of the status.
     const head = said && !hasResults && !under ? { ...tile, status: `${said.note} ${said.text}`.trim() } : tile;
-    if (tile.chip === null && tile.colour > 0 && scene.frame.nodes[tile.node].status !== "down") {
+    const isKey = tile.chip === null && tile.colour > 0 && scene.frame.nodes[tile.node].status !== "down";
+    if (isKey) {
       // The key to the colours of the entries.
       roundRect(pen, box.x + 3, box.y + 3, rows.head - 6, box.h - 6, RADIUS - 3);
       paint(pen, colourOfPeriod(scene.colours, tile.colour));
     }
-    drawHead(pen, head, { ...box, w: rows.head }, scene, layout.narrow ? undefined : partOfKind(tile, "tally"));
+    // Soft letters would be too faint on a colour.
+    const inked = isKey ? { ...scene, colours: { ...scene.colours, soft: scene.colours.ink } } : scene;
+    drawHead(pen, head, { ...box, w: rows.head }, inked, layout.narrow ? undefined : partOfKind(tile, "tally"));
     if (said && hasResults) drawResult(pen, said, { ...box, x: box.x + box.w - result, w: result }, scene);
     if (said && under) drawResult(pen, said, { ...box, y: box.y + box.h, h: under }, scene, true);
     const arcs = figure.parts.find(({ kind, size }) => kind === "arcs" && size === tile.node);
