@@ -52,7 +52,12 @@ fn the_five_steps_show_the_request_that_the_primary_holds() {
 
 #[test]
 fn gossip_shows_who_told_whom() {
-    let tree = ["n1 → n3 x=1 (Now)", "n1 → n4 x=1 (Now)", "n4 → n2 x=1 (Now)", "n3 → n5 x=1 (Now)"];
+    let tree = [
+        "n1 → n3 hop 1: x=1 (Now)",
+        "n1 → n4 hop 1: x=1 (Now)",
+        "n4 → n2 hop 2: x=1 (Now)",
+        "n3 → n5 hop 2: x=1 (Now)",
+    ];
     shows("gossip/one-write-spreads", 30, &tree);
 }
 
