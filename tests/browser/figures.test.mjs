@@ -38,6 +38,22 @@ test("the landing run explains a crash of its leader, and leads on to the lesson
   await page.close();
 });
 
+test("the lesson is offered in Chinese, too, and the offer follows the language", async () => {
+  const { page } = await open(browser, server.address, "?lang=zh", { ...LAPTOP, landing: true });
+  await page.evaluate(() => probe.seek(20));
+  await page.locator(".endpoint").first().focus();
+  await idle(page);
+  await act(page, { type: "crash", node: 1 });
+  await page.getByRole("button", { name: "打开 Raft 这一课" }).waitFor();
+  await page
+    .locator("#header")
+    .getByText(/^(English|EN)$/)
+    .click();
+  await page.getByRole("button", { name: "Open the Raft lesson" }).waitFor();
+  assert.equal(await page.locator(".toast.offer").count(), 1);
+  await page.close();
+});
+
 test("the choice of picture stays in the address, and presentation mode hides the rest", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-8&at=86", LAPTOP);
   await idle(page);

@@ -5,7 +5,8 @@ import { openLesson } from "./course-loader.js";
 import { DEFAULT_SCENARIO } from "./url.js";
 
 const LESSON = "election";
-const LEADER = "leader";
+/** The shape of a leader: the name of its role depends on the language. */
+const LEADER = "double";
 
 /** @param {import("../../run/app.js").App} app */
 export function offerLessonAfterCrash(app) {
@@ -20,7 +21,7 @@ export function offerLessonAfterCrash(app) {
   });
   const off = app.on("change", () => {
     if (!hasCrashed || !app.undo.last) return;
-    if (!app.run.frame.nodes.some(({ status, view }) => status === "up" && view.role === LEADER)) return;
+    if (!app.run.frame.nodes.some(({ status, view }) => status === "up" && view.shape === LEADER)) return;
     off();
     offer();
   });
