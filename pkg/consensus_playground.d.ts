@@ -406,7 +406,7 @@ export type Cell = {
 /**
  * States look alike in all parts.
  */
-export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "now" | "locked";
+export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
 
 /**
  * Something that a learner is to bring about.
@@ -2125,7 +2125,7 @@ export type Tile = {
      */
     chip: string | null,
     /**
-     * The period whose colour that label has.
+     * The period whose colour that label has. So has its lane, or the head of its row if it has no label.
      */
     colour: number,
     /**

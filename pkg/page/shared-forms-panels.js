@@ -1,27 +1,27 @@
-import{a as u,f as w,n as h,q as F,r as T,t as $,w as y}from"./shared-compare-course-editor-explore-forms-open-overlays-panels-scenario-share.js";import{_a as k,m as v}from"./shared.js";var N="{0} State: {1}.",B=e=>typeof e=="string"?e:e.template.replace(/\{(\d)\}/g,(n,t)=>B(e.values[t]));function _(e,n){let t=n?.said;if(typeof t!="object"||t.template!==N)return{why:n?.why??"",state:""};let[o,i]=t.values.map(a=>e.say(B(a)));return{why:o,state:i}}function H({run:{sheet:e,frame:n}}){return e.invariants.map(t=>({...t,violated:n.checks.find(({id:o})=>o===t.id)?.violated??null})).sort((t,o)=>+(o.violated!==null)-+(t.violated!==null))}function P(e){let{frame:n,sheet:t,playground:o}=e.run,[i]=n.last.violated,{why:a,state:r}=_(e,n.checks.find(l=>l.id===i)?.violated),s=t.invariants.find(l=>l.id===i)?.text??"",d=v()?o.preventions(i)[0]:void 0,f=n.rules.filter(({on:l,offAt:c})=>!l||c.length>0).map(l=>l.id),p=t.rules.find(l=>d?l.id===d.rule:f.includes(l.id)&&l.protects.includes(i)),m=p||!v()?[]:o.formulas().filter(({holds:l})=>!l);return{invariant:s,why:a,state:r,rule:p,prevention:d,formulas:m}}var q=64,A=1e4;function O(e,n,t,o){let{id:i,label:a,value:r,commit:s,problem:d}=n,f=c=>c>=t&&c<=(o??1/0),p=(c,E,x)=>{let I=()=>{let g=document.getElementById(i),S=Number(g.value)+c;f(S)&&s(g.value=String(S))},M=!f(Number(r)+c);return h(E,I,{look:"edge step",label:`${a}: ${x}`,title:x,disabled:M})},m=o===null||o-t<=q,l=u`
+import{a as l,f as S,n as $,q as g,r as k,t as u,w as d}from"./shared-compare-course-editor-explore-forms-open-overlays-panels-scenario-share.js";import{_a as y}from"./shared.js";var q=64,w=1e4;function N(e,o,t,a){let{id:n,label:i,value:c,commit:r,problem:F}=o,b=s=>s>=t&&s<=(a??1/0),f=(s,E,v)=>{let I=()=>{let h=document.getElementById(n),x=Number(h.value)+s;b(x)&&r(h.value=String(x))},M=!b(Number(c)+s);return $(E,I,{look:"edge step",label:`${i}: ${v}`,title:v,disabled:M})},m=a===null||a-t<=q,B=l`
     <span class=${m&&"stepper"}>
-      ${m&&p(-1,"−",e.less)}
-      <input type="number" id=${i} min=${t} max=${o} step="1" inputmode="numeric" aria-describedby="${i}-about"
-        aria-invalid=${!!d} .value=${y(i,r)} @change=${$(s)}>
-      ${m&&p(1,"+",e.more)}
-    </span>`;return b(n,l)}function V(e,n){let{id:t,value:o,commit:i,problem:a}=e,r=u`
-    <select id=${t} aria-describedby="${t}-about" aria-invalid=${!!a} @change=${$(i)}>
-      ${F(n,o)}
-    </select>`;return b(e,r)}function j(e,n){let{id:t,value:o,commit:i,problem:a}=e,r=u`
+      ${m&&f(-1,"−",e.less)}
+      <input type="number" id=${n} min=${t} max=${a} step="1" inputmode="numeric" aria-describedby="${n}-about"
+        aria-invalid=${!!F} .value=${d(n,c)} @change=${u(r)}>
+      ${m&&f(1,"+",e.more)}
+    </span>`;return p(o,B)}function T(e,o){let{id:t,value:a,commit:n,problem:i}=e,c=l`
+    <select id=${t} aria-describedby="${t}-about" aria-invalid=${!!i} @change=${u(n)}>
+      ${g(o,a)}
+    </select>`;return p(e,c)}function _(e,o){let{id:t,value:a,commit:n,problem:i}=e,c=l`
     <span class="stepper">
-      ${n}
+      ${o}
       <input type="text" id=${t} inputmode="decimal" autocomplete="off" spellcheck="false"
-        aria-describedby="${t}-about" aria-invalid=${!!a} .value=${y(t,o)}
-        @change=${$(s=>i(s.trim()))}>
-    </span>`;return b(e,r)}function C(e,n){return j(e,h(n,()=>e.commit(String(1+Math.floor(Math.random()*A)))))}function G(e){let{id:n,value:t,commit:o,problem:i}=e,a=u`
-    <label class="tick" for=${n}>
-      <input type="checkbox" id=${n} aria-describedby="${n}-about" aria-invalid=${!!i}
-        .checked=${w(t!=="")} @change=${$((r,{checked:s})=>o(s?"true":""))}>
-    </label>`;return b(e,a)}function J(e,n,{id:t,text:o,range:i},a){let r={...a,label:k(t,n),text:o};return i.choice?V(r,T(i.choice)):O(e,r,...i.number??[0,0])}function b({id:e,label:n,text:t,unit:o,problem:i,effect:a},r){return u`
+        aria-describedby="${t}-about" aria-invalid=${!!i} .value=${d(t,a)}
+        @change=${u(r=>n(r.trim()))}>
+    </span>`;return p(e,c)}function R(e,o){return _(e,$(o,()=>e.commit(String(1+Math.floor(Math.random()*w)))))}function V(e){let{id:o,value:t,commit:a,problem:n}=e,i=l`
+    <label class="tick" for=${o}>
+      <input type="checkbox" id=${o} aria-describedby="${o}-about" aria-invalid=${!!n}
+        .checked=${S(t!=="")} @change=${u((c,{checked:r})=>a(r?"true":""))}>
+    </label>`;return p(e,i)}function X(e,o,{id:t,text:a,range:n},i){let c={...i,label:y(t,o),text:a};return n.choice?T(c,k(n.choice)):N(e,c,...n.number??[0,0])}function p({id:e,label:o,text:t,unit:a,problem:n,effect:i},c){return l`
     <div class="setting">
-      <label for=${e}>${n}${o&&u`<small class="quiet"> ${o}</small>`}</label>
-      ${r}
+      <label for=${e}>${o}${a&&l`<small class="quiet"> ${a}</small>`}</label>
+      ${c}
       <p class="quiet about" id="${e}-about" ?hidden=${!t}>${t}</p>
-      <p class="problem" role="alert">${i}</p>
-      <p class="effect" role="status">${a}</p>
-    </div>`}export{_ as a,H as b,P as c,O as d,V as e,j as f,C as g,G as h,J as i};
+      <p class="problem" role="alert">${n}</p>
+      <p class="effect" role="status">${i}</p>
+    </div>`}export{N as a,T as b,_ as c,R as d,V as e,X as f};

@@ -65,7 +65,7 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
         ("show(message = \"A\", rows = 2)", 1, "message, label, colour"),
         ("show(span = \"a\", during = \"work\")\nmemory(a = 0)", 1, "no timer “work”"),
         ("show(phase = \"f\")\ndef f():\n    return 0", 1, "def f(message):"),
-        ("show(colour = \"term\")", 1, "role, period"),
+        ("show(shade = \"term\")", 1, "role, period"),
         ("show(arrange = \"row\")", 1, "circle, rows, tiers"),
         ("disk(log = [])\nshow(log = \"log\", first = 2)", 2, "from 0 to 1"),
         ("show(first = 0)", 1, "expected one of: log"),

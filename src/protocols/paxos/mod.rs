@@ -258,10 +258,13 @@ impl Protocol for Paxos {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        // Once a value is chosen, the quorum's outline says who has accepted it.
-        let is_chosen = !seen.ghost().chosen().is_empty();
-        super::arrows::with(figure::figure(seen), seen, |it| {
-            !(is_chosen && matches!(it, Message::Accept { .. }))
+        // Once a value is chosen, the quorum's outline says all that its ballot's requests would.
+        let chosen = seen.ghost().chosen().values().min();
+        super::arrows::with(figure::figure(seen), seen, |it| match it {
+            Message::Prepare { ballot } | Message::Accept { proposal: Proposal { ballot, .. } } => {
+                chosen.is_none_or(|chosen| ballot > chosen)
+            }
+            _ => true,
         })
     }
 

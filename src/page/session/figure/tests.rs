@@ -54,7 +54,8 @@ fn check(figure: &Figure, nodes: u16, kinds: usize, place: &str) {
         figure.tiles.len() > nodes.into() || figure.routes.iter().any(|it| it.len() == 3);
     assert_eq!(figure.routes.len(), if has_routes { kinds } else { 0 }, "{place}");
     let count = |parts: &[Part], kind| parts.iter().filter(|part| part.kind == kind).count();
-    assert!(count(&figure.parts, PartKind::Group) <= 2, "{place}");
+    let is_drawn = |part: &&Part| part.kind == PartKind::Group && !part.name.is_empty();
+    assert!(figure.parts.iter().filter(is_drawn).count() <= 2, "{place}");
     for (before, tile) in figure.tiles.iter().enumerate() {
         assert!(is_tier(&tile.tier) && tile.node < nodes, "{place}: {tile:?}");
         let mut others = figure.tiles[..before].iter();
@@ -204,7 +205,7 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/coordinator-crash-blocks",
         18,
         &[
-            "n1 | T1 | transfer a b 30 | yes votes[n2, n3] of 2 | [votes, commit logged (Bad), \
+            "n1 | T1 | transfer a b 30 | yes votes[n2, n3] of 2 | [votes, commit logged (Now), \
              acks (Missing)] | [log commit T1]",
             "n2 | T1 | a read is blocked | [voted yes, in doubt (Bad), outcome (Missing)] | [a = \
              100 locked by T1 (Locked)]",
@@ -260,7 +261,7 @@ fn the_primary_waits_for_a_backup_that_lacks_the_update() {
         &[
             "n1 | view 2 | view service | [primary n2, backups n3 n4]",
             "n2 | view 2 | primary | [x=1 index 1, ❸ x=5 index 2 (Open)] | acks[n3] of 2",
-            "n4 | view 2 | backup | [x=1 index 1, index 2 not here yet (Missing)]",
+            "n4 | view 2 | backup | [❶ x=1 index 1, index 2 not here yet (Missing)]",
             "[❶ initialise backups get the state, ❷ detect is it a change?, ❸ update the primary \
              executes, ❹ notify it sends the update, ❺ acknowledge backups confirm (Now)]",
         ],

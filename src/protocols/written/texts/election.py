@@ -79,11 +79,8 @@ def vote_label(granted):
 
 # The figure.
 
-show(role = "duty", table = "ballot", rows = 1, tally = "votes", main = "is_main")
+show(role = "duty", table = "ballot", rows = 1, tally = "votes")
 show(group = "voters", name = "majority")
-
-def is_main(message):
-    return message["kind"] != "Heartbeat" and message.get("granted", True)
 
 def voters(nodes):
     latest = max([a.term for a in nodes])

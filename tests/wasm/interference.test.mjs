@@ -1,0 +1,70 @@
+// The geometry of the stage on runs that no scenario has: every subject, on one to nine nodes, with faults at random.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { frameOf } from "../../www/core/frame.js";
+import { MESSAGE, MESSAGE_STRIDE } from "../../www/core/types.js";
+import { openText } from "../../xtask/picture.mjs";
+import { sample, scaled } from "./sample.mjs";
+import { LAPTOP, PHONE, folder, faults, draw } from "./drawn.mjs";
+
+/** A subject on so many nodes, after the first request of each client and the commands of its pictured scenario. */
+function begun(id, nodes) {
+  const lines = readFileSync(new URL(`${id}.txt`, folder), "utf8").split("\n");
+  const head = [...lines.filter((line) => /^(protocol|clients) /.test(line)), `nodes ${nodes}`];
+  const clients = new Set();
+  const requests = lines
+    .filter((line) => /^command /.test(line) || (/^invoke /.test(line) && clients.size < clients.add(line[7]).size))
+    .map((line) => line.replace(/\bn(\d)\b/g, (_, number) => `n${((number - 1) % nodes) + 1}`));
+  for (let count = Math.min(4, requests.length); count >= 0; count--) {
+    try {
+      return openText([...head, ...requests.slice(0, count)].join("\n"));
+    } catch (error) {
+      // The protocol refuses this request, or this number of nodes.
+      if (error instanceof WebAssembly.RuntimeError) throw error;
+    }
+  }
+  return null;
+}
+
+test("every subject stays legible with one to nine nodes while the user interferes", (context) => {
+  const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
+  const found = new Map();
+  let [state, pictures, faultsDone] = [1, 0, 0];
+  const below = (count) => (state = (state * 48271) % 2147483647) % count;
+  for (const { picture } of sample(families.flatMap(({ subjects }) => subjects))) {
+    for (let nodes = 1; nodes <= 9; nodes++) {
+      const playground = begun(picture.scenario, nodes);
+      if (!playground) continue;
+      for (let round = 0; round < 8; round++) {
+        for (let step = below(3 * nodes); step >= 0; step--) playground.forward();
+        const { messages } = frameOf(playground);
+        const message = messages[below(messages.length / MESSAGE_STRIDE || 1) * MESSAGE_STRIDE + MESSAGE.id] ?? 0;
+        const node = below(nodes);
+        const actions = [
+          ...["drop", "duplicate", "deliver"].map((type) => ({ type, message })),
+          ...["crash", "restart", "pause"].map((type) => ({ type, node })),
+          { type: "partition", side: [...new Set([node, below(nodes)])] },
+        ];
+        const action = actions[below(actions.length)];
+        if (playground.can(action) === null) {
+          playground.act(action);
+          faultsDone++;
+        }
+        for (const size of [LAPTOP, PHONE]) {
+          const { pen, scene } = draw(playground, size);
+          pictures++;
+          for (const fault of faults(pen, scene)) {
+            const key = `${picture.scenario} at ${size.join("×")}: ${fault.replace(/\d+/g, "N")}`;
+            if (!found.has(key))
+              found.set(key, `${picture.scenario}, ${nodes} nodes, round ${round}, ${size[0]}: ${fault}`);
+          }
+        }
+      }
+      playground.free();
+    }
+  }
+  context.diagnostic(`${pictures} pictures after ${faultsDone} interventions`);
+  assert.deepEqual([...found.values()], []);
+  assert.ok(faultsDone > scaled(1000), `${faultsDone} interventions`);
+});
