@@ -102,8 +102,8 @@ pub(crate) enum PartKind {
     Arcs,
     /// One row for each cell; `size` rows are reserved.
     Table,
-    /// The nodes that have answered, of `size`. That many are needed, unless the state `Now` says that fewer
-    /// are enough. A note labels an arrow from each.
+    /// The nodes that have answered, in `size` places. They are enough if all places are filled or the state
+    /// is `Now`. A note labels an arrow from each.
     Tally,
     /// Steps, of which one is the present one.
     Track,

@@ -246,7 +246,7 @@ impl Operation {
                 None => {
                     let forms: Vec<String> =
                         OPERATION_KINDS.iter().map(|kind| kind.form()).collect();
-                    forms.join(", ")
+                    stdx::separator::joined(&forms, ", ")
                 }
             }
         })
@@ -313,7 +313,7 @@ impl fmt::Display for Outcome {
             Outcome::NotSwapped => f.write_str("not-swapped"),
             Outcome::Refused => f.write_str("refused"),
             Outcome::Aborted => f.write_str("aborted"),
-            Outcome::Siblings(values) => f.write_str(&values.join("|")),
+            Outcome::Siblings(values) => f.write_str(&stdx::separator::joined(values, "|")),
         }
     }
 }

@@ -83,7 +83,7 @@ fn header(scenario: &Scenario, sheet: &Sheet) -> Vec<String> {
     }
     let names = |off: RuleSet| {
         let ids = off.iter().map(|rule| sheet.rules[usize::from(rule.0)].id);
-        ids.collect::<Vec<_>>().join(" ")
+        stdx::separator::joined(&ids.collect::<Vec<_>>(), " ")
     };
     let off = RuleSet(default.rules.0 & !config.rules.0);
     if off != RuleSet::default() {
@@ -122,7 +122,7 @@ pub fn print_network(conditions: &LinkConditions, base: &LinkConditions) -> Stri
     if conditions.ordered != base.ordered {
         parts.push(if conditions.ordered { "ordered" } else { "unordered" }.to_owned());
     }
-    parts.join(" ")
+    stdx::separator::joined(&parts, " ")
 }
 
 /// The workload of clients that ask by themselves, and its pauses.

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { openScenario, openText, ready, seek, state } from "./internals.mjs";
-import { browser, keptWorks, open, server, useBrowser } from "./lib.mjs";
+import { browser, keptWorks, open, scrollToLine, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -27,7 +27,7 @@ async function edit(page) {
 
 /** Goes to the end of a line with the keyboard, and types. */
 async function typeBehind(page, words, text) {
-  await line(page, words).click();
+  await (await scrollToLine(page, words)).click();
   // The first press stops where a long line wraps.
   for (const key of ["End", "End"]) await page.keyboard.press(key);
   await page.keyboard.type(text);
@@ -51,7 +51,7 @@ test("from the landing page to a changed rule, its broken promise and a link, an
   await form.getByRole("radio", { name: /^A protocol of your own/ }).check();
   await form.getByRole("button", { name: "Start" }).click();
   release();
-  await line(page, "is_free = ").waitFor(PATIENCE);
+  await scrollToLine(page, "is_free = ");
   assert.equal(await page.evaluate(() => probe.frame.nodes.length), 3);
 
   await typeBehind(page, "is_free = ", " or True");
@@ -72,7 +72,7 @@ test("from the landing page to a changed rule, its broken promise and a link, an
 
   const friend = await open(browser, link, "", LAPTOP);
   await friend.page.locator("#card").getByRole("button", { name: "Change the protocol" }).click();
-  await line(friend.page, "is_free = ").waitFor(PATIENCE);
+  await scrollToLine(friend.page, "is_free = ");
   assert.match(await program(friend.page), /rule\("one-vote-a-term"\) or True\n/);
   await typeBehind(friend.page, "is_free = ", "");
   for (const _ of " or True") await friend.page.keyboard.press("Backspace");
@@ -128,7 +128,10 @@ test("a mistake is said below its line, the last code that ran stays, and what w
   assert.deepEqual([after.index, after.fingerprint], [before.index, before.fingerprint]);
 
   await keptWorks(page);
-  const typed = () => page.locator(".cm-wrong").filter({ hasText: "senderr" }).waitFor(PATIENCE);
+  const typed = async () => {
+    await scrollToLine(page, "senderr");
+    await page.locator(".cm-wrong").filter({ hasText: "senderr" }).waitFor(PATIENCE);
+  };
   // The address has the name of the work by then.
   await page.waitForFunction(() => history.state?.work);
   await page.reload();
@@ -155,7 +158,7 @@ test("a change replays the run it was made on, however often the text changes, a
   const before = await state(page);
   await edit(page);
   // Nobody hears of the candidate, so little happens; with its question all is as it was.
-  await line(page, "broadcast(RequestVote").click();
+  await (await scrollToLine(page, "broadcast(RequestVote")).click();
   await page.keyboard.press("Home");
   await page.keyboard.type("# ");
   await said(page, "From step 2 on the run goes another way");

@@ -185,6 +185,24 @@ export const openInbox = async (page, node) => {
   await page.locator(".pop .inbox-all").waitFor();
 };
 
+/** Scrolls the editor down to a line of code: it draws only the lines in sight. */
+export async function scrollToLine(page, words) {
+  const line = page.locator(".cm-line", { hasText: words }).first();
+  const scroller = page.locator(".cm-scroller:visible").first();
+  await scroller.waitFor({ timeout: 60_000 });
+  await page.waitForFunction(
+    ([box, wanted]) => {
+      if (box.textContent.includes(wanted)) return true;
+      const before = box.scrollTop;
+      box.scrollTop += 100;
+      if (box.scrollTop === before) box.scrollTop = 0;
+      return false;
+    },
+    [await scroller.elementHandle(), words],
+  );
+  return line;
+}
+
 /** Adds up from now on by how much what a page shows jumps, in `shifted`. */
 export const watchShifts = (page) =>
   page.addInitScript(() => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { act, openText } from "./internals.mjs";
-import { browser, open, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
+import { browser, open, scrollToLine, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -16,7 +16,7 @@ test("a teacher hides a line, a student fails and then passes, and the student's
   const teacher = await open(browser, server.address, "?lang=en&scenario=written/election", LAPTOP);
   await teacher.page.mouse.move(300, 300);
   await press(teacher.page, "Edit protocol");
-  await teacher.page.locator(".cm-line", { hasText: "my.votes.add(sender)" }).click({ clickCount: 3 });
+  await (await scrollToLine(teacher.page, "my.votes.add(sender)")).click({ clickCount: 3 });
   await press(teacher.page, "Make a task");
   await shows(teacher.page, ".task-verdict", "Your solution passes.");
   await teacher.page.keyboard.insertText("\n#: reach leader n1");
@@ -28,7 +28,7 @@ test("a teacher hides a line, a student fails and then passes, and the student's
   await shows(page, ".task li.failed", "Some run must reach “leader n1”. None does.");
   assert.equal(await page.getByRole("button", { name: "Make a task" }).count(), 0);
   assert.doesNotMatch(await program(page), /votes\.add/);
-  await page.locator(".cm-line", { hasText: "#: end" }).click();
+  await (await scrollToLine(page, "#: end")).click();
   await page.keyboard.type("x");
   await shows(page, ".toast", "only the marked lines");
   const answer = async (text) => {

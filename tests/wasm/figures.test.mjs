@@ -372,3 +372,11 @@ test("in a saved picture of rows, no note lies on the ways of the messages", () 
   for (const { rect, lines } of annotations) assert.ok(!touches(rect, layout.ways, 0), lines[0]);
   assert.ok(at("raft/figure-8", 86).scene.annotations.length >= 2);
 });
+
+test("along phases, a ready that others have caused leaves after they have arrived", () => {
+  const { ways } = pictureOf(at("written/one-liar-of-four", 31).scene.layout);
+  const causes = ways.filter(({ isStressed }) => isStressed);
+  const effects = ways.filter(({ arrow }) => arrow.from === 2 && arrow.phase.at === causes[0].arrow.phase.at);
+  assert.deepEqual([causes.length, effects.length], [2, 3]);
+  for (const cause of causes) for (const effect of effects) assert.ok(cause.to.x < effect.from.x);
+});

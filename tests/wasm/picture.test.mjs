@@ -13,6 +13,7 @@ import { sentenceOf } from "../../www/features/share/picture.js";
 import { film, stretch } from "../../www/features/share/replay.js";
 import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { escapeText, writeSvg } from "../../www/features/share/svg.js";
+import { COLOUR_NAMES } from "../../www/lib/theme.js";
 import { coloursOf, goToMoment, measure, openPlayground, openText, picture } from "../../xtask/picture.mjs";
 import { sample } from "./sample.mjs";
 
@@ -266,7 +267,7 @@ test("a callout that names an index points at that entry, and one that names non
     const playground = openText(text.replaceAll("@n5[2]", target));
     goToMoment(playground, 86);
     const svg = await picture(playground, { width: 1280, height: 585 });
-    assert.match(svg, /Why n5 can win/);
+    assert.match(svg, /Why n5 could win/);
     assert.doesNotMatch(svg, /@n5/);
     return svg;
   };
@@ -275,4 +276,8 @@ test("a callout that names an index points at that entry, and one that names non
   assert.equal(new Set([node, first, second]).size, 3);
   const count = (svg) => [...elements(svg).values()].reduce((sum, one) => sum + one);
   assert.equal(count(second), count(node) + 1, "a tip");
+});
+
+test("a saved picture has every colour of the stage", () => {
+  for (const theme of ["light", "dark"]) assert.deepEqual(Object.keys(coloursOf(theme)), [...COLOUR_NAMES]);
 });

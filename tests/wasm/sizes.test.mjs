@@ -28,7 +28,7 @@ const CEILINGS = {
   "protocol_shared_memory.wasm": 36,
   "protocol_three_phase_commit.wasm": 39,
   "protocol_total_order.wasm": 41,
-  "protocol_two_phase_commit.wasm": 39,
+  "protocol_two_phase_commit.wasm": 40,
   "protocol_written.wasm": 213,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */

@@ -82,7 +82,7 @@ export class BandsPlayer {
     this.#recolour();
     const complaints = complaintsOf(page, options);
     const isSame = consistency === former.consistency && JSON.stringify(at) === JSON.stringify(former.at);
-    if (isSame && !page.isEmpty) return this.#complain(complaints);
+    if (isSame && !page.isEmpty && !this.#body.hidden) return this.#complain(complaints);
     try {
       await page.open(consistency ?? "");
     } catch (error) {
@@ -100,6 +100,7 @@ export class BandsPlayer {
   }
 
   play() {
+    if (this.#isClosed) return;
     if (this.#isVisible) this.#page.playback.play();
     else this.#waits = true;
   }

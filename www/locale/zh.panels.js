@@ -27,7 +27,7 @@ export default {
   "action.restart": "重启",
 
   "meters.label": "对整个集群的度量",
-  "meters.unmet": "目前不成立：{name}",
+  "meters.unmet": "目标（目前未达成）：{name}",
   "meters.of": "{value} / {of}",
 
   "share.copied": "已复制。",

@@ -122,7 +122,7 @@ export function drawHead(pen, tile, box, scene, tally) {
   if (isTimed) dial(box.x + pad + em, box.y + box.h / 2 + 0.15 * em, em);
   const [left, right] = [box.x + pad + (isTimed ? 2.6 * em : 0), box.x + box.w - pad];
   // A narrow head has its period on a third line.
-  const rows = box.h < 2.9 * em ? 1 : box.w < 7.6 * em && box.h >= 4.6 * em ? 3 : 2;
+  const rows = box.h < 3.2 * em ? 1 : box.w < 7.6 * em && box.h >= 4.6 * em ? 3 : 2;
   const step = Math.min(1.55 * em, (box.h - 6) / rows);
   const rowY = (/** @type {number} */ row) => box.y + box.h / 2 + (row - (rows - 1) / 2) * step;
 
@@ -200,7 +200,7 @@ function drawDial(pen, x, y, r, part, colour, isNext) {
 const isEnough = (/** @type {Part} */ { cells, size, state }) => state === "now" || cells.length >= size;
 
 /**
- * Who has answered, and an empty place for each answer that is still needed.
+ * Who has answered, and an empty place for each answer that may still come.
  * @param {Context} pen
  * @param {Part} tally
  * @param {Rect} box

@@ -73,7 +73,7 @@ export function drawWays(context, placed, layout, colours, focus) {
   for (const message of placed) {
     const { id, from, to, kind, part, lost, dead, isFaint } = message;
     const inFocus = id === focus.hovered || id === focus.selected || from === focus.node || to === focus.node;
-    if ((!few || (isFaint && lost)) && !inFocus) continue;
+    if ((!few || (isFaint && (lost || message.progress < 0.1))) && !inFocus) continue;
     const path = pathBetween(layout, from, to, kind);
     if (!path || path.isDrawn) continue;
     context.strokeStyle = context.fillStyle = lost ? colours.bad : inFocus || !dead ? colours.ink : colours.soft;

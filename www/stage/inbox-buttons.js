@@ -27,6 +27,8 @@ export default class Inboxes {
     this.stage = stage;
     this.overlays = overlays;
     this.host = host;
+    // The pointer may have come before this code.
+    this.#near = stage.hoveredNode;
   }
 
   /**

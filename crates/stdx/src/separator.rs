@@ -1,5 +1,17 @@
-//! Splitting a short text at a separator, without the standard library's two-way search: that is 2.5 KB of
-//! WebAssembly, and pays only in long texts.
+//! Splitting and joining short texts. The standard library's ways pay only for long ones, and add 4 KB of
+//! WebAssembly: a two-way search, and a copy of `join` for each type of text.
+
+/// Like `join` of a slice.
+#[must_use]
+#[inline(never)]
+pub fn joined(parts: &[impl AsRef<str>], separator: &str) -> String {
+    let mut text = String::new();
+    for (place, part) in parts.iter().enumerate() {
+        text.push_str(if place == 0 { "" } else { separator });
+        text.push_str(part.as_ref());
+    }
+    text
+}
 
 /// Like `str::split_once`, for a separator that is not empty.
 #[must_use]
@@ -12,6 +24,13 @@ pub fn split_once<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a st
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn it_joins_as_the_standard_library_does() {
+        for parts in [&[][..], &[""], &["", "a"], &["a", "", "点"]] {
+            assert_eq!(super::joined(parts, ", "), parts.join(", "));
+        }
+    }
+
     #[test]
     fn it_splits_where_the_standard_library_does() {
         for text in ["", "-", "->", "n1->n2", "a-->b->c", "节点->点", "a<->b", "a>-b"] {

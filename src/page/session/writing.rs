@@ -16,7 +16,6 @@ use serde::Serialize;
 
 use super::opening::DONE;
 use super::{ANSWER_WORK_MAX, Session, SessionError};
-use crate::model::lanes::LaneMarkKind;
 use crate::protocol::{Definition, Fault, Name, Sheet, Source};
 use crate::protocols::{self, WRITTEN};
 use crate::scenario::{Pace, Scenario, Step, text};
@@ -97,9 +96,9 @@ impl Session {
     /// recorded its state, or 0 if it has not. Empty unless the protocol's text says `show(cut = …)`.
     pub fn snapshot_cut(&self) -> Vec<u32> {
         let (config, end) = (self.world().config(), self.branch_end());
-        if config.definition.as_ref().is_none_or(|it| it.cut.is_none()) {
+        let Some(cut) = config.definition.as_ref().and_then(|it| it.cut.as_deref()) else {
             return Vec::new();
-        }
+        };
         let mut world = self.timeline.world_at(end.branch, 0);
         let mut moments = vec![0; usize::from(config.nodes)];
         // The page waits for this, so a costly run is looked at only as far as it is cheap.
@@ -112,8 +111,10 @@ impl Session {
             let Some(node) = world.last().touched.filter(|node| moments[node.index()] == 0) else {
                 continue;
             };
-            let marks = world.lane_additions(None, &[]).unwrap_or_default().marks;
-            if marks.iter().any(|mark| mark.kind == LaneMarkKind::Cut && mark.node == node.0) {
+            // Not from the marks of the lanes: those call the protocol's functions, beyond this meter.
+            let view = world.node_view(node);
+            let mut fields = view.durable.iter().chain(&view.volatile);
+            if fields.any(|field| field.name == cut && field.value != "None") && meter::left() > 0 {
                 moments[node.index()] = world.step() as u32;
             }
         }
@@ -221,7 +222,7 @@ fn are_same((one, other): (&EventRecord, &EventRecord), (old, new): (&Sheet, &Sh
 
 /// True if a source keeps at least half of an older one's lines; else it is another protocol.
 fn is_edit_of(new: &str, old: &str) -> bool {
-    // Lines from all over the source, and few enough that a long one costs no keystroke its frame.
+    // A sample of the lines, since this runs at every keystroke.
     let lines = old.lines().filter(|line| !line.is_empty()).step_by(old.len() / 2000 + 1);
     let balance = lines.map(|line| if new.lines().any(|other| other == line) { 1 } else { -1 });
     balance.sum::<i32>() >= 0

@@ -29,7 +29,7 @@ const ROUTES: &[[u16; 2]] = &[
 ];
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
-    let mut figure = parts::tiers(&["Leader", "Participants", "Acceptors"], ROUTES);
+    let mut figure = parts::tiers(&["Initial leader", "Participants", "Acceptors"], ROUTES);
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     let lines = participants_of_a_transfer(seen.node_count(), seen.settings()).min(INSTANCES_MAX);
     let acceptors = NodeSet::all(acceptor_count(seen.settings()) as u16);

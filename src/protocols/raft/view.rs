@@ -149,7 +149,7 @@ fn names(nodes: NodeSet) -> String {
 
 fn per_node(values: &[u64]) -> String {
     let each = |(index, value): (usize, &u64)| format!("{} {value}", NodeId(index as u16));
-    values.iter().enumerate().map(each).collect::<Vec<_>>().join(" · ")
+    stdx::separator::joined(&values.iter().enumerate().map(each).collect::<Vec<_>>(), " · ")
 }
 
 /// Why crashes are survived: two majorities share a node.

@@ -60,7 +60,10 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     } else if tx.is_some() {
         status = "waits for acks".to_owned();
     }
-    let is_acknowledged = steps[2].1 == Settled;
+    // Without their rules, a crash or the decision itself takes the record away.
+    let logged = seen.latest(|past| past.disk(COORDINATOR).commits.get(&tx?));
+    let last = logged.and_then(|(_, after)| after?.received(COORDINATOR));
+    let is_acknowledged = matches!(last, Some((_, Message::Acknowledge { .. })));
     let mut record =
         row("log", if is_acknowledged { "erased after all acks" } else { "no record" }, 0, Missing);
     if let Some(tx) = tx.filter(|tx| commits.contains_key(tx)) {

@@ -7,7 +7,7 @@
  * @returns {import("../../lib/theme.js").Colours}
  */
 export function coloursIn(sheet, theme) {
-  const found = sheet.matchAll(/--(\w+): ?var\(--cp-\w+, ?light-dark\((#\w+), ?(#\w+)\)\)/g);
+  const found = sheet.matchAll(/--(\w+): ?(?:var\(--cp-\w+, ?)+light-dark\((#\w+), ?(#\w+)\)\)/g);
   return /** @type {any} */ (
     Object.fromEntries([...found].map(([, name, light, dark]) => [name, theme === "dark" ? dark : light]))
   );

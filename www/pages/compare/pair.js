@@ -55,7 +55,7 @@ export async function makePair(page, { make, check, right, settings, whole }) {
 }
 
 /**
- * The rules that set a run apart from itself: all, if it lacks some; else all but one, at best one that it needs.
+ * The rules of the right side: all on if the left lacks any; else one off, at best one whose absence is a violation.
  * @param {Page} page
  * @param {import("../../core/types.js").Playground} left
  * @returns {Promise<Settings>} empty if its steps are possible with no other rules
@@ -73,11 +73,13 @@ async function contrastTo(page, left) {
     const settings = { [RULES_OFF]: off };
     try {
       const { partner } = await transfer(page, left, protocol, settings);
-      const { branch, length } = partner.cursor();
-      partner.seek(branch, length);
-      const isNeeded = partner.checks().some(({ violated }) => violated);
-      partner.free();
-      if (isNeeded) return settings;
+      try {
+        const { branch, length } = partner.cursor();
+        partner.seek(branch, length);
+        if (partner.checks().some(({ violated }) => violated)) return settings;
+      } finally {
+        partner.free();
+      }
       first ??= settings;
     } catch (error) {
       if (!isCoreError(error)) throw error;

@@ -123,7 +123,7 @@ function startOf(picture, { picture: former, shown, flights }) {
 }
 
 /**
- * A shape with a part of its way from another still before it.
+ * Interpolates between two shapes; `rest` is the share of the way that is still to go.
  * @param {Shape} shape
  * @param {Shape} from of the same kind
  * @param {number} rest

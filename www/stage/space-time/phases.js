@@ -204,11 +204,24 @@ export function alongPhases(board, record, now, frame) {
     const u = isAtEvent(mark) ? column && startOf(column) : end + (last + title) / 2;
     if (u && !frame.figure?.byzantine.includes(mark.node)) stamps.set(`${u} ${mark.node}`, { mark, u });
   }
+  // A node that sends in a phase because of what it has received in the same one stands in the column's middle,
+  // between those messages and its own.
+  const follows = [...stamps.values()].flatMap(({ mark: { node, step, cell } }) => {
+    const { taken, sent: own } = record.events[step];
+    const at = record.arrows.get(taken ?? -1)?.phase?.at;
+    const isCounted = tallies.some((tally) => tally.node === node && tally.slot === at);
+    return isCounted && cell.note && own[0]?.phase?.at === at ? { node, step, at } : [];
+  });
+  const followerAt = (/** @type {number} */ node, /** @type {Column | undefined} */ column) =>
+    follows.find((it) => it.node === node && it.at === column?.phase.at);
+  const placeOf = (/** @type {number} */ node, /** @type {Column} */ column) =>
+    followerAt(node, column) ? (startOf(column) + lead / 2 + column.to - column.tally) / 2 : startOf(column);
   const boxes = new Map(
-    [...stamps].map(([key, { mark, u }]) => [
-      key,
-      board.about(`stamp ${mark.node} ${mark.step}`, () => stamp(board, mark, u)),
-    ]),
+    [...stamps].map(([key, { mark, u }]) => {
+      const column = columns.find((it) => startOf(it) === u);
+      const at = column ? placeOf(mark.node, column) : u;
+      return [key, board.about(`stamp ${mark.node} ${mark.step}`, () => stamp(board, mark, at))];
+    }),
   );
   // An outcome that is still to come has an empty place.
   plot.nodes.forEach((v, node) => {
@@ -234,33 +247,26 @@ export function alongPhases(board, record, now, frame) {
       alpha: 0.16,
     });
   }
-  // A node that sends in a phase because of what it has received in the same one follows those messages.
-  const follows = [...stamps.values()].flatMap(({ mark: { node, step, cell } }) => {
-    const { taken, sent: own } = record.events[step];
-    const at = record.arrows.get(taken ?? -1)?.phase?.at;
-    const isCounted = tallies.some((tally) => tally.node === node && tally.slot === at);
-    return isCounted && cell.note && own[0]?.phase?.at === at ? { node, step, at } : [];
-  });
   const ways = sent.map((arrow) => {
     const column = /** @type {Column} */ (columnOf(arrow.phase?.at));
-    const from = board.point(startOf(column), board.lane(arrow.from));
-    const to = board.point(column.to - column.tally - 0.2 * em, board.lane(arrow.to));
+    const from = board.point(placeOf(arrow.from, column), board.lane(arrow.from));
     const box = boxes.get(`${startOf(column)} ${arrow.from}`);
     if (!box) board.dot(from, 4, { fill: arrow.isForged ? "bad" : column.colour });
     const counted = tallies.find(({ node, slot }) => node === arrow.to && slot === column.phase.at);
     const isUncounted = arrow.isForged && counted !== undefined && !counted.numbers.includes(arrow.from);
+    const isStressed = arrow.ended <= (followerAt(arrow.to, column)?.step ?? -1) && !isUncounted;
+    const reach = isStressed ? placeOf(arrow.to, column) : column.to - column.tally - 0.2 * em;
+    const to = board.point(reach, board.lane(arrow.to));
     const isFaint = frame.figure?.byzantine.includes(arrow.to);
     return {
       arrow,
       from: toEdge(to, from, box),
-      to: toEdge(from, to, undefined),
+      to: toEdge(from, to, isStressed ? boxes.get(`${startOf(column)} ${arrow.to}`) : undefined),
       colour: column.colour,
       isNamed: true,
       isUncounted,
       isFaint,
-      isStressed: follows.some(
-        ({ node, step, at }) => node === arrow.to && at === column.phase.at && arrow.ended <= step && !isUncounted,
-      ),
+      isStressed,
       isPlain: follows.length > 0,
     };
   });

@@ -223,6 +223,18 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
 }
 
 #[test]
+fn a_record_is_said_to_be_erased_after_all_acks_only_if_it_was() {
+    let run = "pace by-hand\ndisk n2 a=100\ndisk n3 b=50\ninvoke A transfer a b 30 to n1\nsettle\n";
+    for (rules, is_erased) in [("", true), ("without repeat-until-acknowledged\n", false)] {
+        let mut session =
+            Session::from_text(&format!("protocol two_phase_commit\n{rules}{run}")).unwrap();
+        let end = session.branch_end().index;
+        let coordinator = lines(figure_at(&mut session, end)).swap_remove(0);
+        assert_eq!(coordinator.contains("erased after all acks"), is_erased, "{coordinator}");
+    }
+}
+
+#[test]
 fn a_site_that_takes_over_goes_through_the_pre_commit() {
     shows(
         "three_phase_commit/crash-after-pre-commit",

@@ -62,7 +62,7 @@ def eventually_one_leader(nodes):
 
 show(message = "Election", label = "election", colour = 1)
 show(message = "Wait", label = "answer", colour = 3)
-show(message = "Leader", label = "I won", colour = 2)
+show(message = "Leader", label = "I lead", colour = 2)
 
 # The figure.
 

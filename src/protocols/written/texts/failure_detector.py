@@ -135,7 +135,7 @@ show(matrix = "known", name = "incarnation")
 show(main = "is_main")
 
 def is_main(message):
-    """Doubt in an ack is mostly the echo of its ping."""
+    """A suspicion in an ack usually repeats its ping."""
     news = latest(message["known"]) if message["kind"] == "Alive" else None
     return news == None or not news[1]
 
