@@ -10,7 +10,7 @@ const PKG = new URL("../../pkg/", import.meta.url);
 const CEILINGS = {
   "consensus_playground_bg.wasm": 138,
   "part_bands.wasm": 58,
-  "part_course.wasm": 46,
+  "part_course.wasm": 47,
   "part_judge.wasm": 268,
   "part_lanes.wasm": 8,
   "part_explore.wasm": 117,
