@@ -13,7 +13,7 @@ import { drawGroups } from "../www/stage/draw-groups.js";
 import { drawTrack } from "../www/stage/draw-parts.js";
 import { drawRing } from "../www/stage/draw-ring.js";
 import { drawTip } from "../www/stage/draw-tip.js";
-import { isPlaceholder, partOfKind } from "../www/stage/figure.js";
+import { isLeader, isPlaceholder, partOfKind } from "../www/stage/figure.js";
 import { drawIcon, paint, roundRect } from "../www/stage/pen.js";
 import { coloursOf, goToMoment, measure, openPlayground } from "./picture.mjs";
 
@@ -88,7 +88,7 @@ function drawPatch(pen, tile, { x, y }, { frame, figure }) {
       ? [colours.panel, colours.bad, "cross", colours.bad]
       : figure.byzantine.includes(tile.node)
         ? [colours.bad, colours.bad, "mask", colours.bg]
-        : (tile.leads ?? node.view.shape === "double")
+        : isLeader(tile, node)
           ? [colours.ink, colours.ink, "crown", colours.bg]
           : [colourOfPeriod(colours, period), colours.ink, cells.some(({ state }) => state === "locked") && "lock"];
   roundRect(pen, ...box);

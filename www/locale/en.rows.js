@@ -7,7 +7,6 @@ export default {
   "rows.fold": "Entries {range}",
   "rows.upTo": "to {index}",
   "rows.lags": "lags behind",
-  "rows.count": "{count} of {of}",
   "rows.conflict": "{range} in conflict with the leader",
   "rows.outside": "outside the chain",
 };

@@ -8,7 +8,6 @@ export default {
   "rows.fold": "条目 {range}",
   "rows.upTo": "到 {index}",
   "rows.lags": "落后",
-  "rows.count": "{count}/{of}",
   "rows.conflict": "{range} 与领导者冲突",
   "rows.outside": "链之外",
 };

@@ -2,7 +2,7 @@
 // stand the figure's tally and the summary of one node.
 
 import { CLIENT_BASE } from "../core/types.js";
-import { partOfKind } from "./figure.js";
+import { isLeader, partOfKind } from "./figure.js";
 import { circle, paint, roundRect, write } from "./pen.js";
 import { giveLabels, pillOf } from "./place.js";
 import { pathAlong } from "./ways.js";
@@ -99,7 +99,7 @@ export function drawPanel(pen, scene, { box, dots, r }) {
   for (const { endpoint, x, y } of dots) {
     const node = frame.nodes[endpoint];
     const isDown = node?.status === "down";
-    const leads = node && !isDown && (figure.tiles[endpoint].leads ?? node.view.shape === "double");
+    const leads = node && isLeader(figure.tiles[endpoint], node);
     circle(pen, x, y, r);
     const line = endpoint === focus ? colours.append : node && !isDown ? colours.ink : colours.soft;
     paint(pen, leads ? colours.ink : colours.panel, line, endpoint === focus ? 3.5 : 1.4, isDown ? [4, 4] : []);
@@ -116,7 +116,7 @@ export function drawPanel(pen, scene, { box, dots, r }) {
 /** @param {Context} pen @param {Scene} scene @param {import("./figure.js").Part} tally @param {Rect} box */
 function drawCount(pen, { frame, layout: { small }, colours, look }, { name, size, cells }, { x, y, w }) {
   const colour = cells.length >= size ? colours.ok : colours.client;
-  const count = look.words.t("rows.count", { count: cells.length, of: size });
+  const count = look.words.of(cells.length, size);
   const counted = write(pen, count, x + w - 4, y + 12, { size: small, weight: 700, colour, align: "right" });
   write(pen, name, x + 4, y + 12, { size: small, colour: colours.ink, room: w - counted - 16 });
   const places = Math.max(size, cells.length);

@@ -1,7 +1,7 @@
 // Draws a node's card: its outline, its head with name, period, status and timer, and its parts.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { HEIGHTS, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
+import { HEIGHTS, isLeader, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
 import { circle, drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
@@ -101,7 +101,7 @@ export function drawHead(pen, tile, box, scene, tally) {
   const { words } = look;
   const node = frame.nodes[tile.node];
   const [isDown, isByzantine] = [node.status === "down", frame.figure?.byzantine.includes(tile.node)];
-  const leads = !isDown && (tile.leads ?? node.view.shape === "double");
+  const leads = isLeader(tile, node);
   const isFilled = leads || (isByzantine && !isDown);
   if (isFilled) {
     roundRect(pen, box.x, box.y, box.w, box.h, RADIUS);

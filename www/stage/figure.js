@@ -97,3 +97,6 @@ export function cardHeight(tile, { em, lines }) {
 
 /** Of a role that a node does not play, only a small place is kept. @param {number} width @param {{em: number}} layout */
 export const isPlaceholder = (width, { em }) => width < 4 * em;
+
+/** True if a tile is drawn as the leader's. @param {Tile} tile @param {import("../core/types.js").NodeState} node */
+export const isLeader = ({ leads }, { status, view }) => status !== "down" && (leads ?? view.shape === "double");
