@@ -84,7 +84,9 @@ export function computeLayout({ figure, count, clients: clientCount, width, heig
   const { slide } = LEAST;
   const least = width >= slide.width && height >= slide.height && count <= slide.nodes ? LEAST.slidePx : LEAST.px;
   const best = narrow ? EM.narrow : Math.min(EM.most, 15 * Math.min(width / 800, height / 440));
-  const ems = [...new Set([1, 0.93, 0.86, 0.8].map((part) => Math.max(least, Math.round(best * part * 2) / 2)))];
+  const ems = [
+    ...new Set([narrow ? 1 : 1.12, 1, 0.93, 0.86, 0.8].map((part) => Math.max(least, Math.round(best * part * 2) / 2))),
+  ];
   const { clients, box } = (narrow ? clientRows : clientColumn)(clientCount, width, height);
   const race = partOfKind(figure, "race") ? takeRace(box, count, narrow) : null;
   const banner = partOfKind(figure, "track") && box.bottom - box.top > 380 ? takeTop(box, narrow ? 30 : 50) : null;
