@@ -37,7 +37,7 @@ export default {
   "stage.section": "Stage",
   "stage.label":
     "A figure of the cluster: nodes, clients and the messages between them. The buttons that follow name every node.",
-  "stage.cut": "cut · click to heal",
+  "stage.cut": "partition · click to heal",
   "stage.inBoth": "in both",
   "stage.of": "{count} of {of}",
   "stage.has": "{what}: {count} of {of}",

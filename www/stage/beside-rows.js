@@ -2,8 +2,10 @@
 // stand the figure's tally and the summary of one node.
 
 import { CLIENT_BASE } from "../core/types.js";
+import { colourOfPeriod } from "../lib/theme.js";
 import { isLeader, partOfKind } from "./figure.js";
-import { circle, paint, roundRect, write } from "./pen.js";
+import { isInConflict } from "./log-columns.js";
+import { circle, font, paint, roundRect, textWidth, write } from "./pen.js";
 import { giveLabels, pillOf } from "./place.js";
 import { pathAlong } from "./ways.js";
 
@@ -35,7 +37,7 @@ export function panelIn(box, nodes, clients) {
   const r = Math.min(19, size / (nodes + clients + 2));
   const dots = Array.from({ length: nodes + clients }, (_, place) => {
     const [angle, reach] = [(2 * Math.PI * place) / (nodes + clients), size / 2 - r];
-    const [x, y] = [box.x + box.w / 2 + reach * Math.sin(angle), box.y + high / 2 - reach * Math.cos(angle)];
+    const [x, y] = [box.x + box.w / 2 + reach * Math.sin(angle), box.y + PAD + high / 2 - reach * Math.cos(angle)];
     const endpoint = place < nodes ? place : CLIENT_BASE + place - nodes;
     return { endpoint, x, y, rect: pillOf({ x, y, w: 2 * r, h: 2 * r }) };
   });
@@ -81,8 +83,7 @@ export function drawGround(pen, { colours }, { box }) {
 }
 
 /** A node's entries that are in conflict. @param {import("./figure.js").Tile} tile */
-const conflictsOf = (tile) =>
-  partOfKind(tile, "log")?.cells.filter(({ state }) => state === "bad" || state === "conflict") ?? [];
+const conflictsOf = (tile) => partOfKind(tile, "log")?.cells.filter(isInConflict) ?? [];
 
 /** The node that the user points at, or else one with a conflict, or else a hub. @param {Scene} scene */
 export function focusOf({ figure: { tiles }, look }) {
@@ -92,10 +93,21 @@ export function focusOf({ figure: { tiles }, look }) {
   );
 }
 
+/** The latest period that has a leader, or else 0. @param {Scene} scene */
+export const periodLed = ({ figure: { tiles }, frame: { nodes } }) =>
+  Math.max(0, ...nodes.map((node, at) => (isLeader(tiles[at], node) ? node.view.period : 0)));
+
 /** @param {Context} pen @param {Scene} scene @param {Panel} panel */
 export function drawPanel(pen, scene, { box, dots, r }) {
   const { frame, figure, layout, colours } = scene;
   const focus = focusOf(scene);
+  const period = periodLed(scene);
+  if (period > 0 && scene.look.words.period) {
+    const [text, size] = [`${scene.look.words.period} ${period}`, layout.small];
+    roundRect(pen, box.x + PAD, box.y + PAD, textWidth(pen, text, font(size)) + 12, 1.6 * size, 5);
+    paint(pen, colourOfPeriod(colours, period), colours.soft, 1);
+    write(pen, text, box.x + PAD + 6, box.y + PAD + 0.8 * size, { size, colour: colours.ink });
+  }
   for (const { endpoint, x, y } of dots) {
     const node = frame.nodes[endpoint];
     const isDown = node?.status === "down";

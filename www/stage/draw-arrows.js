@@ -62,7 +62,7 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     // What a node said before it crashed would look like a sign of life.
     if (!path || (state === "settled" && nodes[from]?.status === "down")) return [];
     // Beside rows, crosses alone stand for what a node does not get.
-    if (state === "gone" && layout.cutBox && placed.some(({ lost, isFaint }) => lost && isFaint)) return [];
+    if (state === "gone" && layout.isRows && placed.some(({ lost, isFaint }) => lost && isFaint)) return [];
     const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
     const isNear = (/** @type {number} */ tile) =>
       crosses(path, /** @type {import("./paths.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);

@@ -3,7 +3,7 @@
 
 import { colourOfPeriod } from "../lib/theme.js";
 import { drawCell } from "./draw-parts.js";
-import { isSealed, overlaps, shareOf } from "./log-columns.js";
+import { isInConflict, isSealed, overlaps, shareOf } from "./log-columns.js";
 import { font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /** @typedef {import("./figure.js").Cell} Cell */
@@ -53,7 +53,11 @@ export function drawFold(pen, log, column, room, { layout: { small }, colours, l
       const texts = [stripe.to === end && ending, stripe.cells.every(isSealed) && stripe.text, ...periods, "…"];
       const text = texts.find((one) => one && textWidth(pen, one, font(small)) <= w - 4) || "";
       if (text === ending) ending = "";
-      write(pen, text, x + w / 2, middle, { size: small, colour: ink, align: "center" });
+      write(pen, text, x + w / 2, middle, {
+        size: small,
+        colour: isInConflict(run) ? colours.bad : ink,
+        align: "center",
+      });
     }
     if (run !== runs.at(-1) || box.x + box.w + textWidth(pen, ending, font(small)) > room.x + 2 * room.w) continue;
     write(pen, ending, box.x + box.w + 3, middle, { size: small, colour: colours.soft });

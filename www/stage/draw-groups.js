@@ -78,7 +78,7 @@ export function groupLabels(figure, layout, inBoth) {
       layout.belowTile?.(own ?? members[0]) ??
       outside(figure, layout, members) ??
       rectOf(layout, own ?? members[0]);
-    const isCount = layout.besideGroup && (group.state === "open" || (layout.cutBox && group.size > 0));
+    const isCount = layout.isRows && (group.state === "open" || group.size > 0);
     return { title: group.name, text: group.note, near, colour: isCount ? /** @type {const} */ ("client") : colour };
   });
   return [...names, ...overlap];

@@ -2,7 +2,7 @@
 
 import { drawCell } from "./draw-parts.js";
 import { drawTip } from "./draw-tip.js";
-import { overlaps } from "./log-columns.js";
+import { isInConflict, overlaps } from "./log-columns.js";
 import { font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
@@ -14,7 +14,7 @@ import { font, paint, roundRect, textWidth, write } from "./pen.js";
  */
 
 /** Between an entry that is gone and the one that has replaced it. */
-const REPLACED = 14;
+const REPLACED = 16;
 
 /**
  * What a log has at one index: an entry, perhaps beside or below the one that it has replaced.
@@ -47,7 +47,10 @@ export function drawColumn(pen, log, column, room, { layout: { small, em }, colo
     const colour = drawCell(pen, cell, box, colours, text !== undefined);
     const [x, line] = [box.x + w / 2, 1.25 * small];
     const style = { colour, room: w - 4, align: /** @type {const} */ ("center") };
-    if (!text) return void write(pen, notes[0] ?? "", x, box.y + box.h / 2, { ...style, size: small, weight: 600 });
+    if (!text) {
+      const ink = isInConflict(cell) ? colours.bad : colour;
+      return void write(pen, notes[0] ?? "", x, box.y + box.h / 2, { ...style, colour: ink, size: small, weight: 700 });
+    }
     const below = notes.slice(0, Math.max(0, Math.floor(box.h / line) - 1));
     const rest = box.h - below.length * line;
     const sizes = cell.state === "missing" ? [em] : [2 * em, 1.25 * em, em];

@@ -1,10 +1,10 @@
 // Draws rows: the heads of their nodes, their logs below the headings, and the groups and marks that span them.
 
-import { colourOfPeriod } from "../lib/theme.js";
-import { drawCard, drawHead, drawOutline, RADIUS } from "./draw-card.js";
+import { drawCard, drawOutline, RADIUS } from "./draw-card.js";
 import { drawPanel, focusOf } from "./beside-rows.js";
 import { drawFold } from "./draw-fold.js";
 import { drawCell } from "./draw-parts.js";
+import { drawRowHead } from "./draw-row-head.js";
 import { drawArcs, drawColumn, drawResult } from "./draw-row-parts.js";
 import parts from "./parts.js";
 import { partOfKind } from "./figure.js";
@@ -37,7 +37,7 @@ const reaches = (log, column) => log.some((cell) => overlaps(cell, column));
 /** The room at the end of each row for what its log comes to. @param {Scene["figure"]} figure @param {Rows} rows @param {number} em */
 function resultWidth({ tiles }, { apart, w }, em) {
   const hasResults = tiles.some((tile) => tile.node !== apart && partOfKind(tile, "table"));
-  return hasResults && w >= 32 * em ? Math.min(17 * em, w * 0.26) : 0;
+  return hasResults && w >= 32 * em ? Math.min(14 * em, w * 0.26) : 0;
 }
 
 /**
@@ -63,7 +63,7 @@ export function columnsOf(figure, { count, small, em, narrow }, rows, measure, o
       w: rows.w - rows.head - 2 * INSET - result,
       least: { single, folded },
       good: { single: Math.max(2.4 * small, single), folded: 1.15 * folded },
-      most: (result ? 8.5 : 12) * em,
+      most: (result ? 10.6 : 12) * em,
     },
     opened,
   );
@@ -103,15 +103,7 @@ export function drawRows(pen, scene, rows) {
     const box = { ...whole, h: whole.h - under };
     // A result that has no room of its own takes that of the status.
     const head = said && !hasResults && !under ? { ...tile, status: `${said.note} ${said.text}`.trim() } : tile;
-    const isKey = tile.chip === null && tile.colour > 0 && scene.frame.nodes[tile.node].status !== "down";
-    if (isKey) {
-      // The key to the colours of the entries.
-      roundRect(pen, box.x + 3, box.y + 3, rows.head - 6, box.h - 6, RADIUS - 3);
-      paint(pen, colourOfPeriod(scene.colours, tile.colour));
-    }
-    // Soft letters would be too faint on a colour.
-    const inked = isKey ? { ...scene, colours: { ...scene.colours, soft: scene.colours.ink } } : scene;
-    drawHead(pen, head, { ...box, w: rows.head }, inked, layout.narrow ? undefined : partOfKind(tile, "tally"));
+    drawRowHead(pen, head, { ...box, w: rows.head }, scene, rows);
     if (said && hasResults) drawResult(pen, said, { ...box, x: box.x + box.w - result, w: result }, scene);
     if (said && under) drawResult(pen, said, { ...box, y: box.y + box.h, h: under }, scene, true);
     const arcs = figure.parts.find(({ kind, size }) => kind === "arcs" && size === tile.node);
@@ -197,7 +189,7 @@ function drawFoldHint(pen, { layout: { small, em }, colours, look: { words } }, 
     : [...(period ? [t("rows.foldedBy", { period })] : []), t("rows.folded")];
   for (const hint of hints) {
     const x = Math.min(rows.x + rows.head + INSET, end - 8 - textWidth(pen, hint, font(small)));
-    if (x < (rows.apart < 0 ? 4 : rows.x)) continue;
+    if (x < (rows.apart < 0 && rows.free === rows.x ? 4 : rows.free)) continue;
     return void write(pen, hint, x, rows.y - 2.5 * em, { size: small, colour: colours.soft });
   }
 }
@@ -234,7 +226,7 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
       paint(pen, null, colour, 2.5);
       bands.push([top.y, bottom.y + bottom.h]);
     }
-    if (rows.margin > 0) drawBracket(pen, bands, rows.x + rows.w + BRACKET, colour);
+    if (rows.hasBracket) drawBracket(pen, bands, rows.x + rows.w + BRACKET, colour);
   }
 }
 
@@ -292,33 +284,43 @@ function drawHeadings(pen, { figure, layout: { small, em, narrow }, colours }, r
  * @param {Column[]} columns
  * @returns {number} where the first of their names begins
  */
-function drawMarks(pen, { figure, layout, colours }, rows, columns) {
+function drawMarks(pen, { figure, frame, layout, colours }, rows, columns) {
   const { small, em } = layout;
   const marks = figure.parts.filter(({ kind }) => kind === "mark").sort((a, b) => a.size - b.size);
   const [top, h] = [rows.y - 3.3 * em, 1.6 * em];
-  let [first, free] = [rows.x + rows.w, rows.x];
+  let [first, free] = [rows.x + rows.w, rows.free];
+  const crashed = frame.nodes.flatMap(({ status }, node) => {
+    const row = rectOf(layout, node);
+    return status === "down" && node !== rows.apart ? [row.y + 0.5, row.y + row.h] : [];
+  });
   for (const { name, size, state } of marks) {
     const before = columns.find(({ to }) => to >= size);
     const x = size === 0 || !before ? columns[0].x : before.x + before.w;
     const isSolid = state === "settled" || state === "bad";
     const colour = state === "settled" ? colours.ok : state === "bad" ? colours.bad : colours.soft;
-    pen.beginPath();
-    pen.moveTo(x, top + h);
-    pen.lineTo(x, rows.y + rows.h + 3);
-    paint(pen, null, colour, isSolid ? 3.5 : 2, isSolid ? [] : [5, 5]);
-    const w = textWidth(pen, name, font(small, 700)) + 16;
+    // What holds now does not hold at a crashed node, so the line leaves its row out.
+    const ends = [top + h, ...(isSolid ? crashed : []), rows.y + rows.h + 3];
+    for (let at = 0; at < ends.length; at += 2) {
+      if (ends[at + 1] - ends[at] <= 4) continue;
+      pen.beginPath();
+      pen.moveTo(x, ends[at]);
+      pen.lineTo(x, ends[at + 1]);
+      paint(pen, null, colour, isSolid ? 3.5 : 2, isSolid ? [] : [5, 5]);
+    }
+    const large = isSolid && rows.margin > 0 ? em : small;
+    const w = textWidth(pen, name, font(large, 700)) + 16;
     const left = Math.max(free, Math.min(x - w / 2, rows.x + rows.w - w));
     if (left > x || left + w > layout.width) continue;
     roundRect(pen, left, top, w, h, 6);
     paint(pen, isSolid ? colour : colours.bg, isSolid ? null : colour, 1.5, [4, 3]);
-    write(pen, name, left + 8, top + h / 2, { size: small, weight: 700, colour: isSolid ? colours.bg : colour });
+    write(pen, name, left + 8, top + h / 2, { size: large, weight: 700, colour: isSolid ? colours.bg : colour });
     [first, free] = [Math.min(first, left), left + w + 4];
   }
   // A mark's note explains the dashed entries, which lie on its right. One in two parts names both sides.
   const [note, before = ""] = (marks.find((mark) => mark.note !== "")?.note ?? "").split(" · ").reverse();
   const isDashed = figure.tiles.some((tile) => partOfKind(tile, "log")?.cells.some(({ state }) => state === "open"));
   const wide = textWidth(pen, before, font(small));
-  if (before && marks[0].size > 0 && first - 6 - wide >= rows.x)
+  if (before && marks[0].size > 0 && first - 6 - wide >= rows.free)
     first -= 6 + write(pen, before, first - 6, top + h / 2, { size: small, colour: colours.ok, align: "right" });
   if (isDashed && free + 6 + textWidth(pen, note, font(small)) <= rows.x + rows.w + rows.margin)
     write(pen, note, free + 6, top + h / 2, { size: small, colour: colours.soft });

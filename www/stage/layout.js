@@ -36,7 +36,9 @@ import { STEP_SIGNS } from "./pen.js";
  *   callout belongs, if not beside a member
  * @property {Rect} [ways] where messages go, and no other words stand
  * @property {(tile: number) => Rect} [belowTile] the room that is kept for the name of a tile's group
- * @property {Box} [cutBox] where a partition's lines run: straight across, with their caption on the right
+ * @property {boolean} [isRows] each node is a row, and messages share the ways round them
+ * @property {Box} [cutBox] where a partition's lines run
+ * @property {Place[]} [cutPlaces] what they run between, in place of the nodes
  * @property {ClientPlace[]} [clients] in place of the usual ones
  * @property {Box} [box]
  * @property {import("./space-time/arrangement.js").Plot} [plot]

@@ -14,9 +14,13 @@ const COLUMNS_LEAST = 2;
 const SINGLES = { most: 12, least: 5 };
 /** A fold of so many entries has twice the least width, where there is room. */
 const LONG_FOLD = 12;
+/** A column in which an entry stands beside the one that it has replaced is so much wider, where there is room. */
+const REPLACING = 1.9;
 
 /** True for a cell that stands for entries of which nothing is known, as a snapshot does. @param {Cell} cell */
 export const isSealed = ({ at, to, text }) => to > at && text !== "";
+/** @param {Cell} cell */
+export const isInConflict = ({ state }) => state === "bad" || state === "conflict";
 /** @param {Stretch} one @param {Stretch} other */
 export const overlaps = (one, other) => one.at <= other.to && one.to >= other.at;
 /** @param {number} at @param {number} to */
@@ -74,15 +78,19 @@ export function logColumns(logs, marks, { x, w, good, least, most }, opened) {
 
   // Spare room goes to long folds as well, and no column gets less than its least.
   const all = stretches();
-  const wishes = all.map(({ at, to }) =>
-    to === at || plan.isSlim ? good.single : good.folded * Math.min(2, 1 + (to - at) / LONG_FOLD),
+  const replaced = logs.flatMap((log) =>
+    log.filter((cell) => cell.state === "gone" && log.some((other) => other !== cell && overlaps(other, cell))),
+  );
+  const shares = all.map((one) => (one.at === one.to && replaced.some((cell) => overlaps(cell, one)) ? REPLACING : 1));
+  const wishes = all.map(({ at, to }, place) =>
+    to === at || plan.isSlim ? good.single * shares[place] : good.folded * Math.min(2, 1 + (to - at) / LONG_FOLD),
   );
   const [wished, floor] = [wishes.reduce((sum, one) => sum + one), needed(least)];
   const widths = all.map((one, place) => {
     const [low, wish] = [widthOf(one, least), wishes[place]];
     if (floor >= w) return (low * w) / floor;
     if (wished > w) return low + ((wish - low) * (w - floor)) / (wished - floor);
-    return Math.min((wish * w) / wished, Math.max(most, wish));
+    return Math.min((wish * w) / wished, Math.max(most * shares[place], wish));
   });
   let left = x;
   return all.map((one, place) => {

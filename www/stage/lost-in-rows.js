@@ -15,7 +15,7 @@ const STEPS = [0, -1, 1, -2, 2, -3, 3, -4, 4, -5, 5, -6, 6];
 export function labelLostLast(placed, input) {
   const { frame, layout, wanted, cuts } = input;
   // In a narrow gutter a label ends before its details.
-  const room = layout.narrow ? layout.nodes[layout.count - 1].x - layout.nodes[layout.count - 1].w / 2 - 20 : 200;
+  const room = (layout.ways?.w ?? 0) + (layout.narrow ? 8 : -layout.em);
   const labelOf = (/** @type {number} */ id) => {
     const label = input.labelOf(id);
     const [brief] = /^.+\d(?=: |：)/.exec(label.short) ?? [];

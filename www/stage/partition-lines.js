@@ -30,11 +30,10 @@ export function partitionLines(sides, layout) {
   const distances = Array.from({ length: across * down }, (_, corner) => {
     const point = pointOf(corner);
     const least = new Array(count).fill(Infinity);
-    layout.nodes.forEach(({ x, y, w, h }, tile) => {
+    (layout.cutPlaces ?? layout.nodes).forEach(({ x, y, w, h }, tile) => {
       const [dx, dy] = [Math.abs(point.x - x) - w / 2, Math.abs(point.y - y) - h / 2];
       const away = dx > 0 && dy > 0 ? Math.sqrt(dx * dx + dy * dy) : Math.max(dx, dy);
-      // Between rows a line is straight.
-      least[sides[tile]] = Math.min(least[sides[tile]], layout.cutBox ? dy : away);
+      least[sides[tile]] = Math.min(least[sides[tile]], away);
     });
     return least;
   });
@@ -74,7 +73,7 @@ export function partitionLines(sides, layout) {
       if (here) line.push(here.point);
       name = here?.next.find((other) => crossings.has(other));
     }
-    if (line.length > 1) lines.push(line[0].x <= line[line.length - 1].x === !layout.cutBox ? line : line.reverse());
+    if (line.length > 1) lines.push(line[0].x <= line[line.length - 1].x === !layout.isRows ? line : line.reverse());
   }
   known.set(layout, { key, lines });
   return lines;

@@ -34,7 +34,7 @@ export class RowButtons {
     this.#stage = stage;
     const { page } = stage;
     page.on("open", () => (this.opened = undefined));
-    page.on("layout", () => stage.layout.besideGroup || this.#host.remove());
+    page.on("layout", () => stage.layout.isRows || this.#host.remove());
   }
 
   /**

@@ -68,13 +68,17 @@ show(message = "Leader", label = "I lead", colour = 2)
 
 show(arrange = "lanes", order = "by_id", span = "candidacy", during = "answer")
 show(span = "office", during = "heartbeat")
+show(stamp = "withdrawal")
 show(table = "belief", rows = 1)
 
 def by_id():
     return [node_count() - 1 - node for node in range(node_count())]
 
 def candidacy():
-    return ("candidate", "", "open", 1) if my.role == "candidate" else None
+    return ("asks higher ids", "", "open", 1) if my.role == "candidate" else None
+
+def withdrawal(message):
+    return ("gives up", "", "", 3) if message["kind"] == "Wait" and my.role == "candidate" else None
 
 def office():
     """The winner announces itself one heartbeat before it takes the role."""
