@@ -9,7 +9,7 @@ import { rectOf, touches } from "../../www/stage/place.js";
 import { glideTo, settled } from "../../www/stage/space-time/glide.js";
 import { pictureOf } from "../../www/stage/space-time/picture.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
-import { LAPTOP, PHONE, folder, colours, draw, at } from "./drawn.mjs";
+import { LAPTOP, PHONE, folder, colours, draw, faults, at } from "./drawn.mjs";
 
 test("the figures in lanes have the words of their idea, and none of a later step", () => {
   for (const [id, index, words, later] of [
@@ -231,6 +231,52 @@ test("between two rows a message joins the entry that it names, and no other", (
   const entries = pen.drawn.filter(({ text }) => /^\(n\d, 1\)$/.test(text)).map(({ attributes }) => attributes.x);
   const [down, up] = [0, 1].map((from) => pointAt(pathBetween(scene.layout, from, 1 - from), 0.5).x);
   assert.ok(down < Math.min(...entries) - 70 && up > Math.max(...entries) + 70, `${[down, up, entries]}`);
+});
+
+test("the logs have the width of the stage, and an overwritten entry the widest column", () => {
+  const { pen, scene } = at("raft/figure-8", 86);
+  const row = rectOf(scene.layout, 0);
+  assert.ok(row.w > 0.55 * LAPTOP[0], `${row.w} px`);
+  assert.ok(scene.layout.clients.every(({ top, h }) => top + h < row.y));
+  const [first, second] = ["index 1", "index 2"].map(
+    (name) => pen.drawn.find(({ text }) => text === name).attributes.x,
+  );
+  assert.ok(row.x + row.w - second > 0.6 * (second - first), "index 2 is wider than index 1");
+});
+
+test("a controller stands right of the rows with its clients below it, and a partition parts it from them", () => {
+  for (const clients of [1, 2, 3, 4]) {
+    const asks = [..."ABCD"].slice(0, clients).map((client) => `invoke ${client} append log v${client} to n1`);
+    const playground = openText(
+      `protocol written in-sync\nnodes 4\nclients ${clients}\npace by-hand\nsettle\n${asks.join("\n")}\nsettle\npartition n1`,
+    );
+    for (let index = 0; index <= playground.cursor().length; index++) {
+      playground.seek(0, index);
+      const { pen, scene } = draw(playground, LAPTOP);
+      assert.deepEqual(faults(pen, scene), [], `${clients} clients at ${index}`);
+    }
+    if (clients > 3) continue;
+    const { layout, cuts } = draw(playground, LAPTOP).scene;
+    const [card, row] = [0, 1].map((node) => rectOf(layout, node));
+    assert.ok(layout.clients.every(({ x, top }) => x > card.x && top > card.y + card.h));
+    assert.equal(cuts.length, 1);
+    assert.ok(cuts[0].points.every(({ x }) => x > row.x + row.w && x < card.x));
+  }
+});
+
+test("many rows name a term only where it is not the leader's, and conflicts are red", () => {
+  const { pen, texts, scene } = at("raft/nine-nodes", 21);
+  assert.equal(texts.filter((text) => text === "term 6").length, 1);
+  assert.ok(texts.includes("leader") && texts.includes("crashed"), texts.join("|"));
+  const red = pen.drawn.filter(({ text, attributes }) => text === "4" && attributes.fill === scene.colours.bad);
+  assert.equal(red.length, 4);
+});
+
+test("a mark leaves out the row of a crashed node", () => {
+  const { pen, scene } = at("multi_paxos/holes-are-filled", 28);
+  const marks = pen.drawn.filter(({ tag, attributes }) => tag === "line" && attributes.stroke === scene.colours.ok);
+  const isMarked = ({ y }) => marks.some(({ attributes: { y1, y2 } }) => y1 < y && y < y2);
+  assert.deepEqual(scene.layout.nodes.map(isMarked), [false, true, true]);
 });
 
 test("a message along the chain has no line of its own", () => {

@@ -28,8 +28,8 @@ const PANEL = { from: 7, most: 14, w: 268, margin: 168, em: 17 };
 const BELOW = { narrow: 112, wide: 50 };
 /** The most width of two rows that face each other, in em. */
 const FACING = 66;
-/** In em: the gutter for the ways, the two where a node apart stands on the right, and that node's card. */
-const WIDE = { gutter: 12.8, left: 9.4, right: 8.8, card: 10 };
+/** In em: the gutter for the ways, that of a few rows, the two where a node apart stands on the right, and that node's card. */
+const WIDE = { gutter: 13, shared: 15.4, left: 9.4, right: 8.8, card: 10 };
 /** So many clients need no column of their own. Above the rows they leave so many em of the heads to a mark's name. */
 const CLIENTS = { most: 3, mark: 4.6 };
 /** On the right of rows with results, for the caption of a partition. */
@@ -74,7 +74,9 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
     ? sized(Math.min(PANEL.em, ems[0]), 0)
     : (sizes.find((one) => one.each - GAP.least >= HIGH.good * one.em) ??
       sized(Math.min(...ems), isCardRight ? wanted : 0));
-  const usual = isCardRight ? WIDE.left * em : Math.max(130, Math.min(WIDE.gutter * ems[0], wide * 0.23));
+  // Few rows have few ways, on which two labels must stand side by side.
+  const wished = (listed.length <= 3 ? WIDE.shared : WIDE.gutter) * ems[0];
+  const usual = isCardRight ? WIDE.left * em : Math.max(130, Math.min(wished, wide * (isWhole ? 0.24 : 0.23)));
   const gutter = isFacing || panel ? 0 : narrow ? 92 : Math.round(usual);
   const forWords = hasMargin ? MARGIN.em * em + MARGIN.px : 0;
   const margin = Math.round(panel ? PANEL.margin : isCardRight ? WIDE.right * em : forWords);
@@ -96,7 +98,8 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
   const [left, right] = [box.left + gutter + aside, box.right - margin - aside - beside];
   const tall = listed.length * (h + gap) - gap;
   const top = box.top + above + (high - above - below - 4 - tall) / 2;
-  const cardX = isCardRight ? box.right - cardW / 2 : box.left + cardW / 2;
+  // Clients on the left of a card have their upright line in front of it.
+  const cardX = isCardRight ? box.right - cardW / 2 : box.left + (narrow ? 0 : 6) + cardW / 2;
   const cardTop = narrow ? top - above : isCardRight && clients < CLIENTS.most ? top - 1.8 * em : box.top;
   const nodes = tiles.map((tile) =>
     tile === apart
