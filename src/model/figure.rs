@@ -22,7 +22,8 @@ pub struct Figure {
     /// then the number of its step, where the steps are numbered.
     pub(crate) routes: Vec<Vec<u16>>,
     /// Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of
-    /// message. One from a client to itself is a remark on its last answer.
+    /// message. One from a client to itself is a remark on its last answer, and an open one between nodes
+    /// is the label of such a message in flight, which then has no colour.
     pub(crate) arrows: Vec<Cell>,
     /// The kinds of message that are beside the point at this step. They are drawn small, without labels.
     pub(crate) background: Vec<u16>,
@@ -100,7 +101,7 @@ pub(crate) enum PartKind {
     Log,
     /// Arrows in the log of the node `size`, each from the index `at` to the index `to`.
     Arcs,
-    /// One row for each cell; `size` rows are reserved.
+    /// One row for each cell; `size` rows are reserved. If its state is `Now`, the notes are the values.
     Table,
     /// The nodes that have answered, in `size` places. They are enough if all places are filled or the state
     /// is `Now`. A note labels an arrow from each.
@@ -113,6 +114,7 @@ pub(crate) enum PartKind {
     /// A line across all rows, after the index `size`.
     Mark,
     /// A timer of each node, armed `at` and due `to`, as they stood at the time `size`; zero for now.
+    /// Each further cell marks the timer of the node `at` at the time `to`.
     Race,
     /// The nodes of a line in their order, or those of a ring, each at the tick `to`.
     Order,

@@ -32,6 +32,11 @@ pub fn table(size: u64, rows: Vec<Cell>) -> Part {
     Part::new(PartKind::Table, "", size, rows)
 }
 
+/// A table whose rows are named, and have their values in their notes.
+pub fn fields(rows: Vec<Cell>) -> Part {
+    Part { state: CellState::Now, ..table(rows.len() as u64, rows) }
+}
+
 /// Those who have answered, of so many that are needed.
 pub fn tally(name: &str, needed: u32, nodes: NodeSet) -> Part {
     Part::of_nodes(PartKind::Tally, name, needed.into(), nodes)

@@ -11,7 +11,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const box = (page, selector) => page.locator(selector).first().boundingBox();
 
 test("meters give way to the run's name, and none is cut", async () => {
-  const { page } = await open(browser, server.address, "?scenario=paxos/one-value-is-chosen", LAPTOP);
+  const { page } = await open(browser, server.address, "?scenario=paxos/one-value-is-chosen&view=circle", LAPTOP);
   await page.locator(".meter").first().waitFor({ state: "attached" });
   assert.ok(await page.locator(".crumb-title").evaluate((title) => title.scrollWidth <= title.clientWidth));
   const all = await box(page, ".meters");

@@ -38,7 +38,7 @@ export default {
   "stage.label":
     "A figure of the cluster: nodes, clients and the messages between them. The buttons that follow name every node.",
   "stage.cut": "cut · click to heal",
-  "stage.inBoth": "in both",
+  "stage.inBoth": "in both quorums",
   "stage.of": "{count} of {of}",
   "stage.has": "{what}: {count} of {of}",
   "stage.nothing": "nothing yet",

@@ -35,7 +35,7 @@ export default {
   "stage.section": "演示画面",
   "stage.label": "集群的图：节点、客户端和它们之间的消息。随后的按钮逐一说明每个节点。",
   "stage.cut": "已切断 · 点击恢复",
-  "stage.inBoth": "两者共有",
+  "stage.inBoth": "同属两个法定人数",
   "stage.of": "{count}/{of}",
   "stage.has": "{what}：{count}/{of}",
   "stage.nothing": "尚无内容",

@@ -14,9 +14,11 @@ import { endRects, rectOf, touches } from "./place.js";
  * @property {Rect} near what it speaks of
  * @property {keyof import("./pen.js").Colours} colour
  * @property {boolean} [isCallout] in a box, with a line to what it speaks of
+ * @property {boolean} [isCentred] below or above what it speaks of
  * @property {number} [node] the node that a callout speaks of
  * @property {number} [index] the entry of the node's log that it speaks of
- * @typedef {Label & {rect: Rect, lines: string[], bold: number}} Annotation `bold` counts the lines of the title
+ * @typedef {Label & {rect: Rect, lines: string[], bold: number, large: number}} Annotation `bold` counts the lines of
+ *   the title, and `large` is their font size
  * @typedef {{node: number, index?: number, text: string}} Callout
  */
 
@@ -79,23 +81,25 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
  * @param {import("./layout.js").Layout} layout
  * @param {Label} label
  * @param {Rect[]} taken
- * @param {string} key
+ * @param {string} name of the label and what is in its way
  * @returns {Annotation | undefined} undefined where it has no room
  */
-function place(pen, layout, label, taken, key) {
+function place(pen, layout, label, taken, name) {
   const { small, spots } = layout;
-  for (const most of layout.narrow && label.isCallout ? [BESIDE, ...WIDTHS] : WIDTHS) {
-    const [title, text] = [label.title, label.text].map((words, at) =>
-      wrap(pen, words, font(small, at ? 400 : 700), most * small, 9),
-    );
+  const sizes = layout.narrow || label.isCallout || !label.title ? [small] : [1.08 * layout.em, small];
+  const widths = layout.narrow && label.isCallout ? [BESIDE, ...WIDTHS] : label.isCentred ? [21, ...WIDTHS] : WIDTHS;
+  for (const [most, large] of widths.flatMap((most) => sizes.map((large) => [most, large]))) {
+    const fonts = [font(large, 700), font(small)];
+    const [title, text] = [label.title, label.text].map((words, at) => wrap(pen, words, fonts[at], most * small, 9));
     const lines = [...title, ...text];
-    const wide = lines.map((line, at) => textWidth(pen, line, font(small, at < title.length ? 700 : 400)));
-    const size = { w: Math.max(...wide) + 2 * PAD, h: lines.length * 1.3 * small + PAD };
+    const wide = lines.map((line, at) => textWidth(pen, line, fonts[at < title.length ? 0 : 1]));
+    const size = { w: Math.max(...wide) + 2 * PAD, h: (title.length * large + text.length * small) * 1.3 + PAD };
+    const key = `${name} ${most} ${large}`;
     if (spots.size > 200) spots.clear();
-    if (!spots.has(key + most)) spots.set(key + most, freeSpot(layout, size, label.near, taken));
-    const rect = spots.get(key + most);
+    if (!spots.has(key)) spots.set(key, freeSpot(layout, size, label.near, taken));
+    const rect = spots.get(key);
     if (rect && (most !== BESIDE || touches({ ...rect, x: label.near.x }, label.near, -2 * PAD)))
-      return { ...label, rect, lines, bold: title.length };
+      return { ...label, rect, lines, bold: title.length, large };
   }
   return undefined;
 }
@@ -132,7 +136,7 @@ function freeSpot({ width, height, box }, { w, h }, near, taken) {
 export function drawAnnotations(pen, { annotations, layout: { small }, colours }) {
   const within = (/** @type {Rect} */ { x, y, w, h }, /** @type {number[]} */ [px, py]) =>
     /** @type {[number, number]} */ ([Math.max(x, Math.min(x + w, px)), Math.max(y, Math.min(y + h, py))]);
-  for (const { rect, near, lines, bold, colour, isCallout } of annotations) {
+  for (const { rect, near, lines, bold, large, colour, isCallout, isCentred } of annotations) {
     if (isCallout) {
       const tip = within(near, [rect.x + rect.w / 2, rect.y + rect.h / 2]);
       pen.beginPath();
@@ -141,10 +145,13 @@ export function drawAnnotations(pen, { annotations, layout: { small }, colours }
       paint(pen, null, colours.client, 2);
     }
     roundRect(pen, rect.x, rect.y, rect.w, rect.h, 8);
-    paint(pen, isCallout ? colours.mark : colours.bg, isCallout ? colours.client : null, 1);
+    if (!isCentred) paint(pen, isCallout ? colours.mark : colours.bg, isCallout ? colours.client : null, 1);
+    let y = rect.y + PAD / 2;
     lines.forEach((line, at) => {
-      const style = { size: small, weight: at < bold ? 700 : 400, colour: colours[colour] };
-      write(pen, line, rect.x + PAD, rect.y + PAD / 2 + (at + 0.5) * 1.3 * small, style);
+      const size = at < bold ? large : small;
+      const style = { size, weight: at < bold ? 700 : 400, colour: colours[colour] };
+      const x = rect.x + (isCentred ? rect.w / 2 : PAD);
+      write(pen, line, x, (y += 1.3 * size) - 0.65 * size, { ...style, align: isCentred ? "center" : "left" });
     });
   }
 }

@@ -1,12 +1,14 @@
 // The circle: the arrangement of a protocol that has no other, and of any that finds no room.
 
-import { cardHeight, linesWanted, partOfKind } from "./figure.js";
+import { cardHeight, FLAT_WIDTH, linesWanted, partOfKind } from "./figure.js";
 
 /** @typedef {import("./layout.js").Box} Box */
 
 /** The widths of a card that are tried, in em, the best first; and that of a card without parts. */
 const WIDTHS = [14.5, 13, 11.6, 10.4],
   WIDTHS_BRIEF = [9.4, 8.4, 7.2];
+/** The width of a card that has only its large timer, beside a race. */
+const TIMED = 11;
 const CARDS_MAX_NARROW = 9;
 /** From this many nodes on they stand at equal distances along the ring, not at equal angles. */
 const MANY = 7;
@@ -15,18 +17,30 @@ const MANY = 7;
  * @param {import("./layout.js").Room} room
  * @returns {import("./layout.js").Arranged | null} null if cards do not fit
  */
-export function circleLayout({ figure, count, box, narrow, ems }) {
+export function circleLayout({ figure, count, box, narrow, ems, isSeated, width }) {
   const tiles = figure.tiles.slice(0, count);
   if (tiles.length < count || (narrow && count > CARDS_MAX_NARROW)) return null;
+  const isRace = partOfKind(figure, "race") && !narrow;
+  const isSmall = isSeated && count <= 3;
+  // Clients stand on both sides. A group without a name keeps room for the words on a node that groups share.
+  const hasTop = isSmall && figure.parts.some(({ kind, name }) => kind === "group" && name === "");
+  if (isSmall) box = { ...box, right: width - box.left };
+  if (hasTop) box = { ...box, top: box.top + 2.2 * ems[0], bottom: box.bottom - 6 };
   for (let lines = linesWanted(tiles); lines >= -1; lines--) {
-    for (const wide of lines > 1 ? WIDTHS.slice(0, 3) : [...WIDTHS, ...WIDTHS_BRIEF].slice(0, lines > 0 ? 5 : 7)) {
-      // Beside a race, large letters matter more than wide cards.
-      for (const em of partOfKind(figure, "race") && !narrow && wide > 12 ? ems.slice(0, 1) : ems) {
-        const card = { w: Math.round(wide * em), h: cardHeight(null, { em, lines }) };
+    const widths = lines > 1 ? WIDTHS.slice(0, 3) : [...WIDTHS, ...WIDTHS_BRIEF].slice(0, lines > 0 ? 5 : 7);
+    for (const wide of narrow || lines < 1 ? widths : [FLAT_WIDTH, ...widths]) {
+      const isFlat = wide === FLAT_WIDTH && !isRace;
+      // Large letters matter more than wide cards.
+      for (const em of ems.slice(0, isRace && wide > 12 ? 1 : isFlat ? 2 : 9)) {
+        const size = { em, lines, isFlat };
+        const card = { w: Math.round(wide * em), h: cardHeight(null, size), isFlat };
         const { places } = ringPlaces(count, card, box, narrow);
         if (card.h > box.bottom - box.top || !hasRoom(places, card.w, card.h, em, narrow)) continue;
-        const nodes = places.map((place, node) => ({ ...place, ...card, h: cardHeight(tiles[node], { em, lines }) }));
-        return { nodes, em, lines };
+        const nodes = places.map((place, node) => {
+          const h = cardHeight(tiles[node], size);
+          return { ...place, ...card, h, ...(isRace && h < card.h && { w: Math.min(card.w, TIMED * em) }) };
+        });
+        return { nodes, em, lines, hasTop };
       }
     }
   }
@@ -44,7 +58,7 @@ export function ringPlaces(count, { w, h }, box, narrow) {
   const high = Math.max(0, box.bottom - box.top - h);
   const wide = Math.max(
     0,
-    Math.min(box.right - box.left, (box.bottom - box.top) * (count < MANY ? 1.9 : 2.35) + 60) - w,
+    Math.min(box.right - box.left, (box.bottom - box.top) * (count < MANY && count !== 3 ? 1.9 : 2.35) + 60) - w,
   );
   const middle = Math.max(box.left + (wide + w) / 2, Math.min((box.left + box.right) / 2, box.right - (wide + w) / 2));
   const units = narrow && count >= MANY ? columns(count) : around(count, wide, high);

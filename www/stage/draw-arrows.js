@@ -59,6 +59,8 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     const isClient = from >= CLIENT_BASE;
     const kind = isClient ? -1 : colour;
     const path = from !== to && pathBetween(layout, from, to, kind);
+    // It is a remark on a message in flight, whose label has it.
+    if (!isClient && state === "open") return [];
     // What a node said before it crashed would look like a sign of life.
     if (!path || (state === "settled" && nodes[from]?.status === "down")) return [];
     // Beside rows, crosses alone stand for what a node does not get.

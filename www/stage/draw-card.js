@@ -1,8 +1,8 @@
 // Draws a node's card: its outline, its head with name, period, status and timer, and its parts.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { HEIGHTS, isLeader, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
-import { circle, drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
+import { headHeight, HEIGHTS, isLeader, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
+import { CLOSEST, circle, drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -15,6 +15,16 @@ import { circle, drawIcon, font, paint, roundRect, textWidth, write } from "./pe
 /** Between a card's edge and what stands on it, in em. */
 const PAD = 0.6;
 export const RADIUS = 10;
+/** The corners of a crown, in tenths of its width. */
+const CROWN = [
+  [-4, 4],
+  [-5, -3],
+  [-2, 0],
+  [0, -4],
+  [2, 0],
+  [5, -3],
+  [4, 4],
+];
 /** Between the lines that hatch a crashed node. */
 const HATCH = 11;
 /** A timer's dial is a polygon, which a saved replay can move; it goes in steps, each of which a replay stores once. */
@@ -24,22 +34,25 @@ const DIAL_POINTS = 12,
 /**
  * @param {Context} pen
  * @param {Tile} tile
- * @param {import("./layout.js").Place} place
+ * @param {import("./layout.js").NodePlace} place
  * @param {Scene} scene
  * @param {() => typeof import("./parts.js").default | null | undefined} partsCode asked for only if the card needs it
  */
-export function drawCard(pen, tile, { x, y, w, h }, scene, partsCode) {
+export function drawCard(pen, tile, { x, y, w, h, isFlat }, scene, partsCode) {
   const { em, lines } = scene.layout;
   const box = { x: x - w / 2, y: y - h / 2, w, h };
   if (isPlaceholder(w, scene.layout)) {
-    const { frame, layout, colours } = scene;
+    const { frame, layout, colours, placed, figure, look } = scene;
+    const ends = [...placed, ...figure.arrows.map(({ to, colour }) => ({ to, kind: colour }))];
+    const isEnd = ends.some(({ kind, to }) => figure.tiles[layout.ports(kind, 1, to)] === tile);
+    if (!isEnd && look.hoveredNode !== tile.node && look.selectedNode !== tile.node) return;
     roundRect(pen, box.x, box.y, w, h, RADIUS);
     paint(pen, null, colours.line, 1.4, [2, 4]);
     write(pen, frame.nodes[tile.node].name, x, y, { size: layout.small, colour: colours.soft, align: "center" });
     return;
   }
   const shown = partsWithin(tile, lines);
-  const head = { ...box, h: Math.min(h, (2 * HEIGHTS.edge + HEIGHTS.title + (lines < 0 ? 0 : HEIGHTS.status)) * em) };
+  const head = { ...box, h: Math.min(h, headHeight({ em, lines, isFlat })), isFlat };
   const tally = partOfKind(tile, "tally");
   drawOutline(pen, tile, box, scene);
   drawHead(pen, tile, head, scene, shown.some(({ part }) => part === tally) ? undefined : tally);
@@ -87,11 +100,11 @@ export function drawOutline(pen, { node }, { x, y, w, h }, { frame, colours, loo
 }
 
 /**
- * Name and period, and below them the status if the box is high enough. A leader's head is inverted, and that of a
- * Byzantine node is red.
+ * Name and period, and the status: between them on a flat head, or else below if the box is high enough. A leader's
+ * head is inverted, and that of a Byzantine node is red.
  * @param {Context} pen
  * @param {Tile} tile
- * @param {Rect} box
+ * @param {Rect & {isFlat?: boolean}} box
  * @param {Scene} scene
  * @param {Part} [tally] to be shown beside the status
  */
@@ -105,7 +118,7 @@ export function drawHead(pen, tile, box, scene, tally) {
   const isFilled = leads || (isByzantine && !isDown);
   if (isFilled) {
     roundRect(pen, box.x, box.y, box.w, box.h, RADIUS);
-    paint(pen, isByzantine || look.badNode === tile.node ? colours.bad : colours.ink);
+    paint(pen, isByzantine ? colours.bad : colours.ink);
   }
   const ink = isFilled ? colours.bg : isDown ? colours.soft : colours.ink;
   const pad = box.w < 7 * em ? 6 : PAD * em;
@@ -117,24 +130,28 @@ export function drawHead(pen, tile, box, scene, tally) {
     const part = ((first.dueMs ?? 0) - nowMs) / Math.max(1, first.spanMs);
     drawDial(pen, x, y, r, part, isFilled ? ink : colours.client, look.nextNode === tile.node);
   };
-  // A figure about timers has large ones.
-  const isTimed = first && !leads && box.w >= 11 * em && box.h >= 2.9 * em && partOfKind(scene.figure, "race");
+  // A figure about timers has large ones, and the winner of their race is large, too.
+  const isRace = box.w >= 10.4 * em && box.h >= 3.2 * em && partOfKind(scene.figure, "race");
+  const [isTimed, isWinner] = [isRace && first && !leads, isRace && leads && box.w >= 14 * em];
   if (isTimed) dial(box.x + pad + em, box.y + box.h / 2 + 0.15 * em, em);
-  const [left, right] = [box.x + pad + (isTimed ? 2.6 * em : 0), box.x + box.w - pad];
+  if (isWinner) drawCrown(pen, box.x + pad + em, box.y + box.h / 2, 2 * em, colours);
+  const [left, right] = [box.x + pad + (isTimed || isWinner ? 2.5 * em : 0), box.x + box.w - pad];
   // A narrow head has its period on a third line.
-  const rows = box.h < 3.2 * em ? 1 : box.w < 7.6 * em && box.h >= 4.6 * em ? 3 : 2;
+  const rows = box.h < 3.2 * em || isWinner ? 1 : box.w < 7.6 * em && box.h >= 4.6 * em ? 3 : 2;
   const step = Math.min(1.55 * em, (box.h - 6) / rows);
-  const rowY = (/** @type {number} */ row) => box.y + box.h / 2 + (row - (rows - 1) / 2) * step;
+  const rowY = (/** @type {number} */ row) => box.y + box.h / 2 + (Math.min(row, rows - 1) - (rows - 1) / 2) * step;
 
-  let x = left + write(pen, node.name, left, rowY(0), { size: em * 1.2, weight: 700, colour: ink, room: right - left });
+  const name = isWinner ? `${node.name} ${node.view.role}` : node.name;
+  const room = isWinner ? right - left - 4.2 * em : right - left;
+  let x = left + write(pen, name, left, rowY(0), { size: em * (isWinner ? 1.3 : 1.2), weight: 700, colour: ink, room });
   const sign = (/** @type {string} */ name, colour = ink, size = 1.1 * em) => {
     if (x + 1.3 * em > right) return;
     drawIcon(pen, name, x + 0.25 * em + size / 2, rowY(0), size, colour, size / 10);
     x += size + 0.2 * em;
   };
   if (isByzantine) sign("mask", ink, Math.min(2.3 * em, right - x));
-  else if (leads) sign("crown");
-  if (isDown && rows === 1) sign("cross", colours.bad);
+  else if (leads && !isWinner && x + 1.3 * em < right) drawCrown(pen, (x += 1.4 * em) - 0.6 * em, rowY(0), em, colours);
+  if (isDown && rows === 1 && !box.isFlat) sign("cross", colours.bad);
   if (node.status === "paused") sign("pause");
   if (node.diskHeld) sign("disk", isFilled ? ink : colours.bad);
   if (node.clockRate !== 1000) sign("clock");
@@ -143,29 +160,47 @@ export function drawHead(pen, tile, box, scene, tally) {
   const chips = tile.chip ?? (words.period && [`${words.period} ${period}`, `${words.periodLetter}${period}`]);
   const fits = (/** @type {string} */ text, /** @type {number} */ room) => textWidth(pen, text, font(small)) <= room;
   const chip = [chips].flat().find((text) => text && fits(text, right - (rows === 3 ? left : x + 4) - 10));
+  let end = right;
   if (chip) {
     const [w, y] = [textWidth(pen, chip, font(small)) + 10, rowY(rows === 3 ? 2 : 0)];
     const from = rows === 3 ? left : right - w;
     roundRect(pen, from, y - 0.72 * small, w, 1.44 * small, 5);
     paint(pen, colourOfPeriod(colours, tile.chip === null ? period : tile.colour), colours.soft, 1);
     write(pen, chip, from + 5, y, { size: small, colour: colours.ink });
+    if (box.isFlat) end = from - 6;
   }
-  if (rows === 1) return;
+  if (rows === 1 && !box.isFlat) return;
 
   const counted = tally && !isEnough(tally) && !isDown ? `${tally.cells.length}/${tally.size}` : "";
-  let end = right;
+  // Where no time passes, a timer matters only if it is the next to run out, or the user looks for it.
+  const isRunning = !look.isManual || [look.nextNode, look.hoveredNode, look.selectedNode].includes(tile.node);
+  const start = box.isFlat ? x + 0.45 * em : left;
   if (counted) {
     end -= write(pen, counted, end, rowY(1), { size: small, weight: 700, colour: ink, align: "right" }) + 6;
-  } else if (first && !isTimed && box.w >= 9 * em) {
+  } else if (first && isRunning && !isTimed && box.w >= 9 * em) {
     dial(end - 0.5 * em, rowY(1) + 1, 0.45 * em);
     end -= em + 4;
   }
   const rate = node.clockRate === 1000 ? "" : ` ×${node.clockRate / 1000}`;
   const said = tile.status ?? node.card.activity;
   const texts = isDown ? [words.down] : node.status === "paused" ? [words.paused] : [said + rate, said, node.view.role];
-  const status = texts.find((text) => text.trim() && fits(text, end - left)) ?? (node.view.role || said);
+  const status = texts.find((text) => text.trim() && fits(text, (end - start) / CLOSEST)) ?? (node.view.role || said);
   const colour = isDown ? colours.bad : isFilled ? ink : colours.soft;
-  write(pen, status, left, rowY(1), { size: small, colour, room: end - left });
+  write(pen, status, start, rowY(1), { size: small, weight: isDown ? 700 : 400, colour, room: end - start });
+}
+
+/**
+ * @param {Context} pen
+ * @param {number} x its middle
+ * @param {number} y
+ * @param {number} size its width
+ * @param {import("./pen.js").Colours} colours
+ */
+function drawCrown(pen, x, y, size, colours) {
+  pen.beginPath();
+  CROWN.forEach(([dx, dy], at) => pen[at ? "lineTo" : "moveTo"](x + (dx * size) / 10, y + (dy * size) / 10));
+  pen.closePath();
+  paint(pen, colours.t1);
 }
 
 /**
@@ -178,7 +213,7 @@ export function drawHead(pen, tile, box, scene, tally) {
  * @param {string} colour
  * @param {boolean} isNext
  */
-function drawDial(pen, x, y, r, part, colour, isNext) {
+export function drawDial(pen, x, y, r, part, colour, isNext) {
   const shown = Math.round(Math.min(1, Math.max(0, part)) * DIAL_STEPS) / DIAL_STEPS;
   pen.beginPath();
   pen.moveTo(x, y);

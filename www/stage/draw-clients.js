@@ -7,12 +7,12 @@ import { CLOSEST, circle, font, paint, textWidth, write } from "./pen.js";
 const ROOM_LEAST = 24;
 
 /** @type {import("./layout.js").Draw} */
-export function drawClients(pen, { frame, layout, colours, look }) {
+export function drawClients(pen, { frame, layout, colours, look, moving = layout }) {
   const { words } = look;
-  const size = Math.min(14, layout.small);
   frame.clients.forEach(({ name, open, last }, index) => {
-    if (!layout.clients[index]) return;
-    const { x, y, r, left, w, h } = layout.clients[index];
+    if (!moving.clients[index]) return;
+    const { x, y, r, w, h } = moving.clients[index];
+    const size = Math.min(r > 17 ? 16 : 14, layout.small);
     if (look.selectedClient === index) {
       circle(pen, x, y, r + 4);
       paint(pen, null, colours.append, 3);
@@ -26,7 +26,7 @@ export function drawClients(pen, { frame, layout, colours, look }) {
     write(pen, name, x, y, { size, weight: 700, colour: isIdle ? colours.soft : colours.ink, align: "center" });
 
     const isBelow = h > 3 * r;
-    const room = isBelow ? w : left + w - x - r - 5;
+    const room = isBelow ? w : layout.clients[index].left + w - layout.clients[index].x - r - 5;
     if (room < ROOM_LEAST) return;
     const operation = open ?? last;
     const fitting = (/** @type {string[]} */ texts, weight = 400) =>

@@ -39,16 +39,19 @@ function groupsOf({ parts, tiles }, layout) {
  * @param {Layout} layout
  * @param {number[]} members
  */
-function outside({ arrangement }, { nodes, narrow }, members) {
+function outside({ arrangement }, { nodes, narrow, em }, members) {
   const [a, b] = members.map((tile) => nodes[tile]);
   if (arrangement !== "circle" || narrow || members.length !== 2 || nodes.length !== 3 || a.y === b.y) return null;
   const [top, low] = a.y < b.y ? [a, b] : [b, a];
-  return { x: low.x + Math.sign(low.x - top.x) * low.w * 0.3, y: top.y + 0.3 * (low.y - top.y), w: 0, h: 0 };
+  const [side, y] = [Math.sign(low.x - top.x), top.y + 0.08 * (low.y - top.y)];
+  // The hull's edge joins the outer upper corners of both cards.
+  const part = (y + 2 * em - top.y + top.h / 2) / (low.y - low.h / 2 - top.y + top.h / 2);
+  return { x: top.x + part * (low.x - top.x) + side * (top.w / 2 + 7 * em), y, w: 0, h: 0 };
 }
 
 /**
  * The groups' names, each beside a member that no other group has; and a mark beside a node that two groups share,
- * with the note of the second group's members.
+ * which is the note of the second group's members if they have one.
  * @param {Figure} figure
  * @param {Layout} layout
  * @param {string} inBoth
@@ -59,18 +62,14 @@ export function groupLabels(figure, layout, inBoth) {
   const [one, other] = groups;
   const shared = groups.length === 2 ? one.members.filter((tile) => other.members.includes(tile)) : [];
   /** @type {import("./annotations.js").Label[]} */
-  const overlap =
-    shared.length === 1
-      ? [
-          {
-            title: inBoth,
-            text: other.group.cells[0].note,
-            near: layout.belowTile?.(shared[0]) ?? rectOf(layout, shared[0]),
-            colour: "ink",
-            isCallout: !layout.belowTile,
-          },
-        ]
-      : [];
+  const overlap = [];
+  if (shared.length === 1) {
+    const [card, reason] = [rectOf(layout, shared[0]), other.group.cells[0].note];
+    const above = layout.hasTop && shared[0] === 0 ? { x: card.x + card.w / 2, y: 0, w: 0, h: 0 } : undefined;
+    const kept = layout.belowTile?.(shared[0]) ?? above;
+    const title = `${layout.belowTile ? "▲ " : ""}${reason || inBoth}`;
+    overlap.push({ title, text: "", near: kept ?? card, colour: "ink", isCallout: !kept, isCentred: Boolean(kept) });
+  }
   const names = groups.map(({ group, members, colour }) => {
     const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));
     const near =
@@ -79,22 +78,23 @@ export function groupLabels(figure, layout, inBoth) {
       outside(figure, layout, members) ??
       rectOf(layout, own ?? members[0]);
     const isCount = layout.besideGroup && (group.state === "open" || (layout.cutBox && group.size > 0));
-    return { title: group.name, text: group.note, near, colour: isCount ? /** @type {const} */ ("client") : colour };
+    const ink = isCount ? /** @type {const} */ ("client") : colour;
+    return { title: group.name, text: group.note, near, colour: ink, isCentred: !layout.besideGroup && near.w === 0 };
   });
-  return [...names, ...overlap];
+  return [...overlap, ...names];
 }
 
 /** @type {import("./layout.js").Draw} */
 export function drawGroups(pen, { figure, layout, colours }) {
   for (const { members, place, colour } of groupsOf(figure, layout)) {
-    const away = (MARGIN + place * MARGIN_STEP) * (layout.narrow || layout.count > 5 ? 1 : 1.25);
+    const away = (MARGIN + place * MARGIN_STEP) * (layout.narrow || layout.count > 5 ? 1 : 1.7);
     const boxes = members.map((tile) => rectOf(layout, tile));
     const outline = hull(boxes.flatMap((box) => corners(box, away)));
     const fill = () => {
       pen.globalAlpha = 0.13;
       paint(pen, colours[colour]);
       pen.globalAlpha = 1;
-      paint(pen, null, colours[colour], 2);
+      paint(pen, null, colours[colour], 2.5);
     };
     // A hull must not take in a node that is no member.
     if (layout.nodes.some((other, tile) => !members.includes(tile) && isInside(other, outline))) {

@@ -76,7 +76,11 @@ export function drawWays(context, placed, layout, colours, focus) {
     if ((!few || (isFaint && (lost || message.progress < 0.1))) && !inFocus) continue;
     const path = pathBetween(layout, from, to, kind);
     if (!path || path.isDrawn) continue;
-    context.strokeStyle = context.fillStyle = lost ? colours.bad : inFocus || !dead ? colours.ink : colours.soft;
+    context.strokeStyle = context.fillStyle = lost
+      ? colours.bad
+      : inFocus || !(dead || message.remark)
+        ? colours.ink
+        : colours.soft;
     context.lineWidth = inFocus ? 3 : isFaint || (lost && path.way) ? 0.4 : 2;
     context.beginPath();
     tracePath(context, path, path.start, Math.max(path.start, isFaint && !inFocus ? path.end : part));
@@ -120,8 +124,9 @@ export function drawTip(context, path) {
  */
 function drawMessage(context, message, layout, colours, selected) {
   const { x, y, text, period, dead, lost, isNext } = message;
+  // Once it has reached a crashed node, the card says all.
   if (message.isFaint && lost && message.progress >= 0.2)
-    return drawIcon(context, "cross", x, y, 12, colours.soft, 1.4);
+    return message.progress < 1 ? drawIcon(context, "cross", x, y, 12, colours.soft, 1.4) : undefined;
   const isDot = text === "";
   const dot = message.isFaint ? 1.3 * DOT : 2 * DOT;
   const [w, h] = isDot ? [dot, dot] : [message.w, message.h];

@@ -1,7 +1,7 @@
 // Draws the parts that are made of cells: tables, tracks, and the end of a log. Cells look alike in all of them.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { drawIcon, font, paint, roundRect, STEP_SIGNS, textWidth, write } from "./pen.js";
+import { CLOSEST, drawIcon, font, paint, roundRect, STEP_SIGNS, textWidth, write } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -12,6 +12,8 @@ import { drawIcon, font, paint, roundRect, STEP_SIGNS, textWidth, write } from "
  */
 
 const GAP = 3;
+/** A long value is written this small before any of it is left out. */
+const CROWDED_PX = 14;
 /** @type {Partial<Record<Cell["state"], number[]>>} */
 const DASHES = { open: [5, 4], conflict: [4, 4], missing: [1.5, 4] };
 
@@ -58,7 +60,7 @@ export function drawCell(pen, { colour, state }, { x, y, w, h }, colours, isStru
  * @param {Scene} scene
  * @param {number} rows how many there is room for, of the last `size` ones
  */
-export function drawTable(pen, { cells, size }, { x, y, w, h }, { layout: { small }, colours }, rows) {
+export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout: { small }, colours }, rows) {
   const apart = (h + GAP) / rows;
   cells
     .slice(-size)
@@ -66,32 +68,33 @@ export function drawTable(pen, { cells, size }, { x, y, w, h }, { layout: { smal
     .forEach((cell, row) => {
       const box = { x, y: y + row * apart, w, h: apart - GAP };
       const colour = drawCell(pen, cell, box, colours);
-      const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" ? 400 : 700];
+      const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" || state === "now" ? 400 : 700];
+      const noteWeight = state === "now" && cell.state !== "missing" ? 700 : 400;
       const pad = w < 10 * small ? 4 : 7;
       const more = row === rows - 1 && cells.length > rows ? `+${cells.length - rows}` : "";
       let left = x + pad;
       if (cell.state === "locked") {
-        drawIcon(pen, "lock", left + small / 2 - 1, middle, small * 1.1, colour, 1.7);
-        left += small + 3;
+        drawIcon(pen, "lock", left + small / 2, middle, small * 1.3, colour, small / 7);
+        left += 1.2 * small + 3;
       }
       const counted = write(pen, more, x + w - pad, middle, { size: small, colour: colours.soft, align: "right" });
       const right = x + w - pad - (counted && counted + 6);
       // The remark is left out before the text is cut.
-      const note = textWidth(pen, cell.note, font(small));
+      const note = textWidth(pen, cell.note, font(small, noteWeight));
       const hasSign = STEP_SIGNS.includes(cell.text[0]);
       const wide = textWidth(pen, cell.text, font(small, weight)) + (hasSign ? 0.4 * small : 0);
-      const hasNote = note > 0 && wide * 0.87 + note * 0.87 + 6 <= right - left;
+      const hasNote = note > 0 && wide * CLOSEST + note * CLOSEST + 6 <= right - left;
       const squeeze = hasNote ? Math.min(1, (right - left - 6) / (wide + note)) : 1;
       const isCrowded = hasSign && wide > right - left;
       write(pen, cell.text.slice(isCrowded ? 2 : 0), left, middle, {
-        size: small,
+        size: wide * CLOSEST > right - left ? Math.min(small, CROWDED_PX) : small,
         weight,
         colour,
         paper: colours.bg,
         room: hasNote ? wide * squeeze : right - left,
       });
       const remark = { size: small, colour: cell.state === "bad" ? colours.bad : colour, room: note * squeeze };
-      if (hasNote) write(pen, cell.note, right, middle, { ...remark, align: "right" });
+      if (hasNote) write(pen, cell.note, right, middle, { ...remark, weight: noteWeight, align: "right" });
     });
 }
 
@@ -112,7 +115,8 @@ export function drawTrack(pen, { cells }, { x, y, w, h }, { layout: { small }, c
     wide(texts[at], at === present || hasNotes ? 700 : 400) * 0.92 + 2 * tip + 3;
   const spareOf = () => texts.reduce((rest, _, at) => rest - wanted(at), w + (cells.length - 1) * (tip - 2));
   const farthest = [...cells.keys()].sort((a, b) => Math.abs(b - named) - Math.abs(a - named) || b - a);
-  for (const at of farthest.slice(0, -1)) if (spareOf() < 0) texts[at] = String(at + 1);
+  for (const at of farthest.slice(0, -1))
+    if (spareOf() < 0) texts[at] = STEP_SIGNS.includes(texts[at][0]) ? texts[at][0] : String(at + 1);
   const spare = spareOf();
   let left = x;
   cells.forEach(({ note, state }, at) => {
@@ -131,10 +135,11 @@ export function drawTrack(pen, { cells }, { x, y, w, h }, { layout: { small }, c
     const room = right - left - 2 * tip;
     const paper = colour === colours.bg ? ground : colours.bg;
     const style = { size: small, colour, paper, room, align: /** @type {const} */ ("center") };
-    const hasNote = hasNotes && note !== "" && wide(note) * 0.87 <= room;
+    const hasNote = hasNotes && note !== "" && wide(note) * CLOSEST <= room;
     const [middle, line, weight] = [(left + right) / 2, y + h / 2, at === present || hasNotes ? 700 : 400];
-    write(pen, texts[at], middle, line - (hasNote ? 0.65 * small : 0), { ...style, weight });
-    if (hasNote) write(pen, note, middle, line + 0.65 * small, style);
+    const size = hasNote && wide(texts[at], 700) * 1.3 < room ? 1.15 * small : small;
+    write(pen, texts[at], middle, line - (hasNote ? 0.65 * small : 0), { ...style, weight, size });
+    if (hasNote) write(pen, note, middle, line + 0.75 * small, style);
     left = right - tip + 2;
   });
 }

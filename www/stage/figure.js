@@ -50,11 +50,17 @@ export const HEIGHTS = Object.freeze({ edge: 0.35, title: 1.7, status: 1.35, lin
 /** The lines that a part wants. @param {Part} part */
 const linesOf = ({ kind, size }) => (kind === "table" ? size : 1);
 
-/** The most lines that a tile wants. A tally that does not name its nodes needs none. @param {Tile[]} tiles */
+/**
+ * The most lines that a tile wants. A tally that does not name its nodes needs none. One that counts nothing yet has
+ * its line, so that no card moves when it begins.
+ * @param {Tile[]} tiles
+ */
 export const linesWanted = (tiles) =>
   Math.max(
     0,
-    ...tiles.map(({ parts }) => parts.reduce((sum, part) => sum + (isAnonymous(part) ? 0 : linesOf(part)), 0)),
+    ...tiles.map(({ parts }) =>
+      parts.reduce((sum, part) => sum + (isAnonymous(part) && part.size > 0 ? 0 : linesOf(part)), 0),
+    ),
   );
 
 /** @param {Part} part */
@@ -78,12 +84,23 @@ export function partsWithin({ parts }, most) {
   return shown;
 }
 
+/** @typedef {{em: number, lines: number, isFlat?: boolean}} CardSize -1 lines: no status either. A flat card has its
+ *   status beside its name. */
+
+/** The least width of a flat card, in em. */
+export const FLAT_WIDTH = 16;
+
+/** @param {CardSize} size */
+export const headHeight = ({ em, lines, isFlat }) =>
+  (2 * HEIGHTS.edge + HEIGHTS.title + (lines < 0 || isFlat ? 0 : HEIGHTS.status)) * em;
+
 /**
  * The height of a card. Empty parts at its end take no room.
  * @param {Tile | null} tile null for the highest that a card may get
- * @param {{em: number, lines: number}} size -1 lines: no status either
+ * @param {CardSize} size
  */
-export function cardHeight(tile, { em, lines }) {
+export function cardHeight(tile, size) {
+  const { em, lines } = size;
   const shown = tile ? partsWithin(tile, lines) : [];
   while (shown.at(-1)?.part.cells.length === 0 && shown.at(-1)?.part.kind !== "table") {
     const { kind, size } = shown[shown.length - 1].part;
@@ -91,8 +108,7 @@ export function cardHeight(tile, { em, lines }) {
     shown.pop();
   }
   const used = tile ? shown.reduce((sum, part) => sum + part.lines, 0) : Math.max(0, lines);
-  const { edge, title, status, line } = HEIGHTS;
-  return Math.round((2 * edge + title + (lines < 0 ? 0 : status) + used * line + (used > 0 ? 0.3 : 0)) * em);
+  return Math.round(headHeight(size) + (used * HEIGHTS.line + (used > 0 ? 0.3 : 0)) * em);
 }
 
 /** Of a role that a node does not play, only a small place is kept. @param {number} width @param {{em: number}} layout */

@@ -8,9 +8,10 @@ import { STEP_SIGNS } from "./pen.js";
 
 /**
  * @typedef {{x: number, y: number, w: number, h: number}} Place `x` and `y` are its middle
- * @typedef {Place & {nameX?: number, nameY?: number, isNamed?: boolean}} NodePlace
- * @typedef {{x: number, y: number, r: number, left: number, top: number, w: number, h: number}} ClientPlace `x`, `y` and
- *   `r` are its circle's; the box holds its words, too
+ * @typedef {Place & {nameX?: number, nameY?: number, isNamed?: boolean, isFlat?: boolean}} NodePlace
+ * @typedef {{x: number, y: number, r: number, left: number, top: number, w: number, h: number, side?: number,
+ *   door?: import("./paths.js").Outline & {tile: number}}} ClientPlace `x`, `y` and `r` are its circle's; the box holds
+ *   its words, too; `side` is -1 if its ways begin on its left; `door` is where a straight way meets its node's card
  * @typedef {{left: number, right: number, top: number, bottom: number}} Box
  * @typedef {import("./place.js").Rect} Rect
  *
@@ -22,6 +23,7 @@ import { STEP_SIGNS } from "./pen.js";
  * @property {number} height
  * @property {Box} box
  * @property {boolean} narrow
+ * @property {boolean} isSeated true if clients will stand beside their nodes, and not in a column
  * @property {number[]} ems the font sizes to try, the largest first
  *
  * @typedef {object} Arranged what an arrangement returns
@@ -29,6 +31,7 @@ import { STEP_SIGNS } from "./pen.js";
  * @property {number} em the font size, in which sizes on cards are counted
  * @property {number} lines the lines of parts that a card has room for
  * @property {boolean} [isDots]
+ * @property {boolean} [hasTop] true if a line of words has room above the first card
  * @property {Rect[]} [reserved] what labels keep out of, beside nodes and clients
  * @property {(layout: Layout, from: number, to: number) => import("./paths.js").Path | undefined} [route] in place of
  *   the usual bows
@@ -59,12 +62,27 @@ const EDGE = 13;
 const NARROW = 640;
 /** The smallest font; the larger one is for a stage that fills a laptop's screen with up to five nodes. */
 const LEAST = { px: 12, slidePx: 14, slide: { width: 1200, height: 480, nodes: 5 } };
-const EM = { narrow: 13.5, most: 19 };
+const EM = { narrow: 13.5, most: 18.5 };
 
 /**
- * @typedef {{figure: import("./figure.js").Figure, count: number, clients: number, width: number, height: number}} Input
- *   with the numbers of nodes and clients
+ * @typedef {{figure: import("./figure.js").Figure, count: number, clients: number, width: number, height: number,
+ *   asked?: number[]}} Input with the numbers of nodes and clients. `asked` has the node of each client, or -1, if
+ *   there is room to seat them.
  */
+
+/**
+ * @param {import("./figure.js").Figure} figure
+ * @param {Pick<import("../core/types.js").Frame, "nodes" | "clients">} frame
+ * @param {number} width
+ * @param {number} height
+ * @returns {Input}
+ */
+export function layoutInput(figure, { nodes, clients }, width, height) {
+  const isRoomy = width >= 1000 && height >= 420 && nodes.length <= 5 && clients.length > 0 && clients.length <= 3;
+  const isSeated = isRoomy && !["rows", "lanes"].includes(figure.arrangement) && !partOfKind(figure, "race");
+  const asked = isSeated ? clients.map(({ open, last, contact }) => (open || last ? contact : -1)) : undefined;
+  return { figure, count: nodes.length, clients: clients.length, width, height, asked };
+}
 
 /** What a layout depends on: two inputs with one key have one layout. @param {Input} input */
 export function layoutKey({ figure: { arrangement, tiers, routes, tiles, parts }, ...sizes }) {
@@ -79,7 +97,7 @@ export function layoutKey({ figure: { arrangement, tiers, routes, tiles, parts }
  * @param {Input} input
  * @returns {Layout | null} null while its drawing code is on the way
  */
-export function computeLayout({ figure, count, clients: clientCount, width, height }) {
+export function computeLayout({ figure, count, clients: clientCount, width, height, asked }) {
   const narrow = width < NARROW;
   const { slide } = LEAST;
   const least = width >= slide.width && height >= slide.height && count <= slide.nodes ? LEAST.slidePx : LEAST.px;
@@ -89,8 +107,9 @@ export function computeLayout({ figure, count, clients: clientCount, width, heig
   ];
   const { clients, box } = (narrow ? clientRows : clientColumn)(clientCount, width, height);
   const race = partOfKind(figure, "race") ? takeRace(box, count, narrow) : null;
-  const banner = partOfKind(figure, "track") && box.bottom - box.top > 380 ? takeTop(box, narrow ? 30 : 50) : null;
-  const room = { figure, count, clients: clientCount, width, height, box, narrow, ems };
+  const banner = partOfKind(figure, "track") && box.bottom - box.top > 380 ? takeTop(box, narrow ? 30 : 60) : null;
+  if (banner && asked) [banner.x, banner.w] = [EDGE, width - 2 * EDGE];
+  const room = { figure, count, clients: clientCount, width, height, box, narrow, ems, isSeated: Boolean(asked) };
   const own = figure.arrangement === "circle" ? null : drawingCode(figure.arrangement);
   if (own === undefined) return null;
   // Each stage falls back to the next where it has no room.
@@ -110,7 +129,24 @@ export function computeLayout({ figure, count, clients: clientCount, width, heig
   };
   const small = Math.max(least, Math.round(arranged.em * 0.88));
   const caches = { paths: new Map(), spots: new Map() };
-  return { box, clients, ...arranged, ...caches, width, height, count, small, narrow, race, banner, ports, numbered };
+  const layout = {
+    box,
+    clients,
+    ...arranged,
+    ...caches,
+    width,
+    height,
+    count,
+    small,
+    narrow,
+    race,
+    banner,
+    ports,
+    numbered,
+  };
+  const seats = asked && !arranged.clients ? drawingCode("parts")?.seatClients(layout, figure, asked) : undefined;
+  if (seats === null) return computeLayout({ figure, count, clients: clientCount, width, height });
+  return { ...layout, clients: seats ?? layout.clients };
 }
 
 /** Takes a strip off the top of a box. @param {Box} box @param {number} h @returns {Rect} */
@@ -125,7 +161,7 @@ function takeRace(box, count, narrow) {
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
   if (narrow) return high >= 410 + count * 17 ? takeTop(box, 50 + count * 17) : null;
   if (wide < 1000 || high < 100 + count * 22) return null;
-  const h = Math.min(high - 44, 110 + count * 72);
+  const h = Math.min(high, 130 + count * 72);
   const panel = { x: box.left, y: box.top, w: Math.round(wide * 0.31), h };
   box.left += panel.w + 24;
   return panel;

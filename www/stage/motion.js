@@ -63,24 +63,24 @@ export class Motion {
   }
 
   #restAtOnce = true;
-  /** @type {{from: import("./layout.js").Place[], sinceMs: number} | null} */
+  /** @type {{from: import("./layout.js").Layout, sinceMs: number} | null} */
   #move = null;
 
   /**
-   * Lets cards glide to their new places, if only the figure has changed.
+   * Lets cards and clients glide to their new places, if only the figure has changed.
    * @param {import("./layout.js").Layout} former
    * @param {import("./layout.js").Layout} layout
    * @param {number} wallMs
    */
   layoutChanged(former, layout, wallMs) {
     const isAlike = former.width === layout.width && former.height === layout.height && !former.drawNodes;
-    const hasMoved = layout.nodes.some(({ x, y }, tile) => x !== former.nodes[tile]?.x || y !== former.nodes[tile].y);
-    const glides = isAlike && hasMoved && former.nodes.length === layout.nodes.length && !prefersReducedMotion();
-    this.#move = glides ? { from: former.nodes, sinceMs: wallMs } : null;
+    const [from, to] = [former, layout].map(({ nodes, clients }) => [...nodes, ...clients].map(({ x, y }) => [x, y]));
+    const glides = isAlike && from.length === to.length && `${from}` !== `${to}` && !prefersReducedMotion();
+    this.#move = glides && former.nodes.length === layout.nodes.length ? { from: former, sinceMs: wallMs } : null;
   }
 
   /**
-   * The places of the cards while they glide.
+   * The places of cards and clients while they glide.
    * @param {import("./layout.js").Layout} layout
    * @param {number} wallMs
    */
@@ -88,10 +88,10 @@ export class Motion {
     const move = this.#move;
     if (!move || wallMs - move.sinceMs >= MOVE_MS) return undefined;
     const rest = 1 - ease(Math.max(0, wallMs - move.sinceMs) / MOVE_MS);
-    return layout.nodes.map((to, tile) => {
-      const from = move.from[tile];
-      return { ...to, x: to.x + (from.x - to.x) * rest, y: to.y + (from.y - to.y) * rest };
-    });
+    /** @template {{x: number, y: number}} T @param {T[]} places @param {T[]} from */
+    const glide = (places, from) =>
+      places.map((to, at) => ({ ...to, x: to.x + (from[at].x - to.x) * rest, y: to.y + (from[at].y - to.y) * rest }));
+    return { nodes: glide(layout.nodes, move.from.nodes), clients: glide(layout.clients, move.from.clients) };
   }
 
   /**

@@ -8,6 +8,7 @@ import { drawClients } from "./draw-clients.js";
 import { drawGroups, groupLabels } from "./draw-groups.js";
 import { drawLog, drawTable, drawTrack } from "./draw-parts.js";
 import { drawQuorums } from "./draw-quorums.js";
+import { seatClients } from "./seats.js";
 
 export default {
   tileOf,
@@ -25,4 +26,5 @@ export default {
   drawTable,
   drawTrack,
   drawQuorums,
+  seatClients,
 };

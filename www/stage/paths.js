@@ -21,7 +21,7 @@ const BEND_MAX = 34;
 /** How far beside the middle of a card a path begins, in parts of the way to its edge. */
 const APART = 0.27;
 /** Wider bows that are tried, in this order, where a card stands in the way or a label has no room. */
-const DETOURS = [1, -1, 2, -2, 3, -3, 4.2, -4.2, 5.5, -5.5, 7, -7, 9, -9];
+const DETOURS = [-1, 1, -2, 2, -3, 3, -4.2, 4.2, -5.5, 5.5, -7, 7, -9, 9];
 /** The fallback if none of them is free: how finely a point is searched that the path can be bent towards. */
 const SEARCH = { across: 13, down: 11 };
 /** The least that one of these bows by: neighbours stand near each other. */
@@ -65,11 +65,13 @@ export function pathBetween(layout, from, to, kind = -1) {
     const [box, client] = [endpointBox(layout, end), layout.clients[end - CLIENT_BASE]];
     // Where a client's words stand below its circle, its ways begin above them.
     return box && client?.h > 3 * client?.r
-      ? { x: box.x + 0.45 * box.halfW, y: client.y, halfW: 0.15 * box.halfW, halfH: client.r }
+      ? { x: box.x + (client.side ?? 1) * 0.15 * box.halfW, y: client.y, halfW: 0.15 * box.halfW, halfH: client.r }
       : box;
   });
   if (!a || !b) return null;
+  const door = layout.clients[Math.max(from, to) - CLIENT_BASE]?.door;
   const path =
+    (door?.tile === from ? bowed(door, b, 0) : door?.tile === to ? bowed(a, door, 0) : null) ??
     layout.route?.(layout, from, to) ??
     (from === to ? loop(a) : layout.isDots ? bowed(a, b, 0) : freePath(layout, a, b, from, to));
   const margin = layout.isDots || layout.route ? 3 : MARGIN;
@@ -125,12 +127,12 @@ function freePath(layout, a, b, from, to) {
     const label = { ...middle, halfW: LABEL.w * layout.em, halfH: LABEL.h * layout.em };
     return isInside(layout, label) && ![a, b, ...others].some((other) => overlap(label, other, AIR));
   };
-  // The two directions begin side by side, so that it is plain which label is whose.
+  // The two directions begin side by side, so that it is plain which label is whose. That to the right is on top.
   const angle = Math.atan2(b.y - a.y, b.x - a.x);
   const aside = (/** @type {Outline} */ box) => ({
     ...box,
-    x: box.x - APART * Math.min(box.halfW, layout.width / 8) * Math.sin(angle),
-    y: box.y + APART * box.halfH * Math.cos(angle),
+    x: box.x + APART * Math.min(box.halfW, layout.width / 8) * Math.sin(angle),
+    y: box.y - APART * box.halfH * Math.cos(angle),
   });
   /** There may be a thousand to try, within one frame. @param {Path[]} some */
   const firstTwo = (some) => {
@@ -138,7 +140,7 @@ function freePath(layout, a, b, from, to) {
     for (const path of some) if (isRoomy(path) && isFree(path) && found.push(path) > 1) break;
     return found;
   };
-  let paths = [bowed(aside(a), aside(b), bend / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))];
+  let paths = [bowed(aside(a), aside(b), -bend / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))];
   let roomy = firstTwo(paths);
   if (roomy.length === 0) {
     const bent = bentPaths(layout, anchors(a, from), anchors(b, to));
@@ -150,7 +152,7 @@ function freePath(layout, a, b, from, to) {
   // The way back takes the next one where both bow to the same side.
   const [first, second] = roomy;
   if (first && second && from > to && side(first) === side(freePath(layout, b, a, to, from))) return second;
-  return first ?? paths.find(isFree) ?? bowed(a, b, bend);
+  return first ?? paths.find(isFree) ?? bowed(a, b, -bend);
 }
 
 /**

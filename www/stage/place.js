@@ -8,8 +8,9 @@ import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 /**
  * @typedef {{id: number, from: number, to: number, kind: number, period: number, x: number, y: number, part: number,
  *   progress: number, lost: boolean, dead: boolean, isNext: boolean, text: string, count: number, w: number, h: number,
- *   alpha: number, isFaint?: boolean}} Placed `part` is how far along its path it stands; `text` is empty for a dot,
- *   and `count` how many messages share it; a faint one is beside the point, and has no label
+ *   alpha: number, isFaint?: boolean, remark?: string}} Placed `part` is how far along its path it stands; `text` is empty for a dot,
+ *   and `count` how many messages share it; a faint one is beside the point, and has no label; `remark` is the
+ *   figure's label in place of its own
  * @typedef {{x: number, y: number, w: number, h: number}} Rect
  * @typedef {{short: string, period: number}} Label
  */
@@ -83,12 +84,16 @@ export function placeMessages(input) {
     done = isUnheard ? Math.min(progress ? 16 * done : done, stop ?? 1) : Math.min(done, stop ?? LOST_REACH);
     const id = messages[at + MESSAGE.id];
     const part = partOf(path, done);
+    const remark = frame.figure?.arrows.find(
+      (arrow) => arrow.state === "open" && arrow.at === from && arrow.to === to && arrow.colour === kind,
+    )?.text;
     placed.push({
+      remark,
       id,
       from,
       to,
       kind,
-      period: isCrowd ? 0 : labelOf(id).period,
+      period: isCrowd || remark ? 0 : labelOf(id).period,
       ...pointAt(path, part),
       part,
       progress: done,
@@ -163,7 +168,7 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
     });
 
   for (const message of queue) {
-    const { short } = labelOf(message.id);
+    const short = message.remark ?? labelOf(message.id).short;
     const isPut =
       put(message, short, NEAR) ||
       (!share(message, short) && (put(message, short, FAR) || put(message, short, ANYWHERE, true)));

@@ -12,14 +12,15 @@ import { textWidth } from "./pen.js";
 /**
  * The marks, and the words on nodes and clients.
  * @typedef {{selectedNode: number, selectedClient: number, hoveredNode: number, touchedNode: number, badNode: number,
- *   nextNode: number, words: ReturnType<typeof stageWords>}} Look
+ *   nextNode: number, isManual: boolean, words: ReturnType<typeof stageWords>}} Look
  *
  * @typedef {object} Scene
  * @property {import("../core/types.js").Frame} frame
  * @property {import("./figure.js").Figure} figure
  * @property {number} nowMs
  * @property {import("./layout.js").Layout} layout
- * @property {import("./layout.js").Place[]} [moving] the places of cards that are on their way to the layout's
+ * @property {Pick<import("./layout.js").Layout, "nodes" | "clients">} [moving] the places of cards and clients that are on
+ *   their way to the layout's
  * @property {import("../lib/theme.js").Colours} colours
  * @property {import("./cuts.js").CutShape[]} cuts
  * @property {import("./cuts.js").CutShape | null} hoveredCut
@@ -36,7 +37,7 @@ export const partsCode = () => drawingCode("parts");
 
 /** @type {import("./layout.js").Draw} */
 export function drawScene(pen, scene) {
-  const { figure, layout, colours, cuts, placed, focus, quorums, moving = layout.nodes } = scene;
+  const { figure, layout, colours, cuts, placed, focus, quorums, moving = layout } = scene;
   const track = partOfKind(figure, "track");
   layout.drawBehind?.(pen, scene);
   drawRace(pen, scene);
@@ -49,7 +50,7 @@ export function drawScene(pen, scene) {
   // An arrangement that places the messages draws their ways, too.
   const drawAbove = layout.place ? undefined : drawLines(pen, scene, code);
   if (layout.drawNodes) layout.drawNodes(pen, scene);
-  else moving.forEach((place, tile) => drawCard(pen, figure.tiles[tile], place, scene, partsCode));
+  else moving.nodes.forEach((place, tile) => drawCard(pen, figure.tiles[tile], place, scene, partsCode));
   if (cuts.length > 0) partsCode()?.drawCuts(pen, scene);
   code?.drawClients(pen, scene);
   drawAbove?.();

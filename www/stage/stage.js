@@ -6,7 +6,7 @@ import { prefersReducedMotion, readColours } from "../lib/theme.js";
 import { annotate } from "./annotations.js";
 import { codeListeners, drawingCode } from "./drawing-code.js";
 import { figureOf } from "./figure.js";
-import { computeLayout, layoutKey } from "./layout.js";
+import { computeLayout, layoutInput, layoutKey } from "./layout.js";
 import { Motion } from "./motion.js";
 import { NO_LABEL, placeMessages } from "./place.js";
 import { drawScene, labelWidth, partsCode, stageWords } from "./scene.js";
@@ -175,7 +175,7 @@ export class Stage {
     const { width, height } = this.area.getBoundingClientRect();
     const { frame, view } = this.source;
     this.figure = figureOf(frame, view, partsCode);
-    const input = { figure: this.figure, count: frame.nodes.length, clients: frame.clients.length, width, height };
+    const input = layoutInput(this.figure, frame, width, height);
     const key = layoutKey(input);
     if (key === this.#layoutKey || width < 1) return;
     const layout = computeLayout(input);
@@ -316,6 +316,7 @@ export class Stage {
       touchedNode: calm ? (frame.last.touched ?? -1) : -1,
       badNode: frame.last.violated.length > 0 ? (frame.last.touched ?? -1) : -1,
       nextNode: this.source.next?.node ?? -1,
+      isManual: source.byHand,
       words: this.words,
     };
   }

@@ -1,7 +1,7 @@
 // The arrangement in tiers: one band for each role. A node with two roles stands in two bands. Tiers without names
 // below a track of steps run from left to right, as the steps do.
 
-import { cardHeight, linesWanted, partOfKind } from "./figure.js";
+import { cardHeight, FLAT_WIDTH, linesWanted, partOfKind } from "./figure.js";
 import { paint, write } from "./pen.js";
 
 /**
@@ -12,12 +12,13 @@ import { paint, write } from "./pen.js";
  */
 
 /** The widths of a card, in em: the most, the usual, the least with parts and without, and that of a role not in use. */
-const WIDTH = { most: 19, usual: 14.5, least: 12, narrow: 9.4, bare: 7.2, unused: 3.2 };
+const WIDTH = { most: 19, usual: 14.5, least: 12, narrow: 9.4, bare: 7.2, unused: 3.2, aside: 11.5 };
 /** The least room between two tiers, for messages, and the most; in em. */
 const BETWEEN = { least: 3.4, most: 10, mostNarrow: 15 };
 /** Further font sizes for more than five nodes. */
 const EMS_CROWDED = [13, 12];
-const NAME = { beside: 8, above: 1.5, below: 3.3 };
+const NAME = { beside: 8, above: 1.5, below: 3.5 };
+const EDGE = 16;
 
 /** @param {Room} room */
 function arrange(room) {
@@ -50,39 +51,39 @@ function arrange(room) {
 }
 
 /**
- * The lines that tiles may come to want: a tally that counts nothing yet has its line, so that no card moves when it
- * begins.
- * @param {Tile[]} tiles
- */
-const linesReserved = (tiles) =>
-  Math.max(...tiles.map(({ parts }) => parts.reduce((sum, { kind, size }) => sum + (kind === "table" ? size : 1), 0)));
-
-/**
  * @param {Room} room
  * @param {Tier[]} tiers
  * @param {number} em
  * @returns {Arranged | null}
  */
-function inColumns({ figure, box }, tiers, em) {
-  const [lines, w] = [linesWanted(figure.tiles), Math.round(WIDTH.usual * em)];
-  const between = (box.right - box.left - tiers.length * w) / (tiers.length - 0.15);
+function inColumns({ figure, box, isSeated }, tiers, em) {
+  const isFlat = box.right - box.left >= tiers.length * (FLAT_WIDTH + BETWEEN.most) * em;
+  const size = { em, lines: linesWanted(figure.tiles), isFlat };
+  const w = Math.round((isFlat ? FLAT_WIDTH : WIDTH.usual) * em);
+  const between = (box.right - box.left - tiers.length * w) / (tiers.length - 0.25);
   /** @type {import("./layout.js").NodePlace[]} */
   const nodes = [];
   for (const [column, tier] of tiers.entries()) {
-    const tiles = [...tier.tiles].sort((a, b) => b.parts.length - a.parts.length);
-    const heights = tiles.map((tile) => cardHeight(null, { em, lines: linesReserved([tile]) }));
+    // A node of the first tier that cannot lead takes no part in the steps. Without a column of clients, it has a corner.
+    const aside = isSeated && column === 0 ? tier.tiles.find(({ leads }) => leads === false) : undefined;
+    if (aside) {
+      const [wide, h] = [Math.round(WIDTH.aside * em), cardHeight(aside, { ...size, isFlat: false })];
+      nodes[figure.tiles.indexOf(aside)] = { x: EDGE + wide / 2, y: box.bottom - h / 2, w: wide, h };
+    }
+    const tiles = tier.tiles.filter((tile) => tile !== aside).sort((a, b) => b.parts.length - a.parts.length);
+    const heights = tiles.map((tile) => cardHeight(null, { ...size, lines: linesWanted([tile]) }));
     const spare = heights.reduce((rest, h) => rest - h, box.bottom - box.top);
     if (between < BETWEEN.most * em || spare < (tiles.length - 1) * 1.5 * em) return null;
-    const gap = Math.min(5 * em, spare / Math.max(1, tiles.length - 1));
+    const gap = Math.min(8 * em, spare / Math.max(1, tiles.length - 1));
     let top = box.top + (spare - gap * (tiles.length - 1)) / 2;
     tiles.forEach((tile, row) => {
       const x = Math.round(box.right - w / 2 - (tiers.length - 1 - column) * (w + between));
       const y = Math.round(top + heights[row] / 2);
-      nodes[figure.tiles.indexOf(tile)] = { x, y, w, h: cardHeight(tile, { em, lines }) };
+      nodes[figure.tiles.indexOf(tile)] = { x, y, w, h: cardHeight(tile, size), isFlat };
       top += heights[row] + gap;
     });
   }
-  return { nodes, em, lines };
+  return { nodes, em, lines: size.lines };
 }
 
 /**
@@ -91,18 +92,21 @@ function inColumns({ figure, box }, tiers, em) {
  * @param {{em: number, lines: number, isTight: boolean, mayWrap: boolean}} size
  * @returns {Arranged | null}
  */
-function inBands({ figure, box, narrow }, tiers, { em, lines, isTight, mayWrap }) {
+function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight, mayWrap }) {
   const isBeside = !isTight && box.right - box.left >= 1000;
-  const left = box.left + (isBeside ? NAME.beside * em : 0);
+  // Seated clients leave their column to the names.
+  const edge = isBeside && isSeated ? EDGE : box.left;
+  const left = Math.max(box.left, edge + (isBeside ? NAME.beside * em : 0));
   // Groups are drawn around the cards.
   const [wide, gap] = [box.right - (narrow ? 0 : 8) - left, (isTight ? 0.7 : 1.6) * em];
   const least = (lines > 0 ? WIDTH[isTight ? "narrow" : "least"] : WIDTH.bare) * em;
   const across = Math.floor((wide + gap) / (least + gap));
   const bands = tiers.map(({ name, tiles }) => {
     const rows = Math.ceil(tiles.length / Math.max(1, across));
-    const h = cardHeight(null, { em, lines: Math.min(lines, linesReserved(tiles)) });
+    const isFlat = !narrow && lines > 0 && (wide + gap) / Math.ceil(tiles.length / rows) - gap >= FLAT_WIDTH * em;
+    const h = cardHeight(null, { em, lines: Math.min(lines, linesWanted(tiles)), isFlat });
     const title = isBeside || name === "" ? 0 : NAME.above * em;
-    return { name, tiles, rows, h, title, top: 0, high: title + rows * (h + 1.3 * em) - 1.3 * em };
+    return { name, tiles, rows, h, isFlat, title, top: 0, high: title + rows * (h + 1.3 * em) - 1.3 * em };
   });
   // A group without a name keeps room for the names of those that will come.
   const hasFoot = isBeside && figure.parts.some(({ kind, name }) => kind === "group" && name === "");
@@ -115,13 +119,13 @@ function inBands({ figure, box, narrow }, tiers, { em, lines, isTight, mayWrap }
   const nodes = [];
   let top = box.top + (spare - between * (bands.length - 1)) / 2;
   for (const [tier, band] of bands.entries()) {
-    const { tiles, rows, h, title } = band;
+    const { tiles, rows, h, isFlat, title } = band;
     const perRow = Math.ceil(tiles.length / rows);
     // Between the tiers above and below, messages need a way through the middle.
     const isParted = perRow === 2 && tier > 0 && tier < bands.length - 1;
     const slot = (wide + gap) / perRow;
     // Neighbours send each other messages, too.
-    const usual = Math.min(slot - gap, (isParted && narrow ? WIDTH.least : WIDTH.usual) * em);
+    const usual = Math.min(slot - gap, (isFlat ? FLAT_WIDTH : isParted && narrow ? WIDTH.least : WIDTH.usual) * em);
     const w = Math.round(Math.min((isParted ? WIDTH.usual + 2 : WIDTH.most) * em, Math.max(slot - 8 * em, usual)));
     tiles.forEach((tile, place) => {
       const row = Math.floor(place / perRow);
@@ -132,7 +136,7 @@ function inBands({ figure, box, narrow }, tiers, { em, lines, isTight, mayWrap }
       const isUnused = tile.status === "" && figure.tiles.some((other) => other !== tile && other.node === tile.node);
       nodes[figure.tiles.indexOf(tile)] = isUnused
         ? { x, y, w: Math.round(WIDTH.unused * em), h: cardHeight(null, { em, lines: -1 }) }
-        : { x, y, w, h: cardHeight(tile, { em, lines }) };
+        : { x, y, w, h: cardHeight(tile, { em, lines, isFlat }), isFlat };
     });
     band.top = top;
     top += band.high + between;
@@ -140,23 +144,29 @@ function inBands({ figure, box, narrow }, tiers, { em, lines, isTight, mayWrap }
   const named = bands.filter(({ name }) => name !== "");
   const reserved = named.map((band) => {
     // The clients' arrows come from the middle of the left side.
-    const isLow = isBeside && band.top > (box.top + box.bottom) / 2;
-    return { x: box.left, y: band.top + (isLow ? band.high - 1.3 * em : 0), w: (NAME.beside - 0.5) * em, h: 1.3 * em };
+    const isLow = isBeside && edge === box.left && band.top > (box.top + box.bottom) / 2;
+    return { x: edge, y: band.top + (isLow ? band.high - 1.3 * em : 0), w: (NAME.beside - 0.5) * em, h: 1.3 * em };
   });
   /** @type {import("./layout.js").Draw} */
   const drawBehind = (pen, { layout, colours }) => {
     for (const { top: y, high } of bands.filter((_, tier) => tier % 2 === 0)) {
       pen.beginPath();
-      pen.rect(narrow ? 0 : box.left - 8, y - 8, layout.width - (narrow ? 0 : box.left - 8), high + 16);
+      const from = edge > EDGE ? edge - 8 : 0;
+      pen.rect(from, y - 8, layout.width - from, high + 16);
       pen.globalAlpha = 0.35;
       paint(pen, colours.line);
       pen.globalAlpha = 1;
     }
-    const style = { size: layout.small, weight: 700, colour: colours.soft, room: (NAME.beside - 0.3) * em };
-    named.forEach(({ name }, at) => write(pen, name, box.left, reserved[at].y + 0.65 * em, style));
+    const style = {
+      size: isBeside ? em : layout.small,
+      weight: 700,
+      colour: colours.soft,
+      room: (NAME.beside - 0.3) * em,
+    };
+    named.forEach(({ name }, at) => write(pen, name, edge, reserved[at].y + 0.65 * em, style));
   };
   /** @type {Arranged["belowTile"]} */
-  const belowTile = (tile) => ({ x: nodes[tile].x, y: nodes[tile].y + nodes[tile].h / 2 + 2.2 * em, w: 0, h: 0 });
+  const belowTile = (tile) => ({ x: nodes[tile].x, y: nodes[tile].y + nodes[tile].h / 2 + 2.4 * em, w: 0, h: 0 });
   return { nodes, em, lines, reserved, drawBehind, belowTile: hasFoot ? belowTile : undefined };
 }
 

@@ -51,7 +51,7 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
         None => "crashed".to_owned(),
         Some(Attempt::Idle) => learned(node, "idle"),
         Some(Attempt::Waiting) => "rejected, backs off".to_owned(),
-        Some(Attempt::Preparing { .. }) => "phase 1: prepare".to_owned(),
+        Some(Attempt::Preparing { .. }) => "phase 1".to_owned(),
         Some(Attempt::Accepting { proposal }) => worded!("phase 2: “{0}”", proposal.value),
     };
     let mut tile = parts::tile(id, PROPOSERS, &status, vec![parts::no_tally(), parts::no_tally()]);
@@ -66,6 +66,10 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
             node.is_some_and(|node| matches!(node.attempt, Attempt::Preparing { .. }));
         if let Some(nodes) = acceptances(seen, id, ballot).filter(|_| !is_preparing) {
             tile.parts[1] = parts::tally("accepted", sizes.phase_2, nodes);
+        }
+        // Of a crashed proposer, only the phase in which it stopped matters.
+        if node.is_none() && tile.parts[1].size > 0 {
+            tile.parts = vec![tile.parts.remove(1), parts::no_tally()];
         }
     }
     tile
@@ -114,7 +118,7 @@ fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
         let state = if is_chosen { CellState::Settled } else { CellState::Open };
         rows[1] = row("accepted", &format!("{ballot}: {value}"), ballot.number(), state);
     }
-    Tile { leads: Some(false), ..parts::tile(id, ACCEPTORS, status, vec![parts::table(2, rows)]) }
+    Tile { leads: Some(false), ..parts::tile(id, ACCEPTORS, status, vec![parts::fields(rows)]) }
 }
 
 /// The acceptors of what is chosen, or else of the highest proposal; and those that promised a higher ballot.

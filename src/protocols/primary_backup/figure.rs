@@ -75,7 +75,7 @@ fn tile(id: NodeId, disk: &Disk, tier: u16, status: &str, parts: Vec<Part>) -> T
 fn service(disk: &Disk) -> Tile {
     let state = if disk.is_acknowledged() { CellState::Settled } else { CellState::Open };
     let named = |role, names: Option<String>| match names {
-        Some(names) => row(role, &names, disk.view.number, state),
+        Some(names) => row(role, &names, 0, state),
         None => row(role, "nobody", 0, CellState::Missing),
     };
     let backups = disk.view.backups;
@@ -83,7 +83,10 @@ fn service(disk: &Disk) -> Tile {
         named("primary", disk.view.primary.map(|id| id.to_string())),
         named("backups", (!backups.is_empty()).then(|| backups.to_string())),
     ];
-    tile(VIEW_SERVICE, disk, 0, "view service", vec![parts::table(2, rows)])
+    Tile {
+        leads: Some(false),
+        ..tile(VIEW_SERVICE, disk, 0, "view service", vec![parts::table(2, rows)])
+    }
 }
 
 fn server(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Tile {

@@ -3,9 +3,9 @@
 use super::ring::Sizes;
 use super::version::{add, has_all, stamps, values};
 use super::{Message, Operation, Phase, Quorum};
-use crate::model::figure::{Cell, CellState, Figure, Part};
+use crate::model::figure::{Cell, CellState, Figure, Part, PartKind};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::model::operation::Text;
+use crate::model::operation::{Operation as Asked, Text};
 use crate::protocol::observation::Observation;
 use crate::protocols::arrows;
 use crate::protocols::copies::{self, Round};
@@ -16,6 +16,8 @@ type Seen<'a> = Observation<'a, Quorum>;
 
 /// The kind of `Message::Read`.
 const READ: u16 = 0;
+/// The kind of `Message::Write`.
+const WRITE: u8 = 2;
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let sizes = Sizes::of(seen.node_count(), seen.settings());
@@ -46,7 +48,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         && sizes.r + sizes.w > sizes.n
     {
         for member in &mut read.cells {
-            "R + W > N".clone_into(&mut member.note);
+            "in both, because R + W > N".clone_into(&mut member.note);
         }
     }
     // While a read is open, the write quorum's outline says all that the write's messages would.
@@ -58,9 +60,31 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let has = |node: u64| {
             node != u64::from(rounds[0].coordinator.0) && write.cells.iter().any(|it| it.at == node)
         };
-        figure.arrows.retain(|it| !(it.state == CellState::Settled && has(it.at) && has(it.to)));
+        figure.arrows.retain(|it| {
+            !(it.state == CellState::Settled
+                && has(it.to)
+                && (has(it.at) || it.colour != READ.into()))
+        });
+        add_late_writes(&mut figure, seen, &rounds);
     }
+    figure.parts.push(Part::new(PartKind::Group, "", 0, Vec::new()));
     figure
+}
+
+/// Marks the copies of a write that are still on their way, though its client has the answer.
+fn add_late_writes(figure: &mut Figure, seen: &Seen<'_>, rounds: &[Round<'_>]) -> Option<()> {
+    let mut writes = rounds.iter().filter(|round| !round.reads);
+    let write = writes.next().filter(|round| !round.is_open)?;
+    let Asked::Put { key, value } = write.operation else { return None };
+    // With two writes of one coordinator, a message in flight could belong to either.
+    if writes.any(|other| other.coordinator == write.coordinator) {
+        return None;
+    }
+    let text = worded!("{0}, late", format!("{key}={value}"));
+    for id in seen.ids().filter(|id| !write.answered_by.contains(*id)) {
+        figure.arrows.push(arrows::trace(write.coordinator, id, WRITE, &text, CellState::Open));
+    }
+    Some(())
 }
 
 /// Widens the group of an open read by the replica whose reply would complete its quorum: the quorums meet

@@ -238,9 +238,14 @@ fn copies(seen: &Seen<'_>, leader: &Node, parts: &mut Vec<Part>) {
 
 /// The election timers: as they stood when the latest term began, or else as they run now.
 fn race(seen: &Seen<'_>) -> Part {
-    let mut winner = None;
+    let (mut winner, mut votes) = (None, Vec::new());
     for (before, after, id) in seen.changes() {
         let disk = after.disk(id);
+        let old = before.disk(id);
+        let is_restarted = after.timer(id, ELECTION).is_some_and(|(at, _)| at == after.now_ms());
+        if is_restarted && (disk.voted_for, disk.term) != (old.voted_for, old.term) {
+            votes.push((id, disk, after.now_ms()));
+        }
         // Of several candidates in one term, only the first has won the race.
         if before.ids().all(|other| before.disk(other).term < disk.term)
             && disk.voted_for == Some(id)
@@ -253,7 +258,7 @@ fn race(seen: &Seen<'_>) -> Part {
     }
     let mut part = Part::new(PartKind::Race, "Election timers", 0, Vec::new());
     let (least, most) = (seen.settings()[0], seen.settings()[1]);
-    part.note = worded!("Timeouts are random: {0} to {1} ms.", least, most);
+    part.note = worded!("Election timer: random, {0} to {1} ms.", least, most);
     if let Some((id, at_ms, _)) = winner {
         part.name = worded!("Why {0}? Its timer ran out first.", id);
         part.size = at_ms;
@@ -265,11 +270,23 @@ fn race(seen: &Seen<'_>) -> Part {
         if let Some((at, to)) = shown.timer(id, ELECTION).filter(|_| !is_leader) {
             let is_first = winner.as_ref().is_some_and(|(first, ..)| *first == id);
             cell.state = if is_first { CellState::Now } else { CellState::Open };
+            cell.note.push_str(if is_first { "ran out" } else { "" });
             (cell.at, cell.to, cell.text) = (at, to, worded!("{0} ms", to - at));
         } else {
             cell.text.push_str(if is_leader { "leader" } else { "crashed" });
         }
         part.cells.push(cell);
+    }
+    for (id, disk, at_ms) in votes {
+        if let Some((first, _, before)) = &winner
+            && (disk.voted_for, disk.term) == (Some(*first), before.disk(*first).term + 1)
+            && id != *first
+            && part.cells[id.index()].to > at_ms
+        {
+            let text = worded!("votes for {0} and restarts its timer", first);
+            part.cells
+                .push(Cell { to: at_ms, ..Cell::entry(id.0.into(), text, 0, CellState::Settled) });
+        }
     }
     part
 }

@@ -290,7 +290,18 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        super::arrows::with_all(figure::figure(seen), seen)
+        // Of two participants that have asked each other, one's question and the other's answer say all.
+        let mut answers = Vec::new();
+        super::arrows::with_chosen(
+            figure::figure(seen),
+            seen,
+            |(from, to), message, has_arrived| {
+                let is_answer = has_arrived && matches!(message, Message::Uncertain { .. });
+                let is_news = !(is_answer && answers.contains(&(to, from)));
+                answers.extend((is_answer && is_news).then_some((from, to)));
+                is_news
+            },
+        )
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -6,7 +6,7 @@ import { calloutsOf } from "../../i18n/i18n.js";
 import "../../stage/all-drawing-code.js";
 import { annotate } from "../../stage/annotations.js";
 import { figureOf } from "../../stage/figure.js";
-import { computeLayout, layoutKey } from "../../stage/layout.js";
+import { computeLayout, layoutInput, layoutKey } from "../../stage/layout.js";
 import { Motion } from "../../stage/motion.js";
 import { fitText, FONT, textWidth, wrap } from "../../stage/pen.js";
 import { NO_LABEL, placeMessages } from "../../stage/place.js";
@@ -171,7 +171,7 @@ export function sceneOf(
 ) {
   const words = stageWords(t, sheet);
   const figure = figureOf(frame, view, partsCode);
-  const layout = layoutFor({ figure, count: frame.nodes.length, clients: frame.clients.length, width, height });
+  const layout = layoutFor(layoutInput(figure, frame, width, height));
   const callouts = calloutsOf(language, frame.note);
   const { cuts, annotations, obstacles } = annotate(pen, layout, {
     figure,
@@ -219,6 +219,7 @@ export function sceneOf(
       touchedNode: touched,
       badNode: frame.last.violated.length > 0 ? touched : -1,
       nextNode: frame.next?.node ?? -1,
+      isManual: Boolean(progress),
       words,
     },
   };

@@ -1,8 +1,9 @@
-// Measurements over the whole cluster, as small bars below the sentence: always in sight where
-// the protocol has any, and nothing at all where it has none.
+// Measurements over the whole cluster, as small bars below the sentence: in sight where the protocol has any,
+// unless its figure is on the stage and counts for itself.
 
 import { h } from "../../lib/dom.js";
 import { PLAYING_INTERVAL_MS, throttle } from "../../lib/throttle.js";
+import { partOfKind } from "../../stage/figure.js";
 
 /** @typedef {import("../../core/types.js").Meter} Meter */
 
@@ -19,11 +20,11 @@ const isGoal = ({ name, of }) => of === 1 && /[.。]$/.test(name);
 export function createMeters(host, app) {
   const list = h("div", { class: "meters", role: "group", hidden: true });
   host.append(list);
-  // Only a new picture, or another language, is worth asking the core.
-  let isNew = false;
+  // Only a new picture, another view or another language, is worth asking the core.
+  let [isNew, view] = [false, app.run.view];
   const update = () => {
-    const meters = isNew && measured(app);
-    isNew = false;
+    const meters = (isNew || view !== app.run.view) && measured(app);
+    [isNew, view] = [false, app.run.view];
     if (!meters) return;
     list.hidden = meters.length === 0;
     list.setAttribute("aria-label", app.t("meters.label"));
@@ -47,6 +48,8 @@ export function createMeters(host, app) {
  * @returns {Meter[] | null}
  */
 function measured(app) {
+  const { frame, view } = app.run;
+  if (view === "figure" && frame?.figure?.tiles.some((tile) => partOfKind(tile, "tally"))) return [];
   try {
     return app.run.playground?.meters().filter((meter) => !isGoal(meter) || !meter.value) ?? null;
   } catch {

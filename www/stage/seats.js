@@ -1,0 +1,66 @@
+// Seats each client beside the node that it asks, outside the ways between the nodes.
+
+import { isPlaceholder } from "./figure.js";
+import { bowed, crosses, endpointBox } from "./paths.js";
+import { rectOf, touches } from "./place.js";
+
+/** The room of a client with its words below it, and the radius of its disc. */
+const SEAT = { w: 128, h: 82, r: 20 };
+const EDGE = 6;
+/** The most room between a client and its node, in em: enough for the label of a request. */
+const GAP = 7.5;
+const STEP = 12;
+
+/**
+ * @param {import("./layout.js").Layout} layout
+ * @param {import("./figure.js").Figure} figure
+ * @param {number[]} asked the node of each client, or -1
+ * @returns {import("./layout.js").ClientPlace[] | null} null if one of them finds no seat
+ */
+export function seatClients(layout, figure, asked) {
+  const { width, height, em, nodes } = layout;
+  const cards = nodes.map((_, tile) => rectOf(layout, tile));
+  const taken = [...cards, ...(layout.reserved ?? []), ...(layout.banner ? [layout.banner] : [])];
+  /** Where a client would like its disc: on a side of the card that faces no other card. @param {number} node */
+  const wish = (node) => {
+    if (node < 0) return { x: 0, y: height };
+    const { x, y, w, h } = nodes[node];
+    const beside = nodes.filter(
+      (other) => Math.abs(other.y - y) < other.h / 2 + SEAT.r && other.x !== x && !isPlaceholder(other.w, layout),
+    );
+    const side = [-1, 1].find((way) => beside.every((other) => (other.x - x) * way < 0));
+    const isOuter = side && (figure.tiers.length > 0 || side * (x - width / 2) > -w / 2);
+    if (!isOuter) return { x: 0, y: y + Math.sign(height / 2 - y) * (h / 2 + 2 * em) };
+    return { x: x + side * (w / 2 + GAP * em + SEAT.w / 2), y };
+  };
+  /** @type {import("./layout.js").ClientPlace[]} */
+  const seats = [];
+  // Those who ask nobody take what is left.
+  for (const client of [...asked.keys()].sort((a, b) => Number(asked[a] < 0) - Number(asked[b] < 0))) {
+    const wished = wish(asked[client]);
+    const within = (/** @type {number} */ x) => Math.max(EDGE, Math.min(width - EDGE - SEAT.w, x - SEAT.w / 2));
+    const top = Math.max(EDGE, Math.min(height - EDGE - SEAT.h, wished.y - SEAT.r));
+    const tops = Array.from({ length: 2 * Math.ceil(height / STEP) }, (_, at) => (at % 2 ? -(at + 1) : at) / 2)
+      .map((steps) => Math.round(top + steps * STEP))
+      .filter((y) => y >= EDGE && y + SEAT.h <= height - EDGE);
+    const spot = [within(wished.x), EDGE, EDGE + SEAT.w + STEP]
+      .flatMap((x, isColumn) => tops.slice(0, isColumn ? undefined : 21).map((y) => ({ ...SEAT, x: Math.round(x), y })))
+      .find((rect) => !taken.some((other) => touches(rect, other, 8)));
+    if (!spot) return null;
+    taken.push(spot);
+    const [x, y] = [spot.x + SEAT.w / 2, spot.y + SEAT.r];
+    const card = cards[asked[client]];
+    seats[client] = { ...SEAT, x, y, left: spot.x, top: spot.y, side: x > card?.x ? -1 : 1 };
+    if (!card) continue;
+    const inside = (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ size) =>
+      Math.max(from + 12, Math.min(from + size - 12, at));
+    const door = { x: inside(x, card.x, card.w), y: inside(y, card.y, card.h), halfW: 0, halfH: 0 };
+    const way = bowed({ ...door, x, y }, door, 0);
+    const isFree = nodes.every((_, tile) => {
+      return tile === asked[client] || !crosses(way, /** @type {typeof door} */ (endpointBox(layout, tile)), 8);
+    });
+    // A steep way would run through the client's own words.
+    if (isFree && door.y - y < 0.3 * Math.abs(door.x - x)) seats[client].door = { ...door, tile: asked[client] };
+  }
+  return seats;
+}
