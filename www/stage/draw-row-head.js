@@ -4,7 +4,7 @@ import { colourOfPeriod } from "../lib/theme.js";
 import { periodLed } from "./beside-rows.js";
 import { drawHead } from "./draw-card.js";
 import { isLeader, partOfKind } from "./figure.js";
-import { font, paint, roundRect, textWidth, write } from "./pen.js";
+import { font, paint, roundRect, textWidth } from "./pen.js";
 
 /** From so many nodes on, a period is named only where it is not the leader's. */
 const MANY = 7;
@@ -17,20 +17,17 @@ const MANY = 7;
  * @param {import("./rows.js").Rows} rows
  */
 export function drawRowHead(pen, tile, whole, scene, { panel }) {
-  const { frame, layout, colours, look } = scene;
-  const { em, small } = layout;
+  const { frame, layout, colours } = scene;
+  const { em } = layout;
   const node = frame.nodes[tile.node];
   const [isDown, leads] = [node.status === "down", isLeader(tile, node)];
   const isUsual = layout.count >= MANY && node.view.period === periodLed(scene);
   // Beside the panel, which names the leader's period, a head of one line has room for a word instead.
-  const hasSigns = node.status === "paused" || node.diskHeld || node.clockRate !== 1000;
-  const said = isDown ? look.words.down : leads && isUsual ? node.view.role : "";
-  const fits = textWidth(pen, said, font(small, 700)) <= whole.w - 4.2 * em;
-  const word = panel && whole.h < 3.2 * em && !hasSigns && fits ? said : "";
-  const isBare = word !== "" || (isUsual && !leads);
+  const isFlat = panel && whole.h < 3.2 * em && (isDown || (leads && isUsual));
+  const isBare = isFlat || (isUsual && !leads);
   const hasKey = tile.chip === null && tile.colour > 0 && !leads;
   const inset = hasKey && !layout.narrow ? 0.6 * em : 0;
-  const box = { ...whole, x: whole.x + inset, w: whole.w - inset };
+  const box = { ...whole, x: whole.x + inset, w: whole.w - inset, isFlat };
   if (hasKey && !isDown) {
     // The key to the colours of the entries lies behind the name.
     const lines = box.h < 3.2 * em ? 1 : box.w < 7.6 * em && box.h >= 4.6 * em ? 3 : 2;
@@ -40,8 +37,6 @@ export function drawRowHead(pen, tile, whole, scene, { panel }) {
     roundRect(pen, box.x + 3, y - 0.8 * em, w, 1.6 * em, 0.8 * em);
     paint(pen, colourOfPeriod(colours, tile.colour));
   }
-  const shown = isBare ? { ...tile, chip: tile.chip ?? "" } : tile;
+  const shown = isBare ? { ...tile, chip: tile.chip ?? "", status: isFlat ? node.view.role : tile.status } : tile;
   drawHead(pen, shown, box, scene, layout.narrow ? undefined : partOfKind(tile, "tally"));
-  const style = { size: small, weight: 700, colour: isDown ? colours.bad : colours.bg };
-  write(pen, word, box.x + 3.95 * em, box.y + box.h / 2, style);
 }

@@ -15,7 +15,7 @@ import { pathAlong } from "./ways.js";
 /** A client with its words beside it. */
 const SMALL = { r: 13, h: 32 };
 /** A client with its words below it, and its distance from the card above, which a label needs. */
-const LARGE = { r: 17, h: 72, away: 64 };
+const LARGE = { r: 19, h: 80, away: 64 };
 
 /**
  * Clients side by side.

@@ -106,7 +106,7 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
       ? { x: cardX, y: cardTop + (card - 14) / 2, w: cardW, h: card - 14 }
       : { x: (left + right) / 2, y: Math.round(top + listed.indexOf(tile) * (h + gap) + h / 2), w: right - left, h },
   );
-  const head = (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults ? 8.4 : panel ? 8.6 : wide < 800 ? 9 : 10) * em;
+  const head = (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults ? 8.4 : panel ? 8.2 : wide < 800 ? 9 : 10) * em;
   const corner = { x: box.left, y: top - headings, w: gutter + head - CLIENTS.mark * em };
   const placeClients = () =>
     apart ? clientsUnder(clients, nodes[apart.node], box.bottom) : clientsAcross(clients, corner);
