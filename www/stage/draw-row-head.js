@@ -23,7 +23,9 @@ export function drawRowHead(pen, tile, whole, scene, { panel }) {
   const [isDown, leads] = [node.status === "down", isLeader(tile, node)];
   const isUsual = layout.count >= MANY && node.view.period === periodLed(scene);
   // Beside the panel, which names the leader's period, a head of one line has room for a word instead.
-  const isFlat = panel && whole.h < 3.2 * em && (isDown || (leads && isUsual));
+  const hasSigns = node.status === "paused" || node.diskHeld || node.clockRate !== 1000;
+  const fits = textWidth(pen, node.view.role, font(layout.small)) <= whole.w - 4.5 * em;
+  const isFlat = panel && whole.h < 3.2 * em && !hasSigns && (isDown || (leads && isUsual && fits));
   const isBare = isFlat || (isUsual && !leads);
   const hasKey = tile.chip === null && tile.colour > 0 && !leads;
   const inset = hasKey && !layout.narrow ? 0.6 * em : 0;

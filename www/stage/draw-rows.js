@@ -322,7 +322,9 @@ function drawMarks(pen, { figure, frame, layout, colours }, rows, columns) {
   const wide = textWidth(pen, before, font(small));
   if (before && marks[0].size > 0 && first - 6 - wide >= rows.free)
     first -= 6 + write(pen, before, first - 6, top + h / 2, { size: small, colour: colours.ok, align: "right" });
-  if (isDashed && free + 6 + textWidth(pen, note, font(small)) <= rows.x + rows.w + rows.margin)
-    write(pen, note, free + 6, top + h / 2, { size: small, colour: colours.soft });
+  const [long, style] = [textWidth(pen, note, font(small)) + 6, { size: small, colour: colours.soft }];
+  if (isDashed && free + long <= rows.x + rows.w + rows.margin) write(pen, note, free + 6, top + h / 2, style);
+  // A note that names no side may stand on either.
+  else if (isDashed && !before && first - long >= rows.free) write(pen, note, (first -= long), top + h / 2, style);
   return first;
 }

@@ -3,7 +3,7 @@
 
 import { CLIENT_BASE } from "../core/types.js";
 import { drawTip } from "./draw-tip.js";
-import { cardHeight, linesWanted, partOfKind } from "./figure.js";
+import { cardHeight, FLAT_WIDTH, linesWanted, partOfKind } from "./figure.js";
 import { bowed, endpointBox, pathBetween } from "./paths.js";
 import { font, paint, textWidth, write } from "./pen.js";
 import { wordsOf } from "./row-words.js";
@@ -15,7 +15,7 @@ const BETWEEN = { along: 4, down: 2.4, across: 4 };
 /** The height of the words below the ends, in em. */
 const ENDS = 3.4;
 /** A client beside the node apart, and its distance from that card. */
-const CLIENT = { r: 17, w: 132, h: 72, away: 215 };
+const CLIENT = { r: 19, w: 150, h: 80, away: 215 };
 
 /**
  * @param {import("./layout.js").Room} room
@@ -35,10 +35,11 @@ function arrange({ figure, clients: clientCount, width, box: given, narrow, ems 
   const high = whole - below;
   for (let lines = linesWanted(tiles); lines >= 0 && chain.length > 0; lines--) {
     for (const em of ems) {
-      const h = cardHeight(null, { em, lines });
       const between = (narrow ? BETWEEN.down : BETWEEN.along) * em;
-      const fitting = narrow ? wide / 2 - 4 : (wide + 2.6 * between) / chain.length - 2.6 * between;
+      const fitting = narrow ? wide / 2 - 4 : (wide + 2 * between) / chain.length - 2 * between;
       const w = Math.round(Math.max(WIDTH.least * em, Math.min(WIDTH.most * em, fitting)));
+      const card = { em, lines, isFlat: !narrow && lines > 0 && w >= Math.floor(FLAT_WIDTH * em) };
+      const h = cardHeight(null, card);
       const [length, size] = narrow ? [high, h] : [wide, w];
       const step = Math.min(size + 14 * em, (length - size) / Math.max(1, chain.length - 1));
       const across = !apart ? 0 : narrow ? wide - w : Math.min(high - h - 2 * em, h + 11 * em);
@@ -49,7 +50,7 @@ function arrange({ figure, clients: clientCount, width, box: given, narrow, ems 
         const along = tile === apart ? 0 : (chain.indexOf(tile) - (chain.length - 1) / 2) * step;
         const aside = ((tile === apart ? -1 : 1) * across) / 2;
         const [dx, dy] = narrow ? [aside, along] : [along, aside];
-        return { x: Math.round(x + dx), y: Math.round(y + dy), w, h: cardHeight(tile, { em, lines }) };
+        return { x: Math.round(x + dx), y: Math.round(y + dy), w, h: cardHeight(tile, card), isFlat: card.isFlat };
       });
       const places = chain.map(({ node }) => nodes[node]);
       // Any node may become an end.

@@ -31,7 +31,7 @@ const FACING = 66;
 /** In em: the gutter for the ways, that of a few rows, the two where a node apart stands on the right, and that node's card. */
 const WIDE = { gutter: 13, shared: 15.4, left: 9.4, right: 8.8, card: 10 };
 /** So many clients need no column of their own. Above the rows they leave so many em of the heads to a mark's name. */
-const CLIENTS = { most: 3, mark: 4.6 };
+const CLIENTS = { most: 3, mark: 5 };
 /** On the right of rows with results, for the caption of a partition. */
 const CAPTION = 160;
 

@@ -134,7 +134,7 @@ def log_label(view, log, committed):
 
 show(arrange = "rows", role = "duty", log = "log", name = "op")
 show(mark = "committed", name = "commit number")
-show(group = "reporters", name = "logs that the new primary has collected")
+show(group = "reporters", name = "logs collected: a majority is needed")
 show(track = "turns")
 
 def duty():
