@@ -4,9 +4,10 @@
 import { CLIENT_BASE } from "../core/types.js";
 import { meet } from "./cuts.js";
 import { drawTip, pillFont } from "./draw-messages.js";
-import { crosses, endpointBox, pathBetween, partOf, pointAt, tracePath } from "./paths.js";
+import { bowed, crosses, endpointBox, pathBetween, partOf, pointAt, tracePath } from "./paths.js";
 import { drawIcon, paint, roundRect, STEP_SIGNS, textWidth, write } from "./pen.js";
-import { endRects, FAR, NEAR, pillHeight, pillOf, pillWidth, spotOn } from "./place.js";
+import { endRects, FAR, NEAR, pillHeight, pillOf, pillWidth, rectOf, spotOn } from "./place.js";
+import { doorOf } from "./seats.js";
 
 /**
  * @typedef {Pick<import("./figure.js").Cell, "at" | "to" | "text" | "colour" | "state">} Arrow `colour` is the kind of
@@ -27,6 +28,22 @@ const outlineOf = ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h / 2, halfW: w / 
 function dotsAlong(path) {
   const count = Math.ceil(path.length / 20);
   return Array.from({ length: count }, (_, at) => ({ ...pointAt(path, partOf(path, at / count)), w: 0, h: 0 }));
+}
+
+/**
+ * The way from a client below the nodes, for an arrow that needs no room for a label.
+ * @param {import("./layout.js").Layout} layout
+ * @param {number} from
+ * @param {number} to
+ */
+function straightUp(layout, from, to) {
+  const client = layout.clients[from - CLIENT_BASE];
+  if (!client || !layout.nodes[to]) return null;
+  const door = doorOf(rectOf(layout, to), client);
+  const path = bowed({ ...door, x: client.x, y: client.y }, door, 0);
+  // A flat one would run through the clients' words.
+  if (client.y - door.y < Math.abs(client.x - door.x)) return null;
+  return { ...path, start: (client.r + 3) / path.length, end: 1 - 17 / path.length };
 }
 
 /**
@@ -58,7 +75,8 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     const { at: from, to, colour, state } = arrow;
     const isClient = from >= CLIENT_BASE;
     const kind = isClient ? -1 : colour;
-    const path = from !== to && pathBetween(layout, from, to, kind);
+    const isBelow = isClient && layout.narrow && !layout.drawNodes && (arrow.text === "" || state === "bad");
+    const path = from !== to && (isBelow ? straightUp(layout, from, to) : pathBetween(layout, from, to, kind));
     // It is a remark on a message in flight, whose label has it.
     if (!isClient && state === "open") return [];
     // What a node said before it crashed would look like a sign of life.

@@ -67,8 +67,10 @@ export function groupLabels(figure, layout, inBoth) {
     const [card, reason] = [rectOf(layout, shared[0]), other.group.cells[0].note];
     const above = layout.hasTop && shared[0] === 0 ? { x: card.x + card.w / 2, y: 0, w: 0, h: 0 } : undefined;
     const kept = layout.belowTile?.(shared[0]) ?? above;
-    const title = `${layout.belowTile ? "▲ " : ""}${reason || inBoth}`;
-    overlap.push({ title, text: "", near: kept ?? card, colour: "ink", isCallout: !kept, isCentred: Boolean(kept) });
+    const words = `${layout.belowTile ? "▲ " : ""}${reason || inBoth}`;
+    // A callout is narrow, and a line must not end within a formula.
+    const [, title = words, text = ""] = (!kept && /^(.+?) ([A-Z] .*)$/.exec(words)) || [];
+    overlap.push({ title, text, near: kept ?? card, colour: "ink", isCallout: !kept, isCentred: Boolean(kept) });
   }
   const names = groups.map(({ group, members, colour }) => {
     const own = members.find((tile) => groups.every((each) => each.group === group || !each.members.includes(tile)));

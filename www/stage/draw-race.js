@@ -22,7 +22,8 @@ export function drawRace(pen, { figure, frame, layout, colours, nowMs }) {
   legend(race.note, box.y + head * 0.74, colours.soft);
   const longest = Math.max(1, ...timers.map(({ at, to }) => to - at));
   const start = left + 2.2 * size;
-  const scale = (left + room - start - textWidth(pen, `${longest} ms`, font(small)) - 8) / longest;
+  const scale =
+    (left + room - start - Math.max(...timers.map(({ text }) => textWidth(pen, text, font(small)))) - 8) / longest;
   const apart = (box.h - head - foot) / count;
   const high = Math.min(34, apart * 0.68);
   /** @type {(x: number, y: number) => void} */
@@ -53,7 +54,8 @@ export function drawRace(pen, { figure, frame, layout, colours, nowMs }) {
     write(pen, frame.nodes[node].name, left, y, { size, weight: 700, colour: isFirst ? colours.client : colours.ink });
     const [end, style] = [start + (to - at) * scale, { size: small, weight: 700, colour: colours.client }];
     write(pen, text, end + (to > at ? 6 : 0), y, isFirst ? style : { size: small, colour: colours.soft });
-    if (end - start > 4 * small) write(pen, note, end - 8, y, { ...style, colour: colours.bg, align: "right" });
+    if (high > small + 4 && end - start > 4 * small)
+      write(pen, note, end - 8, y, { ...style, colour: colours.bg, align: "right" });
     for (const mark of marks) if (mark.at === node && mark.to >= at) dot(start + (mark.to - at) * scale, y);
   });
 }

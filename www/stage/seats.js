@@ -10,6 +10,8 @@ const EDGE = 6;
 /** The most room between a client and its node, in em: enough for the label of a request. */
 const GAP = 7.5;
 const STEP = 12;
+/** A way ends so far inside a card, clear of its round corners. */
+const INSET = 12;
 
 /**
  * @param {import("./layout.js").Layout} layout
@@ -52,9 +54,7 @@ export function seatClients(layout, figure, asked) {
     const card = cards[asked[client]];
     seats[client] = { ...SEAT, x, y, left: spot.x, top: spot.y, side: x > card?.x ? -1 : 1 };
     if (!card) continue;
-    const inside = (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ size) =>
-      Math.max(from + 12, Math.min(from + size - 12, at));
-    const door = { x: inside(x, card.x, card.w), y: inside(y, card.y, card.h), halfW: 0, halfH: 0 };
+    const door = doorOf(card, { x, y });
     const way = bowed({ ...door, x, y }, door, 0);
     const isFree = nodes.every((_, tile) => {
       return tile === asked[client] || !crosses(way, /** @type {typeof door} */ (endpointBox(layout, tile)), 8);
@@ -63,4 +63,15 @@ export function seatClients(layout, figure, asked) {
     if (isFree && door.y - y < 0.3 * Math.abs(door.x - x)) seats[client].door = { ...door, tile: asked[client] };
   }
   return seats;
+}
+
+/**
+ * The point of a card that is nearest to a client.
+ * @param {import("./place.js").Rect} card
+ * @param {{x: number, y: number}} client
+ */
+export function doorOf(card, { x, y }) {
+  const inside = (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ size) =>
+    Math.max(from + INSET, Math.min(from + size - INSET, at));
+  return { x: inside(x, card.x, card.w), y: inside(y, card.y, card.h), halfW: 0, halfH: 0 };
 }
