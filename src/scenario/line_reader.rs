@@ -6,7 +6,7 @@ use super::{Language, TextError};
 use crate::model::ids::{CLIENTS_MAX, ClientId, Endpoint, NODES_MAX, NodeId, NodeSet, RuleId};
 use crate::protocol::Sheet;
 use crate::world::bounds::SPAN_MS_MAX;
-use stdx::separator::split_once;
+use stdx::separator::{slice, split_once};
 use stdx::{Say, phrase, worded};
 
 /// A reader of one line, word by word; it knows where it is.
@@ -89,7 +89,7 @@ impl<'a> Line<'a> {
 
     fn place_at(&self, place: usize) -> TextError {
         let byte = self.words.get(place).map_or(self.text.trim_end().len(), |(byte, _)| *byte);
-        let column = self.text[..byte].chars().count() as u32 + 1;
+        let column = slice(self.text, 0, byte).chars().count() as u32 + 1;
         TextError { line: self.number, column, message: String::new() }
     }
 
@@ -136,7 +136,7 @@ impl<'a> Line<'a> {
     pub(crate) fn rest_of_text(&mut self) -> &'a str {
         let (byte, word) = self.words[self.next - 1];
         self.next = self.words.len();
-        self.text[byte + word.len()..].trim()
+        slice(self.text, byte + word.len(), self.text.len()).trim()
     }
 
     /// The line must end here.
@@ -266,7 +266,7 @@ fn split(text: &str) -> Vec<(usize, &str)> {
     for word in text.split_whitespace() {
         let byte = word.as_ptr() as usize - text.as_ptr() as usize;
         let is_comment =
-            word.starts_with('#') && !word[1..].starts_with(|c: char| c.is_ascii_digit());
+            word.starts_with('#') && !word.as_bytes().get(1).is_some_and(u8::is_ascii_digit);
         if is_comment {
             break;
         }

@@ -22,6 +22,17 @@ pub fn split_once<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a st
     Some((text.get(..at)?, text.get(at + separator.len()..)?))
 }
 
+/// Like `&text[from..to]`, whose message for a wrong place brings 3 KB of Unicode tables along.
+///
+/// # Panics
+/// A place is outside the text or inside a character.
+#[must_use]
+#[inline(never)]
+#[track_caller]
+pub fn slice(text: &str, from: usize, to: usize) -> &str {
+    text.get(from..to).expect("a text is cut between characters")
+}
+
 #[cfg(test)]
 mod tests {
     #[test]
