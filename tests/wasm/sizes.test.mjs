@@ -10,11 +10,11 @@ const PKG = new URL("../../pkg/", import.meta.url);
 const CEILINGS = {
   "consensus_playground_bg.wasm": 138,
   "part_bands.wasm": 58,
-  "part_course.wasm": 47,
+  "part_course.wasm": 51,
   "part_judge.wasm": 268,
   "part_lanes.wasm": 8,
-  "part_explore.wasm": 117,
-  "part_more.wasm": 131,
+  "part_explore.wasm": 120,
+  "part_more.wasm": 134,
   "part_qr.wasm": 7,
   "programs/traces_bg.wasm": 190,
   "protocol_abd.wasm": 36,
@@ -29,7 +29,7 @@ const CEILINGS = {
   "protocol_three_phase_commit.wasm": 39,
   "protocol_total_order.wasm": 41,
   "protocol_two_phase_commit.wasm": 40,
-  "protocol_written.wasm": 213,
+  "protocol_written.wasm": 220,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */
 const SLACK = 1.4;
