@@ -392,10 +392,15 @@ impl Playground {
         Int32Array::from(&self.session.messages()[..])
     }
 
-    /// A message in flight in words.
+    /// A message in flight; with `in_words`, a source's values are worded for a reader.
     #[wasm_bindgen(unchecked_return_type = "LabelView | null")]
-    pub fn label(&self, id: u32) -> Result<JsValue, JsValue> {
-        plain(&self.session.label(id))
+    pub fn label(&self, id: u32, in_words: Option<bool>) -> Result<JsValue, JsValue> {
+        let mut label = self.session.label(id);
+        if let (Some(label), Some(true)) = (&mut label, in_words) {
+            let id = crate::model::ids::MessageId(id);
+            self.session.timeline().world().put_fields_in_words(id, &mut label.fields);
+        }
+        plain(&label)
     }
 
     /// The nodes.
@@ -482,10 +487,12 @@ impl Playground {
         plain(self.session.leader_spans(count(until)))
     }
 
-    /// A node now and before the last action.
+    /// A node now and before the last action; with `in_words`, a source's values are worded for a reader.
     #[wasm_bindgen(unchecked_return_type = "Inspection | null")]
-    pub fn inspect(&self, node: u16) -> Result<JsValue, JsValue> {
-        plain(&self.session.inspect(node))
+    pub fn inspect(&self, node: u16, in_words: Option<bool>) -> Result<JsValue, JsValue> {
+        use crate::world::World;
+        let view = if in_words == Some(true) { World::node_in_words } else { World::node_view };
+        plain(&self.session.inspect_by(node, view))
     }
 
     /// The bounds that were reached, in words.
@@ -498,6 +505,22 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "Caveat[]")]
     pub fn caveats(&self) -> Result<JsValue, JsValue> {
         plain(&self.session.timeline().world().config().single_run_caveats())
+    }
+
+    /// Why it would be wrong to say of this run without a violation that its invariants hold, if it would.
+    pub fn doubt(&self) -> Option<String> {
+        self.session.timeline().world().config().single_run_doubt()
+    }
+
+    /// How many rules are off that an invariant needs, or that were switched off during the run.
+    #[wasm_bindgen(js_name = notableRulesOff)]
+    pub fn notable_rules_off(&self) -> usize {
+        self.session.notable_rules_off()
+    }
+
+    /// The recorded action that comes next, in a few words.
+    pub fn upcoming(&self) -> String {
+        self.session.upcoming()
     }
 
     /// The diagram's records of the actions `from..to`, nine numbers each.

@@ -12,11 +12,11 @@ use std::sync::Arc;
 
 use crate::model::card::Card;
 use crate::model::figure::Figure;
-use crate::model::ids::{NodeId, RuleSet, TimerId};
+use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
-use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::cluster::{Cluster, ClusterState};
 use crate::protocol::observation::{Observation, RecentSteps};
 use crate::protocol::symmetry::Renaming;
@@ -141,6 +141,14 @@ pub(crate) trait Machine: Send + Sync {
         recent: RecentSteps<'_>,
         sent: &[(NodeId, &Opaque)],
     ) -> Option<LaneAdditions>;
+    /// A mistake in the source of the figure that shows in the last of the steps.
+    fn figure_failure(&self, recent: RecentSteps<'_>) -> Option<(NodeId, super::Fault)>;
+    /// Turns the values of a view into words for a reader.
+    fn put_in_words(&self, view: &mut NodeView, disk: &dyn Any, node: Option<&Opaque>, nodes: u16);
+    /// The same for the fields of a message.
+    fn put_fields_in_words(&self, fields: &mut [Field], message: &Opaque, nodes: u16);
+    /// Whether an invariant needs a rule, where that is not as the rule says.
+    fn is_safety_rule(&self, rule: RuleId, settings: &[u32]) -> Option<bool>;
     /// The log that scenarios speak of, of a disk and the node that runs from it.
     fn whole_log(&self, disk: &dyn Any, node: Option<&Opaque>) -> Option<WholeLog>;
     /// A field that a view may leave out.
@@ -375,6 +383,22 @@ impl<P: Protocol> Machine for Typed<P> {
     ) -> Option<LaneAdditions> {
         let mut sent = sent.iter().map(|(from, message)| (*from, seen(&***message)));
         P::default().lane_additions(&Observation::new(recent)?, &mut sent)
+    }
+
+    fn figure_failure(&self, recent: RecentSteps<'_>) -> Option<(NodeId, super::Fault)> {
+        P::default().figure_failure(&Observation::new(recent)?)
+    }
+
+    fn put_in_words(&self, view: &mut NodeView, disk: &dyn Any, node: Option<&Opaque>, nodes: u16) {
+        P::default().put_in_words(view, seen(disk), node.map(|node| seen(&**node)), nodes);
+    }
+
+    fn put_fields_in_words(&self, fields: &mut [Field], message: &Opaque, nodes: u16) {
+        P::default().put_fields_in_words(fields, seen(&**message), nodes);
+    }
+
+    fn is_safety_rule(&self, rule: RuleId, settings: &[u32]) -> Option<bool> {
+        P::default().is_safety_rule(rule, settings)
     }
 
     fn whole_log(&self, disk: &dyn Any, node: Option<&Opaque>) -> Option<WholeLog> {

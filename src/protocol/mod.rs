@@ -28,7 +28,7 @@ use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
 pub use crate::model::request::{Answer, Execution, Reply, Request, SESSION_BEFORE_THE_RUN};
-use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
 pub use crate::protocol::cluster::Cluster;
 pub use crate::protocol::definition::{Definition, Fault, Name, Source};
 use crate::protocol::draws::Draws;
@@ -266,6 +266,33 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         _seen: &Observation<'_, Self>,
         _sent: &mut dyn Iterator<Item = (NodeId, &Self::Message)>,
     ) -> Option<LaneAdditions> {
+        None
+    }
+
+    /// A mistake in the source of the figure that shows in the last of the steps, and the node at which it does.
+    #[doc(hidden)] // For user-defined protocols alone.
+    fn figure_failure(&self, _seen: &Observation<'_, Self>) -> Option<(NodeId, Fault)> {
+        None
+    }
+
+    /// Turns the values of a view, which expectations compare, into words for a reader.
+    #[doc(hidden)] // For user-defined protocols alone.
+    fn put_in_words(
+        &self,
+        _view: &mut NodeView,
+        _disk: &Self::Disk,
+        _node: Option<&Self::Node>,
+        _nodes: u16,
+    ) {
+    }
+
+    /// The same for the fields of a message.
+    #[doc(hidden)] // For user-defined protocols alone.
+    fn put_fields_in_words(&self, _fields: &mut [Field], _message: &Self::Message, _nodes: u16) {}
+
+    /// Whether an invariant needs a rule under these settings; `None` if that is as its `protects` says.
+    #[doc(hidden)] // For the built-in protocols alone.
+    fn is_safety_rule(&self, _rule: RuleId, _settings: &[u32]) -> Option<bool> {
         None
     }
 

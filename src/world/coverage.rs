@@ -175,6 +175,13 @@ impl Config {
         caveats
     }
 
+    /// Why a run without a violation does not show that the invariants hold, if it does not.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn single_run_doubt(&self) -> Option<String> {
+        let mut caveats = self.single_run_caveats().into_iter();
+        caveats.find(|it| it.inconclusive || it.kind == "no-invariant").map(|it| it.text)
+    }
+
     /// What no run of a protocol's source code can check; nothing for a built-in protocol.
     pub fn source_caveats(&self) -> Vec<Caveat> {
         let Some(source) = self.source() else { return Vec::new() };

@@ -171,6 +171,28 @@ impl World {
         self.machine.fact(self.disk_seen(node), name)
     }
 
+    /// A node's view for a reader. Only that of a user-defined protocol differs.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn node_in_words(&self, node: NodeId) -> NodeView {
+        let (mut view, state) = (self.node_view(node), self.nodes[node.index()].node());
+        self.machine.put_in_words(&mut view, self.disk_seen(node), state, self.config.nodes);
+        view
+    }
+
+    /// The same for the fields of a message's label.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn put_fields_in_words(&self, id: MessageId, fields: &mut [Field]) {
+        if let Some(Payload::Protocol(message)) = self.network.get(id).map(|it| &it.payload) {
+            self.machine.put_fields_in_words(fields, message, self.config.nodes);
+        }
+    }
+
+    /// True if an invariant needs a rule in this configuration.
+    pub(crate) fn is_safety_rule(&self, rule: crate::model::ids::RuleId) -> bool {
+        let usual = || !self.sheet().rules[usize::from(rule.0)].protects.is_empty();
+        self.machine.is_safety_rule(rule, &self.config.settings).unwrap_or_else(usual)
+    }
+
     /// A disk as its node believes it to be, or as a crash left it.
     pub(super) fn disk_seen(&self, node: NodeId) -> &dyn Any {
         let slot = &self.nodes[node.index()];

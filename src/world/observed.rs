@@ -7,13 +7,20 @@ use crate::model::figure::Figure;
 use crate::model::history::History;
 use crate::model::ids::{MessageId, NodeId, RuleSet, TimerId};
 use crate::model::lanes::LaneAdditions;
-use crate::protocol::Opaque;
 use crate::protocol::observation::{Observed, RecentSteps};
+use crate::protocol::{Fault, Opaque};
 
 impl World {
     /// The protocol's figure of these steps.
     pub(crate) fn figure(&self, recent: RecentSteps<'_>) -> Figure {
         self.machine.figure(recent)
+    }
+
+    /// A mistake in the source of the figure that shows in the step that led here.
+    pub(crate) fn figure_failure(&self, before: Option<&World>) -> Option<(NodeId, Fault)> {
+        let steps: Vec<&dyn Observed> =
+            before.into_iter().chain([self]).map(|it| it as &dyn Observed).collect();
+        self.machine.figure_failure(RecentSteps { steps: &steps, keys: 0, is_manual: false })
     }
 
     /// What the protocol adds to a space-time diagram in the step that led here, with a phase for each of

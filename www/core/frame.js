@@ -17,6 +17,7 @@ export function frameOf(playground) {
     note: note ? { ...note, isPast: note.index < cursor.index } : null,
     checks: playground.checks(),
     rules: playground.rules(),
+    notableRulesOff: playground.notableRulesOff(),
     next: playground.next() ?? null,
   };
 }

@@ -77,6 +77,8 @@ export class Playground {
   cuts = this.#method("cuts");
   last = this.#method("last");
   rules = this.#method("rules");
+  notableRulesOff = this.#method("notableRulesOff");
+  upcoming = this.#method("upcoming");
   checks = this.#method("checks");
   meters = this.#method("meters");
   inspect = this.#method("inspect");
@@ -115,6 +117,8 @@ export class Playground {
   tradeoff = this.#method("tradeoff");
   bounds = this.#method("bounds");
   caveats = this.#method("caveats");
+  doubt = this.#method("doubt");
+  figureFailure = this.#method("figureFailure");
   missed = this.#method("missed");
   preventions = this.#method("preventions");
   replayWith = this.#method("replayWith");

@@ -60,7 +60,7 @@
  * The page's cache of one moment; `app.run.frame`.
  * @typedef {{cursor: Cursor, nodes: NodeState[], figure?: import("../../src/page/types.js").Figure, clients: ClientState[], messages: Int32Array,
  *   cuts: number[][], last: LastAction, note: Note|null, checks: Check[], rules: RuleState[],
- *   next: NextAction|null}} Frame
+ *   notableRulesOff?: number, next: NextAction|null}} Frame
  */
 
 /**

@@ -1,7 +1,7 @@
 //! The protocol's figure at the present step, and the recent worlds that it is made from.
 
-use super::Session;
 use super::opening::SLICE_WORK;
+use super::{Session, TextProblem};
 use crate::model::action::ActionKind;
 use crate::model::figure::Figure;
 use crate::model::ids::NodeId;
@@ -9,6 +9,7 @@ use crate::protocol::observation::{Observed, RecentSteps};
 use crate::scenario::{Pace, Scenario, Step};
 use crate::timeline::BranchId;
 use crate::world::World;
+use stdx::worded;
 
 /// Larger clusters are drawn from their cards.
 const NODES_MAX: u16 = 9;
@@ -25,6 +26,33 @@ pub(super) struct RecentWorlds {
 }
 
 impl Session {
+    /// The first function of a source's figure that fails at the steps `from..to` of the present branch.
+    pub(crate) fn figure_failure(&self, from: u64, to: u64) -> Option<TextProblem> {
+        let (timeline, branch) = (&self.timeline, self.timeline.cursor().branch);
+        let to = to.min(timeline.length(branch) + 1).min(from + STEPS_MAX);
+        if from >= to || timeline.world().config().nodes > NODES_MAX {
+            return None;
+        }
+        let mut before = from.checked_sub(1).map(|step| timeline.world_at(branch, step));
+        let work = before.as_ref().map_or(0, World::work);
+        for step in from..to {
+            let world = match &before {
+                Some(before) => timeline.world_from(before, branch, step),
+                None => timeline.world_at(branch, step),
+            };
+            if let Some((node, fault)) = world.figure_failure(before.as_ref()) {
+                let message = worded!("{0} (at {1}, step {2})", fault.message, node, step);
+                return Some(TextProblem { line: fault.line, column: fault.column, message });
+            }
+            // Replaying costly actions would hold up the editor.
+            if world.work().saturating_sub(work) > SLICE_WORK {
+                break;
+            }
+            before = Some(world);
+        }
+        None
+    }
+
     /// The figure of the present step. It does not depend on the way there.
     pub(crate) fn figure(&mut self) -> Figure {
         let (timeline, cursor) = (&self.timeline, self.timeline.cursor());

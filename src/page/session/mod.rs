@@ -349,6 +349,17 @@ impl Session {
         sheet.rules.iter().enumerate().map(state).collect()
     }
 
+    /// How many rules are off that a reader must know of: those that an invariant needs, and those that were
+    /// switched off during the run. A scenario may begin without others, to be simpler.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn notable_rules_off(&self) -> usize {
+        let world = self.world();
+        let rules = (0..world.sheet().rules.len() as u8).map(crate::model::ids::RuleId);
+        let at_start = self.timeline.scenario().config.rules;
+        let off = rules.filter(|rule| !world.rules().contains(*rule));
+        off.filter(|rule| at_start.contains(*rule) || world.is_safety_rule(*rule)).count()
+    }
+
     /// The invariants and whether they hold.
     pub fn checks(&self) -> Vec<CheckState> {
         let (world, sheet) = (self.world(), self.world().sheet());
@@ -398,6 +409,15 @@ impl Session {
 
     /// A node now and before the last action.
     pub fn inspect(&self, node: u16) -> Option<Inspection> {
+        self.inspect_by(node, World::node_view)
+    }
+
+    /// The same in one of a world's two views of a node.
+    pub(crate) fn inspect_by(
+        &self,
+        node: u16,
+        view: fn(&World, NodeId) -> NodeView,
+    ) -> Option<Inspection> {
         let Moment { branch, index } = self.timeline.cursor();
         if node >= self.world().config().nodes {
             return None;
@@ -405,8 +425,8 @@ impl Session {
         let _meter = Meter::start(ACTION_WORK_MAX);
         let before: Option<NodeView> = index
             .checked_sub(1)
-            .map(|before| self.timeline.world_at(branch, before).node_view(NodeId(node)));
-        Some(Inspection { now: self.world().node_view(NodeId(node)), before })
+            .map(|before| view(&self.timeline.world_at(branch, before), NodeId(node)));
+        Some(Inspection { now: view(self.world(), NodeId(node)), before })
     }
 
     /// The bounds that were reached, in words.
@@ -497,6 +517,29 @@ impl Session {
             // There is an action, so the moment before it exists.
             Some(action) => self.timeline.world_at(branch, index).describe(&action.kind),
             None => String::new(),
+        }
+    }
+
+    /// The recorded action that comes next. A request, a timeout and an operator's command are in words; other
+    /// lines of a scenario speak for themselves.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn upcoming(&self) -> String {
+        use crate::model::action::ActionKind::{Command, Fire, Invoke};
+        let (Moment { branch, index }, world) = (self.timeline.cursor(), self.world());
+        let Some(action) = self.timeline.action(branch, index) else { return String::new() };
+        match &action.kind {
+            Invoke { client, node, operation } => {
+                let to = node.or(world.client(*client).map(|client| client.contact));
+                worded!("{0} sends “{1}” to {2}", client, operation, to.unwrap_or(NodeId(0)))
+            }
+            Fire { node, timer } => {
+                let name = world.sheet().timers[usize::from(timer.0)].name;
+                worded!("{0}’s timer “{1}” runs out", node, name)
+            }
+            Command { node, command, argument } if node == argument => {
+                worded!("{0}: {1}", node, world.sheet().commands[usize::from(*command)].name)
+            }
+            other => world.describe(other),
         }
     }
 

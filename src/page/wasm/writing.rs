@@ -33,6 +33,12 @@ impl Playground {
         self.session.program().map(str::to_owned)
     }
 
+    /// The first function of the source's figure that fails at the steps `from..to`.
+    #[wasm_bindgen(js_name = figureFailure, unchecked_return_type = "TextProblem | null")]
+    pub fn figure_failure(&self, from: u32, to: u32) -> Result<JsValue, JsValue> {
+        plain(&self.session.figure_failure(from.into(), to.into()))
+    }
+
     /// The messages that a liar can make now, one a line; undefined for an honest node.
     pub fn lies(&self, node: u16) -> Result<Option<String>, JsValue> {
         match self.session.timeline().world().lies(NodeId(node)) {

@@ -64,7 +64,7 @@ pub use state::{Disk, Leader, Node, Role};
 
 use crate::model::card::Card;
 use crate::model::figure::Figure;
-use crate::model::ids::{NodeId, RuleSet, TimerId};
+use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
@@ -339,6 +339,13 @@ impl Protocol for Raft {
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
         figure::figure(seen)
+    }
+
+    fn is_safety_rule(&self, rule: RuleId, settings: &[u32]) -> Option<bool> {
+        let has_leases = settings[usize::from(rules::READS)] == rules::READS_LEASE;
+        [rules::LEADER_STICKINESS, rules::HANDING_OVER_ENDS_LEASE]
+            .contains(&rule)
+            .then_some(has_leases)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

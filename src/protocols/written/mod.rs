@@ -7,6 +7,7 @@ mod blame;
 mod check;
 mod comments;
 mod figure;
+mod inspected;
 mod kept;
 mod lies;
 mod node_names;
@@ -25,7 +26,7 @@ use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{OPERATION_KINDS, Outcome, Text};
-use crate::model::view::{MessageLabel, Meter, NodeView, WholeLog};
+use crate::model::view::{Field, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::{
     Answer, Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source,
@@ -342,6 +343,26 @@ impl Protocol for Written {
         sent: &mut dyn Iterator<Item = (NodeId, &Message)>,
     ) -> Option<LaneAdditions> {
         figure::lanes::additions(seen, &sent.collect::<Vec<_>>())
+    }
+
+    fn figure_failure(&self, seen: &Observation<'_, Self>) -> Option<(NodeId, Fault)> {
+        figure::failure::first(seen)
+    }
+
+    fn put_in_words(&self, view: &mut NodeView, disk: &Disk, node: Option<&Node>, nodes: u16) {
+        let state = node.map(|node| &node.state).or(disk.state.as_ref());
+        if let (Some(code), Some(state)) = (&disk.code, state) {
+            inspected::put_in_words(view, &code.program, state, nodes);
+        }
+    }
+
+    fn put_fields_in_words(&self, fields: &mut [Field], message: &Message, nodes: u16) {
+        inspected::put_fields_in_words(fields, message, nodes);
+    }
+
+    // A source does not say what its rules protect.
+    fn is_safety_rule(&self, _rule: RuleId, _settings: &[u32]) -> Option<bool> {
+        Some(true)
     }
 
     fn disk_view(&self, disk: &Disk) -> NodeView {

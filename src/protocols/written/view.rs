@@ -65,7 +65,7 @@ fn first_field<'a>(program: &'a Program, word: &str, usual: &[&str]) -> Option<&
     Some(&program.fields[*places(program, word, usual).first()?].name)
 }
 
-/// A field's value for the stage and for sentences. The inspector and `expect` have it as the text has.
+/// A field's value for the stage and for sentences. `expect` has it as the text has.
 pub fn shown_value(program: &Program, state: &Graph, place: usize) -> String {
     named(program, &program.fields[place].name, program.printed(state, place + 1))
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::show::{Call, unknown};
 use super::{MessageKind, Program};
 use crate::event::{Message, Surroundings};
-use crate::problem::{Checked, Spot, problem};
+use crate::problem::{Checked, Problem, Spot, problem};
 use crate::run::Run;
 use crate::tree::{Expression, Name};
 use crate::value::{Graph, Value};
@@ -64,19 +64,19 @@ impl Program {
     }
 
     /// The `label` or `colour` of a message, as the one root of a graph: the result of the function that it
-    /// names, the field that a colour names, or else what is given. `None` if there is none, or it fails.
+    /// names, the field that a colour names, or else what is given. `None` if there is none.
     pub fn evaluate_label<'a>(
         &'a self,
         word: &str,
         message: &Message,
         surroundings: Surroundings<'a>,
-    ) -> Option<Graph> {
+    ) -> Option<Result<Graph, Box<Problem>>> {
         let kind = &self.messages[usize::from(message.kind)];
         let named = (Arc::from("message"), Value::Text(Arc::clone(&kind.name)));
         let words = self.show_calls().filter(|call| call.contains(&named)).flatten();
         let (_, given) = words.filter(|(known, _)| **known == *word).last()?;
         let Value::Text(text) = given else {
-            return Some(Graph { roots: vec![given.clone()], objects: Vec::new() });
+            return Some(Ok(Graph { roots: vec![given.clone()], objects: Vec::new() }));
         };
         let mut run = Run::new(self, surroundings);
         run.may_act = false;
@@ -87,11 +87,11 @@ impl Program {
         let value = match self.functions.iter().position(|function| function.name == *text) {
             Some(number) => {
                 let inputs = self.functions[number].inputs.iter().map(|input| field(&input.text));
-                run.call(number as u16, inputs.collect::<Option<_>>()?).ok()?
+                run.call(number as u16, inputs.collect::<Option<_>>()?)
             }
-            None if word == "colour" => field(text)?,
-            None => given.clone(),
+            None if word == "colour" => Ok(field(text)?),
+            None => Ok(given.clone()),
         };
-        Some(run.heap.graph(&[value]))
+        Some(value.map(|value| run.heap.graph(&[value])))
     }
 }

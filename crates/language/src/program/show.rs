@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{NODE, Program};
 use crate::event::{Message, Node, Surroundings};
-use crate::problem::{Checked, Spot, perhaps, problem};
+use crate::problem::{Checked, Problem, Spot, perhaps, problem};
 use crate::run::Run;
 use crate::tree::{Expression, Name};
 use crate::value::{Graph, Object, Value};
@@ -182,20 +182,20 @@ impl Program {
     }
 
     /// The value at a node of a function or constant that `show(…)` names, as the one root of a graph. A
-    /// function is given all nodes or the node's number, as its input asks. `None` if it fails.
+    /// function is given all nodes or the node's number, as its input asks. `None` for another name.
     pub fn evaluate_shown<'a>(
         &'a self,
         name: &str,
         node: &Node,
         nodes: &[&Node],
         surroundings: Surroundings<'a>,
-    ) -> Option<Graph> {
+    ) -> Option<Result<Graph, Box<Problem>>> {
         let Some(number) = self.functions.iter().position(|function| *function.name == *name)
         else {
             let set = self.setting(name).and_then(|place| surroundings.settings.get(place));
             let (_, value) = self.constants.iter().find(|(constant, _)| **constant == *name)?;
             let value = set.map_or_else(|| value.clone(), |number| Value::Int(*number));
-            return Some(Graph { roots: vec![value], objects: Vec::new() });
+            return Some(Ok(Graph { roots: vec![value], objects: Vec::new() }));
         };
         let mut run = Run::new(self, surroundings);
         (run.may_act, run.is_drawing) = (false, true);
@@ -212,8 +212,8 @@ impl Program {
             Some(_) => node.roots.first().cloned(),
             None => None,
         };
-        let value = run.call(number as u16, input.into_iter().collect()).ok()?;
-        Some(run.heap.graph(&[value]))
+        let value = run.call(number as u16, input.into_iter().collect());
+        Some(value.map(|value| run.heap.graph(&[value])))
     }
 
     /// True for a function whose one input is called `message`.
@@ -233,7 +233,7 @@ impl Program {
         sender: u16,
         message: &Message,
         surroundings: Surroundings<'a>,
-    ) -> Option<Graph> {
+    ) -> Option<Result<Graph, Box<Problem>>> {
         let number = self.functions.iter().position(|function| *function.name == *name)?;
         let kind = self.messages.get(usize::from(message.kind))?;
         let mut run = Run::new(self, surroundings);
@@ -249,8 +249,8 @@ impl Program {
             }
         }
         let input = run.heap.make(Object::Dict(pairs));
-        let value = run.call(number as u16, vec![input]).ok()?;
-        Some(run.heap.graph(&[value]))
+        let value = run.call(number as u16, vec![input]);
+        Some(value.map(|value| run.heap.graph(&[value])))
     }
 }
 

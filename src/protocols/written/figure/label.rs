@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use language::Value;
+use language::{Graph, Problem, Value};
 
 use super::super::node_names::holds_nodes;
 use super::super::state::Message;
@@ -45,11 +45,15 @@ pub fn colour(message: &Message) -> Option<u64> {
 }
 
 fn asked(message: &Message, word: &str) -> Option<Datum> {
+    Datum::root(Arc::new(evaluate(message, word)?.ok()?), 0)
+}
+
+/// The `label` or `colour` that the text gives to a message, or why its function fails.
+pub fn evaluate(message: &Message, word: &str) -> Option<Result<Graph, Box<Problem>>> {
     let _meter = Meter::start(WORK_MAX);
     let mut random = |least, _| least;
     let surroundings = message.setup.surroundings(&mut random);
-    let graph = message.code.program.evaluate_label(word, &message.held, surroundings)?;
-    Datum::root(Arc::new(graph), 0)
+    message.code.program.evaluate_label(word, &message.held, surroundings)
 }
 
 /// The name and value of each field, and whether its numbers are nodes.

@@ -3,7 +3,8 @@
 
 mod across;
 mod arrows;
-mod datum;
+pub(super) mod datum;
+pub(super) mod failure;
 pub(super) mod label;
 pub(super) mod lanes;
 mod panel;

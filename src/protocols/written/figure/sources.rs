@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use language::{Graph, Program, Surroundings, Value};
+use language::{Graph, Problem, Program, Surroundings, Value};
 
 use super::super::state::Setup;
 use super::super::{Written, view};
@@ -85,17 +85,27 @@ impl<'a> Sources<'a> {
         if let Some(place) = self.field(name) {
             return Datum::root(Arc::clone(state), place + 1);
         }
+        Datum::root(Arc::new(self.evaluate(name, id, message)?.ok()?), 0)
+    }
+
+    /// The result of a function or a constant at a node, or why the function fails.
+    pub fn evaluate(
+        &self,
+        name: &str,
+        id: NodeId,
+        message: Option<(NodeId, &language::Message)>,
+    ) -> Option<Result<Graph, Box<Problem>>> {
+        let state = self.states.get(usize::from(id.0))?;
         let mut random = |least, _| least;
         let rules = self.seen.rules(id).0;
         let surroundings = Surroundings { rules, ..self.setup.surroundings(&mut random) };
         let nodes: Vec<&Graph> = self.states.iter().map(|state| &**state).collect();
-        let graph = match message.filter(|_| self.program.takes_message(name)) {
+        match message.filter(|_| self.program.takes_message(name)) {
             Some((from, message)) => {
                 self.program.evaluate_for(name, state, from.0, message, surroundings)
             }
             None => self.program.evaluate_shown(name, state, &nodes, surroundings),
-        };
-        Datum::root(Arc::new(graph?), 0)
+        }
     }
 
     /// The same; of a function that asks for a message, what it said of the last one that the node handled,

@@ -40,6 +40,7 @@ def eventually_the_same_total(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
+show(node = "others")
 show(message = "Count", label = "count {count}")
 
 # The figure.

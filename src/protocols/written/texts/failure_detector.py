@@ -99,6 +99,8 @@ def eventually_all_alive(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
+show(node = "newest")
+show(node = "accused")
 show(message = "Ask", label = "ping_label", colour = "news_colour")
 show(message = "Alive", label = "ack_label", colour = "news_colour")
 show(message = "Probe", label = "probe {target}")

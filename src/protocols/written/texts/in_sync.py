@@ -103,6 +103,7 @@ def always_records_are_kept(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
+show(node = "has")
 show(message = "Record", label = "append {value}")
 show(message = "Copy", label = "copy_label")
 show(message = "Has", label = "has {count}")

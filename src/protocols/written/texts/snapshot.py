@@ -58,6 +58,8 @@ def always_no_coin_lost_or_doubled(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
+show(node = "sent")
+show(node = "heard")
 show(message = "Coin", label = "1 coin", colour = 1)
 show(message = "Marker", label = "marker", colour = 4)
 

@@ -112,6 +112,7 @@ def always_records_are_kept(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
+show(node = "has")
 show(message = "Record", label = "request_label")
 show(message = "Log", label = "log_label")
 show(message = "Has", label = "has {count}")

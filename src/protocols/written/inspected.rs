@@ -1,0 +1,136 @@
+//! The values of nodes and messages as the inspector shows them: with names for nodes and requests, and without the brackets and
+//! quotation marks of the language. Unlike the figure, it leaves nothing out.
+
+use std::sync::Arc;
+
+use language::{Graph, Program, Value};
+
+use super::figure::datum::Datum;
+use super::node_names::holds_nodes;
+use super::state::Message;
+use super::view::DATA;
+use crate::model::ids::{CLIENTS_MAX, ClientId, NodeId};
+use crate::model::view::{Field, NodeView};
+
+/// The most members of a collection, and the most values of a field, that are put into words.
+const MEMBERS_MAX: usize = 64;
+const VALUES_MAX: usize = 512;
+/// Collections that lie deeper are left out: a value may contain itself.
+const DEPTH_MAX: u8 = 4;
+/// The words of `show(…)` that name a collection of nodes, or a dictionary with nodes as its keys.
+const OF_NODES: [&str; 5] = ["node", "tally", "group", "order", "matrix"];
+
+/// Replaces the printed values in a node's view.
+pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, nodes: u16) {
+    let words = |datum: &Datum, is_nodes| worded(program, nodes, datum, is_nodes);
+    for (place, field) in program.fields.iter().enumerate() {
+        let Some(datum) = Datum::root(Arc::clone(state), place + 1) else { break };
+        let is_nodes = names_nodes(program, &field.name, &datum);
+        for row in view.durable.iter_mut().chain(&mut view.volatile) {
+            if row.name == *field.name {
+                row.value = words(&datum, is_nodes);
+            }
+        }
+        for log in view.logs.iter_mut().filter(|log| *log.title == *field.name) {
+            for cell in &mut log.cells {
+                if let Some((_, entry)) = datum.pair(cell.index as usize - 1) {
+                    cell.text = words(&entry, false);
+                }
+            }
+        }
+        if DATA.contains(&&*field.name) && datum.is_dictionary() {
+            for (key, value) in (0..view.data.len()).map_while(|at| datum.pair(at)) {
+                let key = words(&key, false);
+                if let Some(row) = view.data.iter_mut().find(|row| row.name == key) {
+                    row.value = words(&value, false);
+                }
+            }
+        }
+    }
+}
+
+/// Replaces the printed values of a message's fields.
+pub fn put_fields_in_words(fields: &mut [Field], message: &Message, nodes: u16) {
+    let (program, graph) = (&message.code.program, Arc::new(message.held.fields.clone()));
+    for (place, field) in fields.iter_mut().enumerate() {
+        let Some(datum) = Datum::root(Arc::clone(&graph), place) else { break };
+        field.value = worded(program, nodes, &datum, names_nodes(program, &field.name, &datum));
+    }
+}
+
+/// True if the numbers in a field are nodes. A usual name does not tell that of a dictionary.
+fn names_nodes(program: &Program, field: &str, datum: &Datum) -> bool {
+    let is_field = |value: &Value| matches!(value, Value::Text(name) if **name == *field);
+    let mut shown = program.show_calls().flatten();
+    match datum.object() {
+        Some(_) if shown.any(|it| OF_NODES.contains(&&*it.0) && is_field(&it.1)) => true,
+        object => !datum.is_dictionary() && holds_nodes(program, field, object.is_some()),
+    }
+}
+
+fn worded(program: &Program, nodes: u16, datum: &Datum, is_nodes: bool) -> String {
+    let has_clients = !program.operations.is_empty();
+    Wording { nodes, has_clients, left: VALUES_MAX }.words(datum, is_nodes, 0)
+}
+
+struct Wording {
+    nodes: u16,
+    has_clients: bool,
+    /// How many more values may be put into words.
+    left: usize,
+}
+
+impl Wording {
+    /// With `is_nodes`, numbers are nodes; in a dictionary, its keys.
+    fn words(&mut self, datum: &Datum, is_nodes: bool, depth: u8) -> String {
+        self.left = self.left.saturating_sub(1);
+        if let Some(request) = self.request(datum) {
+            return request;
+        }
+        match &datum.value {
+            Value::Int(number) if is_nodes && (0..self.nodes.into()).contains(number) => {
+                NodeId(*number as u16).to_string()
+            }
+            Value::Text(text) if !text.is_empty() => text.to_string(),
+            Value::Int(_) | Value::Bool(_) => datum.words_within(false, 0),
+            Value::Object(_) if depth == DEPTH_MAX => "…".to_owned(),
+            Value::Object(_) if datum.len() > 0 => self.members(datum, is_nodes, depth),
+            Value::Text(_) => "“”".to_owned(),
+            _ => "none".to_owned(),
+        }
+    }
+
+    fn members(&mut self, datum: &Datum, is_nodes: bool, depth: u8) -> String {
+        let mut all = Vec::new();
+        while let Some((key, value)) = datum.pair(all.len()) {
+            if all.len() == MEMBERS_MAX || self.left == 0 {
+                break;
+            }
+            let is_node = is_nodes && !datum.is_dictionary() && value.object().is_none();
+            let mut words = self.words(&value, is_node, depth + 1);
+            // Without brackets, the members of two collections would run together.
+            let is_alike = datum.is_tuple() || !value.is_tuple();
+            if value.len() > 1 && is_alike && self.request(&value).is_none() {
+                words = format!("({words})");
+            }
+            if datum.is_dictionary() {
+                words = format!("{}: {words}", self.words(&key, is_nodes, depth + 1));
+            }
+            all.push(words);
+        }
+        all.extend((all.len() < datum.len()).then(|| "…".to_owned()));
+        all.join(if datum.is_tuple() { " · " } else { ", " })
+    }
+
+    /// `A #2` for the four numbers by which handlers know the second request of client A. Among four nodes,
+    /// four numbers may as well be one for each.
+    fn request(&self, datum: &Datum) -> Option<String> {
+        if !(self.has_clients && self.nodes != 4 && datum.is_client()) {
+            return None;
+        }
+        let number = |place| datum.pair(place)?.1.number();
+        let client = u8::try_from(number(0)?).ok().filter(|client| *client < CLIENTS_MAX)?;
+        let sequence = number(2).filter(|sequence| *sequence > 0)?;
+        Some(format!("{} #{sequence}", ClientId(client)))
+    }
+}
