@@ -371,3 +371,12 @@ test("a protocol with nothing to switch says why both sides are the same", async
   calm();
   await page.close();
 });
+
+test("beside a side that fails, a source without invariants is not said to keep them", async () => {
+  const source = 'memory(n = 0)\ndef command_count(node):\n    my.n = 1 // (1 if rule("guard") else 0)\n';
+  const { page } = await compareFrom("", `protocol written\ncommand n1 count n1\nrun 50\nprogram\n${source}`);
+  await goTo(page, 40);
+  await page.locator("#right .side-broken:visible").waitFor();
+  await page.locator("#left .side-last", { hasText: "The source code has no invariant" }).waitFor();
+  await page.close();
+});

@@ -112,8 +112,9 @@ export function createSide(host, page, side) {
     );
   const readLast = whilePlaying(LAST_EVERY_MS, () => {
     const { note, last: action } = run.frame;
-    // Where the other side has failed, the outcome here is that this one has not.
-    const holds = page.runs().some((other) => other.violated().length > 0) && page.t("compare.holds");
+    // Where the other side has failed, the outcome here is that this one has not, if it has anything to violate.
+    const hasFailure = page.runs().some((other) => other.violated().length > 0);
+    const holds = hasFailure && (run.playground.doubt() ?? page.t("compare.holds"));
     const told = noteWords(note, page);
     last = (!note?.isPast && told) || holds || told || action.text || page.t("compare.nothingYet");
   });
