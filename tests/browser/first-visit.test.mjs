@@ -122,9 +122,23 @@ test("the bar says a client's request and an operator's command in words", async
   for (const [scenario, words] of [
     ["quorum/stale-read&at=0", "A sends “put x old” to n1"],
     ["written/late-holder&at=0", "n2: write"],
+    ["raft/figure-8&at=0", "’s timer “election” runs out"],
   ]) {
     const { page } = await open(browser, server.address, `?lang=en&scenario=${scenario}`, { reducedMotion: "reduce" });
     await page.locator("#bar").getByText(words).waitFor();
     await page.close();
   }
+});
+
+test("the button of the rules counts what the user switched off or an invariant needs; the panel counts all", async () => {
+  const { page } = await open(browser, server.address, "?lang=en&scenario=raft/who-leads&at=1", LAPTOP);
+  const button = page.locator("#rules");
+  assert.equal(await button.innerText(), "Rules");
+  await button.click();
+  const heading = page.locator(".panel.rules .panel-heading small").first();
+  assert.equal(await heading.innerText(), "the scenario leaves out 1 that no invariant needs");
+  await page.locator('[data-key="rule-vote-once-per-term"] .switch').click();
+  await button.getByText("1 off").waitFor();
+  await heading.getByText(/^1 off · the scenario leaves out 1 /).waitFor();
+  await page.close();
 });

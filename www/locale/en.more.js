@@ -3,6 +3,7 @@
 export default {
   "rules.heading": "Rules of {title}",
   "rules.allOn": "all on",
+  "rules.offUnneeded": "the scenario leaves out {count} that no invariant needs",
   "rules.off": "{count} off",
   "rules.switchOff": "Switch off from this step on",
   "rules.switchOn": "Switch on from this step on",

@@ -28,6 +28,11 @@ export function create(host, app) {
     const { sheet, frame, playground, hasSource } = app.run;
     const invariants = invariantsOf(app);
     const offCount = frame.rules.filter(({ on }) => !on).length;
+    const notable = frame.notableRulesOff ?? 0;
+    const offWords = [
+      notable > 0 && app.t("rules.off", { count: notable }),
+      offCount > notable && app.t("rules.offUnneeded", { count: offCount - notable }),
+    ].filter(Boolean);
     const changed = frame.rules.filter(({ on, offAt }) => !on || offAt.length > 0).map(({ id }) => id);
     const state = [sheet.id, changed, invariants.filter(({ violated }) => violated).map(({ id }) => id)].join(" ");
     const isNew = state !== lastState;
@@ -74,7 +79,7 @@ export function create(host, app) {
     const look = "edge with-icon";
     const view = html`
       <div class="panel rules">
-        ${heading(app.t("rules.heading", { title: sheet.title }), offCount > 0 ? app.t("rules.off", { count: offCount }) : app.t("rules.allOn"))}
+        ${heading(app.t("rules.heading", { title: sheet.title }), offWords.join(" · ") || app.t("rules.allOn"))}
         ${repeat(invariants, ({ id }) => id, section)}
         ${others.length > 0 && otherSection()}
         <div class="guarantee-actions">

@@ -144,7 +144,7 @@ export function createTabs(host, app) {
     const { id } = entry;
     const { selection, frame } = app.run;
     const node = id === "inspector" && selection?.type === "node" ? frame?.nodes[selection.node]?.name : null;
-    const off = (id === "rules" && frame?.rules.filter(({ on }) => !on).length) || 0;
+    const off = (id === "rules" && frame?.notableRulesOff) || 0;
     const bad = (id === "checks" && frame?.checks.filter(({ violated }) => violated).length) || 0;
     const words = node ?? app.t(`tabs.${id}`);
     const badge = off > 0 ? app.t("tabs.off", { count: off }) : bad > 0 ? app.t("tabs.violated", { count: bad }) : "";

@@ -114,7 +114,7 @@ export function createTransport(host, app, overlays, controls) {
     fill(next, ahead ? [app.t("bar.next"), h("b", null, ahead)] : []);
   };
   const countRules = () => {
-    const count = app.run.frame.rules.filter(({ on }) => !on).length;
+    const count = app.run.frame.notableRulesOff ?? 0;
     const words = count > 0 ? app.t("tabs.off", { count }) : "";
     if (off.title === words) return;
     off.title = words;
