@@ -32,6 +32,7 @@ export default {
   "programs.noMessages": "none",
   "programs.up": "runs",
   "programs.says": "Reported state",
+  "programs.howToReport": "To show what it holds, a program writes a line like this to standard error:",
   "programs.log": "Last log lines",
   "programs.noLog": "It has logged nothing.",
   "programs.crash": "Crash",

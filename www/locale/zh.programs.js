@@ -29,6 +29,7 @@ export default {
   "programs.messages": "在途消息",
   "programs.noMessages": "无",
   "programs.up": "运行中",
+  "programs.howToReport": "程序若要显示自己保存的内容，可向标准错误写入这样一行：",
   "programs.says": "它对自己的描述",
   "programs.log": "最近的日志",
   "programs.noLog": "它没有写日志。",

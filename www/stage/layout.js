@@ -138,10 +138,11 @@ function takeRace(box, count, narrow) {
  * @param {number} height
  */
 function clientColumn(count, width, height) {
-  const w = count === 0 ? 0 : Math.round(Math.max(96, Math.min(132, width * 0.1)));
   const apart = Math.min(92, (height - 2 * EDGE) / Math.max(1, count));
   const isStacked = apart >= 76;
   const r = Math.max(6, Math.min(17, apart / 2 - 2));
+  // Words beside a client need as much room as words below it.
+  const w = count === 0 ? 0 : Math.round(Math.max(96, Math.min(132, width * 0.1)) + (isStacked ? 0 : 2 * r));
   const h = isStacked ? 2 * r + 38 : Math.min(apart - 2, 2 * r);
   const clients = Array.from({ length: count }, (_, place) => {
     const top = Math.round(height / 2 + (place - (count - 1) / 2) * apart - h / 2);

@@ -16,6 +16,7 @@ const unheard = new Map();
 node.on("topology", (request) => {
   for (const neighbour of request.body.topology[node.id]) unheard.set(neighbour, new Set());
   node.reply(request);
+  node.show({ messages: messages.size });
   node.after(AGAIN_MS, tellAgain);
 });
 
@@ -39,6 +40,7 @@ function learn(heard, teller) {
   const fresh = heard.filter((message) => !messages.has(message));
   if (fresh.length === 0) return;
   for (const message of fresh) messages.add(message);
+  node.show({ messages: messages.size });
   for (const [neighbour, waiting] of unheard) {
     if (neighbour === teller) continue;
     for (const message of fresh) waiting.add(message);

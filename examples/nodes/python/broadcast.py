@@ -18,6 +18,7 @@ def topology(request):
     neighbours[:] = request["body"]["topology"][node.id]
     unheard.update({neighbour: set() for neighbour in neighbours})
     node.reply(request)
+    node.show(messages=len(messages))
     node.after(AGAIN_MS, tell_again)
 
 
@@ -41,6 +42,7 @@ def gossip(request):
 def learn(heard, teller):
     new = set(heard) - messages
     messages.update(new)
+    node.show(messages=len(messages))
     for neighbour in neighbours:
         if neighbour != teller and new:
             unheard[neighbour] |= new

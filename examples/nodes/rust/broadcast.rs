@@ -53,6 +53,7 @@ impl Broadcast {
             }
             _ => node.refuse(message, 10, "not supported"),
         }
+        node.show(json!({ "messages": self.messages.len() }));
     }
 
     fn learn(&mut self, node: &mut Node, heard: &BTreeSet<i64>, sender: &str) {

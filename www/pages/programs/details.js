@@ -114,6 +114,7 @@ export function createDetails(host, run) {
       ${why && html`<pre class="bad" lang="en">${why}</pre>`}
       ${run.isPresent && isProgram && faults}
       ${view ? html`<h3>${run.t("programs.says")}</h3><pre lang="en">${JSON.stringify(view, null, 1)}</pre>` : null}
+      ${!view && isProgram && status !== "down" && !run.recording.header?.source && html`<p>${run.t("programs.howToReport")}</p><pre>{"view": {"messages": 3}}</pre>`}
       ${isProgram && html`<h3>${run.t("programs.log")}</h3><pre lang="en">${lines.join("\n") || run.t("programs.noLog")}</pre>`}`;
   }
 

@@ -20,6 +20,7 @@ func learn(request node.Message) {
 	if !known[body.Message] {
 		known[body.Message] = true
 		messages = append(messages, body.Message)
+		n.Show(node.Body{"messages": len(messages)})
 		for _, neighbour := range neighbours {
 			if neighbour != request.Src {
 				gossip(neighbour, body.Message, new(bool))
@@ -42,6 +43,7 @@ func main() {
 		var body struct{ Topology map[string][]string }
 		request.Decode(&body)
 		neighbours = body.Topology[n.ID]
+		n.Show(node.Body{"messages": len(messages)})
 		n.Reply(request, node.Body{})
 	})
 	n.On("broadcast", learn)
