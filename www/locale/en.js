@@ -62,7 +62,6 @@ export default {
   "bar.next": " · next: ",
   "bar.arrives": "{from}’s “{what}” reaches {to}",
   "bar.isLost": "{from}’s “{what}” for {to} is lost",
-  "bar.asks": "{client} sends “{what}” to {to}",
   "bar.runsOut": "{node}’s timer “{timer}” runs out",
   "bar.ask": "Request…",
   "bar.cut": "Cut…",

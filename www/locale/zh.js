@@ -59,7 +59,6 @@ export default {
   "bar.next": " · 接下来：",
   "bar.arrives": "{from} 的“{what}”到达 {to}",
   "bar.isLost": "{from} 发给 {to} 的“{what}”丢失",
-  "bar.asks": "{client} 向 {to} 发送“{what}”",
   "bar.runsOut": "{node} 的定时器“{timer}”到期",
   "bar.ask": "请求…",
   "bar.cut": "切断…",

@@ -22,21 +22,12 @@ export function nextWords(app) {
   if (index < length) {
     const row = app.run.playground.diagram(branch, index, index + 1);
     const fate = FATES.get(row[CODE]);
-    return (
-      (fate && flight(app, MESSAGE.id, row[MESSAGE_ID], fate)) ||
-      request(app, app.run.playground.describe(branch, index))
-    );
+    return (fate && flight(app, MESSAGE.id, row[MESSAGE_ID], fate)) || app.run.playground.upcoming();
   }
   const due = app.run.playground.nextMs();
   if (due !== undefined) return flight(app, MESSAGE.dueMs, due) || timeout(app, due);
   // Where a manual run's recording ends, its messages wait for the user.
   return app.run.byHand && app.run.frame.messages.length > 0 ? app.t("bar.yours") : "";
-}
-
-/** A client's operation or an operator's command in words; other lines of a scenario speak for themselves. @param {App} app @param {string} line */
-function request(app, line) {
-  const [, client, what, to] = /^invoke (.) (.*) to (\S+)$/.exec(line) ?? [];
-  return client ? app.t("bar.asks", { client, what, to }) : line.replace(/^command (\S+) (\S+) \1$/, "$1: $2");
 }
 
 /**
