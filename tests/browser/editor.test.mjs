@@ -259,3 +259,20 @@ test("an edited example keeps its title; one that is typed over loses title and 
   calm();
   await page.close();
 });
+
+test("the editor names a function of the figure that fails, and the inspector names nodes", async () => {
+  const { page, calm } = await open(browser, server.address, ELECTION, LAPTOP);
+  const source = 'memory(leader = 1)\ndef on_start():\n    pass\nshow(table = "row")\ndef row():\n    return 1 // 0\n';
+  await openText(page, `protocol written\n\nprogram\n${source}`);
+  await edit(page);
+  await said(page, /line 6 fails: .*zero/);
+  await typeBehind(page, "1 // 0", " + 1");
+  await page.keyboard.press("Shift+Home");
+  await page.keyboard.type("return 1");
+  await page.locator(".figure-warning").waitFor({ state: "detached" });
+  await page.locator(".endpoint").first().click({ force: true });
+  const value = (within) => page.locator(`${within} > .facts td`).first().textContent();
+  assert.deepEqual([await value(".panel.inspector"), await value(".source-values")], ["n2", "1"]);
+  calm();
+  await page.close();
+});

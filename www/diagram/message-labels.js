@@ -67,7 +67,9 @@ export class MessageLabels {
     if (known !== undefined) return known;
     const { index } = this.app.run.frame.cursor;
     const isInFlight = sent <= index && (action < 0 || action >= index);
-    const label = isInFlight ? /** @type {Label | undefined} */ (this.app.run.playground.label(message)) : undefined;
+    const label = isInFlight
+      ? /** @type {Label | undefined} */ (this.app.run.playground.label(message, true))
+      : undefined;
     if (label) this.#labels.set(message, label);
     else if (action >= 0) this.#want(message, action);
     return label;
@@ -93,7 +95,7 @@ export class MessageLabels {
       for (const [message, action] of wanted) {
         if (performance.now() > end || this.#length <= action) break;
         this.#copy.seek(0, action);
-        this.#labels.set(message, this.#copy.label(message) ?? null);
+        this.#labels.set(message, this.#copy.label(message, true) ?? null);
         this.#wanted.delete(message);
       }
     } catch {

@@ -4,6 +4,7 @@ export default {
   "protocol.editor": "The protocol's source code. Tab indents; to leave with the keyboard, press Escape and then Tab.",
   "protocol.begin": "Change something: the run that is shown happens again with the new code.",
   "protocol.same": "With this code the same things happen in the same order.",
+  "protocol.figureFails": "The figure shows less, since line {line} fails:",
   "protocol.wrong": "Line {line} has a mistake.",
   "protocol.lastRan": "The stage shows the last code that ran.",
   "protocol.stopped": "The replay with this code was stopped.",

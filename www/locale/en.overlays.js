@@ -167,6 +167,7 @@ export default {
   "inspector.messageGone": "It is no longer in flight.",
   "inspector.willBeLost": "It will be lost on the way.",
   "inspector.dead": "It can no longer change anything at its receiver.",
+  "inspector.source": "As in the source code, where 0 is n1",
   "inspector.fields": "Content",
   "inspector.noFields": "Nothing but its kind.",
   "inspector.sent": "sent",

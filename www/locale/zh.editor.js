@@ -5,6 +5,7 @@ export default {
   "protocol.editor": "协议的源代码。Tab 键缩进；要用键盘离开，先按 Escape，再按 Tab。",
   "protocol.begin": "改动一处：所显示的运行会按新代码重新发生。",
   "protocol.same": "用这份代码，同样的事情按同样的顺序发生。",
+  "protocol.figureFails": "第 {line} 行出错，图中的内容因此不全：",
   "protocol.wrong": "第 {line} 行有错误。",
   "protocol.lastRan": "舞台上仍是上一份能运行的代码。",
   "protocol.stopped": "这份代码的重放已停止。",

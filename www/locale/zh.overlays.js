@@ -167,6 +167,7 @@ export default {
   "inspector.messageGone": "它已不在途中。",
   "inspector.willBeLost": "它会在途中丢失。",
   "inspector.dead": "它对接收者已不会再有任何影响。",
+  "inspector.source": "源代码中的值（0 即 n1）",
   "inspector.fields": "内容",
   "inspector.noFields": "除了类型没有别的内容。",
   "inspector.sent": "发出",

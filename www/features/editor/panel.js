@@ -25,6 +25,8 @@ const PAUSE_MS = 20;
 const PATIENCE_MS = 500;
 /** A new task has at most so many nodes, so that its searches end. */
 const TASK_NODES = 3;
+/** The figure is tried at so many steps of a run, and later at each step that is shown. */
+const FIGURE_STEPS = 64;
 
 /** @param {HTMLElement} host @param {App} app */
 export function create(host, app) {
@@ -44,6 +46,8 @@ export function create(host, app) {
   /** True if the replay with the typed text was stopped. */
   let isStopped = false;
   let hasTyped = false;
+  /** The first function of the figure that was seen to fail in a run. @type {{playground?: unknown, failure?: Problem | null}} */
+  let figure = {};
   /** True if the editor gets the focus as soon as it has its text. */
   let wantsFocus = false;
   let pause = 0,
@@ -175,6 +179,17 @@ export function create(host, app) {
     (example ?? code).focus();
   }
 
+  /** A failing function of `show(…)` stops no run, and would else only leave a gap in the figure. */
+  function figureWarning() {
+    const { playground, frame } = app.run;
+    if (!playground || running === undefined || problem || !app.run.hasSource) return null;
+    if (figure.playground !== playground) figure = { playground, failure: playground.figureFailure(0, FIGURE_STEPS) };
+    const failure = (figure.failure ??= playground.figureFailure(frame.cursor.index, frame.cursor.index + 1));
+    if (!failure) return null;
+    const where = link(app.t("protocol.figureFails", { line: failure.line }), () => code.goTo(failure));
+    return html`<p class="notice warn figure-warning" role="status">${where} ${failure.message}</p>`;
+  }
+
   function isUnsaved() {
     return hasTyped && !app.savedRuns.name;
   }
@@ -198,6 +213,7 @@ export function create(host, app) {
           ${editorHost}${task.root}
           <div class="protocol-foot">
             ${number && numberField(app, number, setNumber)}
+            ${figureWarning()}
             ${isUnsaved() && html`<p class="bad warn">${app.t("protocol.unsaved")}</p>`}
             <p role="status" class=${problem ? "bad" : (isStopped || (answer && !hasTyped)) && "notice"}>${status()}</p>
             ${buttons(
@@ -255,6 +271,7 @@ export function create(host, app) {
   app.on("language", () => {
     // Reading again translates the problem.
     if (problem) void read();
+    figure = {};
     task.show();
   });
   load();

@@ -19,7 +19,7 @@ const CLOCK_JUMP_MS = 50;
 export function nodeView(app, node) {
   const { frame, sheet, playground } = app.run;
   const { name, status, diskHeld } = frame.nodes[node];
-  const inspection = playground.inspect(node);
+  const inspection = playground.inspect(node, true);
   if (!inspection) return null;
   const { now, before } = inspection;
   const logs = (/** @type {boolean} */ isDurable) =>
@@ -57,9 +57,22 @@ export function nodeView(app, node) {
     ${status === "down" && now.volatile.length === 0 ? quiet(app.t("inspector.forgotten")) : fields("volatile")}
     ${logs(false)}
     ${now.data.length + (before?.data.length ?? 0) > 0 && [heading(app.t("inspector.data")), fields("data")]}
+    ${sourceValues(app, node, now)}
     ${lastAction(app)}
     ${heading(app.t("inspector.timers"))}
     ${timers(app, node)}${clock(app, node)}`;
+}
+
+/**
+ * The exact values, where the words for them differ: the source and `expect` use those.
+ * @param {App} app @param {number} node @param {import("../../../src/page/types.js").NodeView} worded
+ */
+function sourceValues(app, node, worded) {
+  const exact = app.run.playground.inspect(node)?.now ?? worded;
+  const [fields, shown] = [exact, worded].map(({ durable, volatile }) => [...durable, ...volatile]);
+  const title = app.t("inspector.source");
+  const differs = fields.some(({ value }, place) => value !== shown[place].value);
+  return differs && details(title, factTable(app, fields, null, title), { look: "source-values" });
 }
 
 /** @param {App} app @param {number} node */
