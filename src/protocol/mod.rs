@@ -269,7 +269,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         None
     }
 
-    /// A mistake in the source of the figure that shows in the last of the steps, and the node at which it does.
+    /// A mistake in the source of the figure that shows in the last of the steps, and at which node.
     #[doc(hidden)] // For user-defined protocols alone.
     fn figure_failure(&self, _seen: &Observation<'_, Self>) -> Option<(NodeId, Fault)> {
         None

@@ -520,8 +520,8 @@ impl Session {
         }
     }
 
-    /// The recorded action that comes next. A request, a timeout and an operator's command are in words; other
-    /// lines of a scenario speak for themselves.
+    /// The recorded action that comes next. A request, a timeout and an operator's command are in words;
+    /// other lines of a scenario speak for themselves.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn upcoming(&self) -> String {
         use crate::model::action::ActionKind::{Command, Fire, Invoke};

@@ -1,5 +1,5 @@
-//! The values of nodes and messages as the inspector shows them: with names for nodes and requests, and without the brackets and
-//! quotation marks of the language. Unlike the figure, it leaves nothing out.
+//! The values of nodes and messages as the inspector shows them: with names for nodes and requests, and
+//! without the notation of the language.
 
 use std::sync::Arc;
 
