@@ -19,8 +19,8 @@ test("the figures in lanes have the words of their idea, and none of a later ste
     ["pbft-three-phases", 1, ["pre-prepare"], ["n1 proposes “tea”"]],
     ["later-write-wins", 16, ["max(0, 61)", "61 + 1: writes milk", "x=tea, time 61"], ["put x tea"]],
     ["wait-until-past", 18, ["timestamp 13", "13 is past", "commit at 13"], ["13 past?"]],
-    ["money-counted", 3, ["records", "so far"], ["✓ as expected", "in channel: 1"]],
-    ["money-counted", 9, ["1 coin", "in channel: 1", "✓ as expected", "30"], []],
+    ["money-counted", 3, ["pays 1", "records", "so far"], ["✓ as expected", "adds it to the channel"]],
+    ["money-counted", 9, ["1 coin", "adds it to the channel", "✓ as expected", "30"], []],
     ["money-counted", 9, ["← consistent cut", "channel n1 → n2", "starts, records"], ["count", "11 coins"]],
     ["pbft-three-phases", 18, [], ["commit tea", "view 0"]],
     ["one-liar-of-four", 31, [], ["send: attack", "echo: retreat"]],
@@ -46,6 +46,29 @@ test("lanes stress the messages that a figure turns on, and not those whose roun
   const shared = (index) => at("abd/write-then-read", index).scene.figure.tiles.map(({ colour }) => colour > 0);
   assert.deepEqual(shared(9), [false, false, false]);
   assert.deepEqual(shared(14), [false, true, false]);
+});
+
+test("the causal future begins at an arrow's tip, but never before an event that is concurrent", () => {
+  const opening = "protocol written causal-broadcast\npace by-hand\ncommand n1 write n1\ndeliver n1->n2 Line\n";
+  for (const between of ["", "command n3 write n3\n"]) {
+    const playground = openText(
+      `${opening}command n2 write n2\ndeliver n2->n3 Line\n${between}deliver n1->n3 Line\ndeliver n2->n1 Line`,
+    );
+    playground.seek(0, playground.cursor().length);
+    const { board, ways } = pictureOf(draw(playground, LAPTOP).scene.layout);
+    const future = board.layers.ground.find(({ fill, points }) => fill === "t3" && points);
+    const edge = Math.min(...future.points.filter(({ y }) => y > board.lane(2)).map(({ x }) => x));
+    const tipFrom = (node) => ways.find(({ arrow }) => arrow.from === node && arrow.to === 2).to.x;
+    if (between) assert.ok(edge > ways.find(({ arrow }) => arrow.from === 2).from.x);
+    else assert.equal(edge, tipFrom(1));
+  }
+});
+
+test("along phases, the column of the outcome stands though no node comes to decide", () => {
+  const playground = openPlayground("written/pbft-three-phases");
+  playground.seek(0, 4);
+  playground.act({ type: "drop", message: frameOf(playground).messages[0] });
+  assert.ok(draw(playground, LAPTOP).texts.includes("decided"));
 });
 
 test("an event keeps its place in the lanes while a recorded run plays", () => {
@@ -124,6 +147,7 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
     ["paxos_commit/leader-crash", 5, /accepted/, /chosen/],
     ["paxos_commit/leader-crash", 14, /every vote is chosen/],
     ["raft/who-leads", 7, /3 of 5/],
+    ["paxos_commit/leader-crash", 14, /new leader/],
     ["three_phase_commit/commit", 7, /commit quorum/],
     ["two_phase_commit/coordinator-crash-blocks", 18, /commit logged/],
     ["quorum/quorums-overlap", 12, /in both R \+ W > N/, /kept/],

@@ -19,8 +19,9 @@ const PIECES = 4;
 export function drawRing(pen, box, { frame, figure, layout: { small, em }, colours }) {
   const cellsOf = (/** @type {import("./figure.js").Part["kind"]} */ kind) => partOfKind(figure, kind)?.cells ?? [];
   const [ticks, members] = [cellsOf("ring"), cellsOf("order")];
-  const [band, knob] = [0.85 * small, 1.2 * small];
+  const [band, knob] = [0.95 * small, Math.min(1.5 * small, Math.max(1.2 * small, Math.min(box.w, box.h) / 18))];
   const radius = Math.min(box.w, box.h) / 2 - band - 10;
+  const isRoomy = radius > 9 * em;
   /** @returns {[number, number]} */
   const point = (/** @type {number} */ tick, /** @type {number} */ r) => {
     const angle = (2 * Math.PI * tick) / ticks.length;
@@ -40,14 +41,14 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
   paint(pen, colours.bg);
   pen.globalAlpha = 1;
   const moved = figure.parts.filter(({ kind }) => kind === "ring")[1]?.cells ?? [];
+  pen.lineCap = "butt";
   for (const { at, colour } of moved) {
-    trace([
-      ...along(at - 0.9, at - 0.1, radius + band + 10),
-      ...along(at - 0.9, at - 0.1, radius + band + 3).reverse(),
-    ]);
-    pen.closePath();
-    paint(pen, colourOfPeriod(colours, colour), colours.soft, 1);
+    for (const from of [at - 0.92, at - 0.42]) {
+      trace(along(from, from + 0.34, radius + band + 6.5));
+      paint(pen, null, colourOfPeriod(colours, colour), 7);
+    }
   }
+  pen.lineCap = "round";
   // Neighbours of one colour are one arc, which has no seams.
   for (let first = 0, last = 0; first < ticks.length; first = ++last) {
     while (ticks[last + 1]?.colour === ticks[first].colour) last++;
@@ -60,17 +61,18 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
     const isFree = members.every(({ to }) => to !== at) && textWidth(pen, text, font(small)) <= room;
     if (isFree) write(pen, text, ...point(at, radius), style);
   }
-  /** @type {(import("./place.js").Rect & {key: import("./figure.js").Cell})[]} */
+  /** @type {(import("./place.js").Rect & {key: import("./figure.js").Cell, size: number, isMoved: boolean})[]} */
   const taken = [];
   for (const key of cellsOf("keys")) {
     const dot = point(key.at - 0.5, radius - band);
     // An arrow leads on to the key's owner.
     const ahead = Math.min(...members.map(({ to }) => (to - key.at + ticks.length) % ticks.length));
     const [inner, tip] = [radius - knob - 9, key.at + ahead - 0.05];
-    if (members.length > 0) {
-      const isMoved = moved.some(({ at }) => at === key.at);
+    const isMoved = moved.some(({ at }) => at === key.at);
+    // Right before its owner a key needs no arrow.
+    if (members.length > 0 && (ahead > 0 || isMoved)) {
       trace(along(key.at - 0.5, tip - 0.1, inner));
-      paint(pen, null, isMoved ? colours.ink : colours.soft, isMoved ? 2.4 : 1.2);
+      paint(pen, null, isMoved ? colours.ink : colours.soft, isMoved ? 3 : 1.2);
       drawTip(
         pen,
         ...point(tip, inner),
@@ -78,28 +80,29 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
         isMoved ? colours.ink : colours.soft,
       );
     }
-    const [w, h] = [textWidth(pen, key.text, font(small, 700)) + 12, 1.6 * small];
+    const size = isRoomy ? (isMoved ? 1.15 * em : em) : small;
+    const [w, h] = [textWidth(pen, key.text, font(size, 700)) + 0.9 * size, 1.6 * size];
     // A label moves towards the middle until it is clear of the ring and of the other labels.
     for (let r = radius - band; r > 0; r -= 4) {
       const [x, y] = point(key.at - 0.5, r);
       const label = { x: x - w / 2, y: y - h / 2, w, h };
       const reach = Math.hypot(Math.abs(x - box.x - box.w / 2) + w / 2, Math.abs(y - box.y - box.h / 2) + h / 2);
       if (reach > inner - 7 || taken.some((other) => touches(label, other, 2))) continue;
-      taken.push({ ...label, key });
+      taken.push({ ...label, key, size, isMoved });
       pen.beginPath();
       pen.moveTo(...dot);
       pen.lineTo(x, y);
       paint(pen, null, colours.ink, 1.2);
       break;
     }
-    circle(pen, ...dot, 3.5);
+    circle(pen, ...dot, isRoomy ? 5 : 3.5);
     paint(pen, colours.ink);
   }
   const { name = "", note = "" } = partOfKind(figure, "keys") ?? {};
-  const large = radius > 9 * em ? 1.8 * em : small;
+  const large = isRoomy ? 1.8 * em : small;
   // The words in the middle give way to the keys. The count then stands beside the arc that it is about.
   const [x, y] = point(0, 0);
-  const lines = wrap(pen, note, font(small), Math.max(9 * small, radius * 0.8), 9);
+  const lines = wrap(pen, note, font(small), Math.max(9 * small, radius * (isRoomy ? 0.95 : 0.8)), 9);
   const widths = [textWidth(pen, name, font(large, 700)), ...lines.map((line) => textWidth(pen, line, font(small)))];
   const above = name ? 1.3 * large : 0;
   const middle = pillOf({ x, y, w: Math.max(...widths), h: above + lines.length * 1.3 * small });
@@ -139,11 +142,17 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
     write(pen, name, corner.x, corner.y + 0.7 * small, { ...style, align: "left", weight: 700 });
   for (const label of taken) {
     const colour = drawCell(pen, label.key, label, colours);
-    write(pen, label.key.text, label.x + label.w / 2, label.y + label.h / 2, { ...style, colour, weight: 700 });
+    if (label.isMoved) paint(pen, null, colours.ink, 2.6);
+    const { key, size } = label;
+    write(pen, key.text, label.x + label.w / 2, label.y + label.h / 2, { ...style, size, colour, weight: 700 });
   }
   for (const { at, to, colour } of members.filter((one) => members.find(({ to }) => to === one.to) === one)) {
     circle(pen, ...point(to, radius), knob);
     paint(pen, colourOfPeriod(colours, colour), colours.ink, 2);
-    write(pen, frame.nodes[at].name, ...point(to, radius), { ...style, weight: 700 });
+    write(pen, frame.nodes[at].name, ...point(to, radius), {
+      ...style,
+      size: Math.max(small, 0.85 * knob),
+      weight: 700,
+    });
   }
 }

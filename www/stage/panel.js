@@ -12,6 +12,10 @@ import { giveLabels } from "./place.js";
 
 /** The least sizes, in px: of a ring, and of a matrix's column and row. */
 const LEAST = { ring: 220, column: 58, row: 24 };
+/** In em: the width of a card beside a ring, and the room between the two. */
+const [CARD, BESIDE] = [13, { least: 3, most: 4 }];
+/** The most that a client takes of its column, in px. */
+const CLIENT_HEIGHT = 92;
 
 /**
  * @param {import("./layout.js").Room} room
@@ -26,7 +30,7 @@ function arrange(room) {
     return arranged && { ...arranged, drawBehind: drawNodeRing };
   }
   const label = isRing ? labelForOwners : undefined;
-  const centred = isRing && !narrow ? aroundRing(room) : null;
+  const centred = isRing && !narrow ? amidClients(room) : null;
   if (centred) return { ...centred, label };
   const w = narrow ? wide : Math.min(wide * 0.44, isRing ? high : 140 * (count + 1));
   const h = narrow
@@ -56,42 +60,74 @@ function labelForOwners(placed, input) {
 }
 
 /**
+ * Few clients stand in the gap between two cards, so that the ring can have the middle of the stage.
+ * @param {import("./layout.js").Room} room
+ */
+function amidClients(room) {
+  const { box, width, height, clients } = room;
+  const wide = aroundRing({ ...room, box: { ...box, left: width - box.right } });
+  const isClear = (/** @type {import("./layout.js").Place} */ { x, y, w, h }) =>
+    x - w / 2 >= box.left || Math.abs(y - height / 2) - h / 2 > (clients * CLIENT_HEIGHT) / 2 + 20;
+  return wide?.nodes.every(isClear) ? wide : aroundRing(room);
+}
+
+/**
  * Two columns of cards, with room for labels between them and the ring.
  * @param {import("./layout.js").Room} room
  * @returns {import("./layout.js").Arranged | null}
  */
-function aroundRing({ figure, count, box, ems }) {
+function aroundRing({ figure, count, box, ems, width }) {
   const [wide, high] = [box.right - box.left, box.bottom - box.top];
   const tiles = figure.tiles.slice(0, count);
   // Places on the ring are known only once nodes join, so cards cannot follow them without moving.
   const sides = [0, 1].map((side) => tiles.filter(({ node }) => node % 2 === side).reverse());
   for (let lines = linesWanted(tiles); lines >= 0; lines--) {
     for (const em of ems) {
-      const w = Math.round(11.5 * em);
+      const w = Math.round(CARD * em);
       const heightOf = (/** @type {import("./figure.js").Tile} */ tile) => cardHeight(tile, { em, lines });
-      const size = Math.min(high, wide - 2 * w - 13 * em);
+      const size = Math.min(high, wide - 2 * w - 2 * BESIDE.least * em);
       const gaps = sides.map(
         (side) => (high - side.reduce((sum, tile) => sum + heightOf(tile), 0)) / Math.max(1, side.length - 1),
       );
       if (size < Math.max(LEAST.ring, 0.8 * high) || Math.min(...gaps) < (lines > 0 ? 3.2 : 1) * em) continue;
+      const reach = Math.min(wide / 2, size / 2 + BESIDE.most * em + w);
+      // The ring stands in the middle of the stage, as far as the clients let it.
+      const middle = Math.max(box.left + reach, Math.min(width / 2, box.right - reach));
       const nodes = tiles.map((tile) => {
         const column = Number(sides[1].includes(tile));
         const [side, gap] = [sides[column], Math.min(gaps[column], 9 * em)];
         const tall = (/** @type {typeof side} */ some) => some.reduce((sum, one) => sum + heightOf(one) + gap, 0);
         const top = box.top + (high - tall(side) + gap) / 2 + tall(side.slice(0, side.indexOf(tile)));
         const h = heightOf(tile);
-        return { x: column ? box.right - w / 2 : box.left + w / 2, y: Math.round(top + h / 2), w, h };
+        return { x: Math.round(middle + (column ? 1 : -1) * (reach - w / 2)), y: Math.round(top + h / 2), w, h };
       });
-      const panel = { x: box.left + (wide - size) / 2, y: box.top + (high - size) / 2, w: size, h: size };
+      const panel = { x: middle - size / 2, y: box.top + (high - size) / 2, w: size, h: size };
       /** Messages pass behind the ring. @type {import("./layout.js").Draw} */
       const drawNodes = (pen, scene) => {
         drawRing(pen, panel, scene);
-        nodes.forEach((place, node) => drawCard(pen, scene.figure.tiles[node], place, scene, () => parts));
+        nodes.forEach((place, node) => drawFilled(pen, scene.figure.tiles[node], place, scene));
       };
       return { nodes, em, lines, reserved: [panel], drawBehind: parts.drawGroups, drawNodes };
     }
   }
   return null;
+}
+
+/**
+ * A card without the empty rows of its table. It keeps the edge that faces the other cards of its column.
+ * @param {import("./pen.js").Context} pen
+ * @param {import("./figure.js").Tile} tile
+ * @param {import("./layout.js").Place} place
+ * @param {import("./scene.js").Scene} scene
+ */
+function drawFilled(pen, tile, place, scene) {
+  const used = tile.parts.map((part) =>
+    part.kind === "table" ? { ...part, size: Math.max(1, Math.min(part.size, part.cells.length)) } : part,
+  );
+  const filled = { ...tile, parts: used };
+  const h = place.h - cardHeight(tile, scene.layout) + cardHeight(filled, scene.layout);
+  const y = place.y + (Math.sign(scene.layout.height / 2 - place.y) * (place.h - h)) / 2;
+  drawCard(pen, filled, { ...place, y, h }, scene, () => parts);
 }
 
 export default { arrange };

@@ -91,7 +91,7 @@ fn in_both_quorums(rounds: &[Round<'_>]) -> Option<NodeSet> {
             && !it.operation.is_read()
             && it.operation.key() == read.operation.key()
     })?;
-    Some(read.answered_by.iter().filter(|id| write.answered_by.contains(*id)).collect())
+    Some(read.answered_by.intersection(write.answered_by))
 }
 
 fn copy(seen: &Seen<'_>, id: NodeId, key: &Text, latest: NodeSet) -> Cell {

@@ -1,13 +1,14 @@
 //! The figure of Paxos Commit: the leader, the participants, and the acceptors with one instance of Paxos for
 //! each participant's vote.
 
+use super::message::{PHASE_2A, PHASE_2B};
 use super::state::acceptor_count;
 use super::{Ballot, Message, PaxosCommit};
 use crate::model::figure::{Cell, CellState, Figure, Tile};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::observation::Observation;
 use crate::protocols::bank::figure::{self as bank, COORDINATOR_TIER, PARTICIPANTS_TIER};
-use crate::protocols::bank::{COORDINATOR, Shard, Tx, participants_of_a_transfer};
+use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, participants_of_a_transfer};
 use crate::protocols::parts::{self, row};
 use stdx::worded;
 
@@ -16,27 +17,28 @@ type Seen<'a> = Observation<'a, PaxosCommit>;
 const ACCEPTORS_TIER: u16 = 2;
 /// The most instances that a tile has a line for.
 const INSTANCES_MAX: u32 = 3;
-/// The kinds of `Phase2a` and `Phase2b`.
-const VOTES: [u16; 2] = [3, 4];
-/// A participant that takes over has no tile in the first tier, and leads from its own.
+/// The colour of the new leader's label, which the first transactions do not have.
+const NEW_LEADER_COLOUR: u64 = 5;
+/// A node without a tile in the first tier sends and receives there as a participant.
 const ROUTES: &[[u16; 2]] = &[
     [COORDINATOR_TIER, PARTICIPANTS_TIER],
     [COORDINATOR_TIER, ACCEPTORS_TIER],
     [ACCEPTORS_TIER, COORDINATOR_TIER],
-    [PARTICIPANTS_TIER, ACCEPTORS_TIER],
+    [COORDINATOR_TIER, ACCEPTORS_TIER],
     [ACCEPTORS_TIER, COORDINATOR_TIER],
     [COORDINATOR_TIER, PARTICIPANTS_TIER],
 ];
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
-    let mut figure = parts::tiers(&["Initial leader", "Participants", "Acceptors"], ROUTES);
+    let mut figure = parts::tiers(&["Leader", "Participants", "Acceptors"], ROUTES);
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     let lines = participants_of_a_transfer(seen.node_count(), seen.settings()).min(INSTANCES_MAX);
     let acceptors = NodeSet::all(acceptor_count(seen.settings()) as u16);
     let majority = acceptors.len() / 2 + 1;
-    figure.tiles.push(leader(seen, lines as usize, majority));
-    figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id)));
     let tx = bank::present(&shards);
+    let successor = tx.and_then(|tx| successor(seen, tx));
+    figure.tiles.push(leader(seen, COORDINATOR, bank::shown(shards[0]), lines as usize, majority));
+    figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id, successor == Some(id))));
     let records = shards.iter().filter_map(|shard| shard.records.get(&tx?));
     let instances = records.fold(NodeSet::default(), |all, record| all.union(record.participants));
     let mut witnesses = NodeSet::default();
@@ -54,6 +56,16 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let tile = bank::tile(id, tx, &status, vec![parts::table(lines.into(), rows)]);
         figure.tiles.push(Tile { tier: ACCEPTORS_TIER, leads: Some(false), ..tile });
     }
+    if let Some((id, tx)) = successor.zip(tx) {
+        let shown = shards[id.index()].records.get(&tx).map(|record| (tx, record));
+        figure.tiles.push(Tile {
+            tier: COORDINATOR_TIER,
+            chip: Some("new leader".to_owned()),
+            colour: NEW_LEADER_COLOUR,
+            leads: Some(true),
+            ..leader(seen, id, shown, lines as usize, majority)
+        });
+    }
     if witnesses.len() >= majority {
         let name = "every vote is chosen";
         figure.parts.push(parts::quorum(name, ACCEPTORS_TIER.into(), witnesses, majority, ""));
@@ -63,7 +75,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     }
     // Once the outcome is known, votes on their way to further acceptors change nothing.
     if bank::shown(shards[0]).is_some_and(|(_, record)| record.state.is_decided()) {
-        figure.background = VOTES.to_vec();
+        figure.background = vec![PHASE_2A.into(), PHASE_2B.into()];
     }
     figure.summary = bank::summary(&shards);
     figure
@@ -75,17 +87,31 @@ fn leads(seen: &Seen<'_>, id: NodeId, tx: Option<Tx>) -> Option<String> {
     (id != COORDINATOR || ballot != Ballot::ZERO).then(|| worded!("leads ballot {0}", ballot))
 }
 
-/// n1, with the acceptances that it has counted in each instance.
-fn leader(seen: &Seen<'_>, lines: usize, majority: u32) -> Tile {
-    let (tx, record) = bank::shown(&seen.disk(COORDINATOR).shard).unzip();
+/// The participant that leads a transaction in the highest ballot, or has led it until it knew the outcome.
+fn successor(seen: &Seen<'_>, tx: Tx) -> Option<NodeId> {
+    let (id, after) = seen.latest(|past| {
+        let ballot = |id| Some((past.node(id)?.leading.get(&tx)?.ballot, id));
+        past.ids().skip(1).filter_map(ballot).max().map(|(_, id)| id)
+    })?;
+    let has_ended = |after: Seen<'_>| after.disk(id).shard.state(tx).is_some_and(State::is_decided);
+    after.is_none_or(has_ended).then_some(id)
+}
+
+/// A leader, with the acceptances that it has counted in each instance.
+fn leader(
+    seen: &Seen<'_>,
+    id: NodeId,
+    shown: Option<(Tx, &Record)>,
+    lines: usize,
+    majority: u32,
+) -> Tile {
+    let (tx, record) = shown.unzip();
     let mut tallies = Vec::new();
-    let found = seen.latest(|past| past.node(COORDINATOR)?.leading.get(&tx?));
+    let found = seen.latest(|past| past.node(id)?.leading.get(&tx?));
     if let Some((record, (leading, after))) = record.zip(found) {
-        let last = match after.and_then(|after| after.received(COORDINATOR)) {
+        let last = match after.and_then(|after| after.received(id)) {
             Some((from, Message::Phase2b { instance, vote, .. })) => Some((from, *instance, *vote)),
-            Some((_, Message::Phase2a { instance, vote, .. })) => {
-                Some((COORDINATOR, *instance, *vote))
-            }
+            Some((_, Message::Phase2a { instance, vote, .. })) => Some((id, *instance, *vote)),
             _ => None,
         };
         for instance in record.participants.iter() {
@@ -101,15 +127,16 @@ fn leader(seen: &Seen<'_>, lines: usize, majority: u32) -> Tile {
     tallies.resize(lines, parts::no_tally());
     let status = match record.filter(|record| record.state.is_decided()) {
         Some(record) => record.state.word().to_owned(),
-        None => leads(seen, COORDINATOR, tx).unwrap_or_else(|| bank::purpose(record)),
+        None => leads(seen, id, tx).unwrap_or_else(|| bank::purpose(record)),
     };
-    bank::tile(COORDINATOR, tx, &status, tallies)
+    bank::tile(id, tx, &status, tallies)
 }
 
-fn participant(seen: &Seen<'_>, id: NodeId) -> Tile {
+/// One that leads says so here, unless it has a tile as the leader.
+fn participant(seen: &Seen<'_>, id: NodeId, is_successor: bool) -> Tile {
     let shard = &seen.disk(id).shard;
     let (tx, record) = bank::shown(shard).unzip();
-    let leads = leads(seen, id, tx);
+    let leads = leads(seen, id, tx).filter(|_| !is_successor);
     let status = leads.as_deref().unwrap_or(bank::status(seen.node(id).map(|node| &node.reads)));
     let parts =
         vec![bank::track(record, id, seen.node_count(), false), bank::accounts(shard, seen.keys())];

@@ -67,6 +67,11 @@ pub enum Message {
     },
 }
 
+/// The kind of a vote or a proposal.
+pub const PHASE_2A: u8 = 3;
+/// The kind of an acceptance.
+pub const PHASE_2B: u8 = 4;
+
 /// The kinds of message, in the order of [`Message::kind`].
 pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "Prepare", tone: Tone::Append, reply: false },
@@ -84,8 +89,8 @@ impl Message {
             Message::Prepare { .. } => 0,
             Message::Phase1a { .. } => 1,
             Message::Phase1b { .. } => 2,
-            Message::Phase2a { .. } => 3,
-            Message::Phase2b { .. } => 4,
+            Message::Phase2a { .. } => PHASE_2A,
+            Message::Phase2b { .. } => PHASE_2B,
             Message::Decision { .. } => 5,
         }
     }

@@ -265,7 +265,10 @@ impl Protocol for PaxosCommit {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        super::arrows::with_all(figure::figure(seen), seen)
+        // The acceptors' tiles and the leader's show what Paxos has brought about.
+        super::arrows::with_chosen(figure::figure(seen), seen, |_, message, has_arrived| {
+            !has_arrived || matches!(message, Message::Prepare { .. } | Message::Decision { .. })
+        })
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -48,10 +48,17 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         if !is_whole {
             status = worded!("{0} is half written", key);
         }
-        let state = if is_whole { Settled } else { Bad };
+        // Half a write is harmless while the lock or the counter keeps readers away.
+        let state = match (is_whole, rows[0].state) {
+            (true, _) => Settled,
+            (false, Locked) => Open,
+            (false, _) => Bad,
+        };
         for place in 0..words as usize {
             rows.push(match word(place) {
-                Some(word) => row(&format!("{key}[{place}]"), &word.value, word.write, state),
+                Some(word) => {
+                    row(&format!("{key}[{place}] = {}", word.value), "", word.write, state)
+                }
                 None => row(&format!("{key}[{place}]"), "no value", 0, Missing),
             });
         }
@@ -70,7 +77,8 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     }
     for (id, node) in threads() {
         if node.task.as_ref().is_some_and(|task| task.step == Step::Spin) {
-            figure.arrows.push(arrows::trace(id, MEMORY, 0, "spins", Bad));
+            let words = if has_counter || memory.lock.is_none() { "spins" } else { "locked out" };
+            figure.arrows.push(arrows::trace(id, MEMORY, 0, words, Bad));
         }
         figure.arrows.extend(torn(seen, node));
     }
@@ -138,18 +146,28 @@ fn track(seen: &Seen<'_>, id: NodeId, task: Option<&Task>, has_counter: bool, wo
     parts::track(&[(enter, states[0]), (access, states[1]), (leave, states[2])])
 }
 
-/// The words that a read has loaded so far, or else the thread's last result.
+/// What a write is to store, the words that a read has loaded so far, or else the thread's last result.
 fn value(node: &Node, words: u64) -> Option<Cell> {
     let cell = |key: &Text, text: &str, found: &super::Seen, note, state| {
         let (note, state) = if found.is_torn { ("torn", Bad) } else { (note, state) };
         row(&format!("{key} = {text}"), note, found.write.unwrap_or(0), state)
     };
     if let Some(task) = &node.task {
-        let Work::Read(reads) = &task.work else { return None };
+        let reads = match &task.work {
+            Work::Read(reads) => reads,
+            Work::Write(write) => {
+                let Operation::Put { key, value } = &write.request.operation else { return None };
+                return Some(row(&format!("{key} = {value}"), "to be stored", 0, Open));
+            }
+            Work::Mend => return None,
+        };
+        let key = reads[0].operation.key();
+        if task.loaded.is_empty() {
+            return Some(row(&format!("{key} = ?"), "not loaded", 0, Missing));
+        }
         let rest = if (task.loaded.len() as u64) < words { "|…" } else { "" };
         let (text, found) = (joined(&task.loaded) + rest, super::Seen::of(&task.loaded));
-        return (!task.loaded.is_empty())
-            .then(|| cell(reads[0].operation.key(), &text, &found, "loaded", Open));
+        return Some(cell(key, &text, &found, "loaded", Open));
     }
     let answered = node.answered.as_ref()?;
     let operation = &answered.requests.last()?.operation;

@@ -221,7 +221,8 @@ impl Protocol for SharedMemory {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        super::arrows::with_all(figure::figure(seen), seen)
+        // The tiles show what an access has brought about.
+        super::arrows::with_chosen(figure::figure(seen), seen, |_, _, has_arrived| !has_arrived)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -3,7 +3,7 @@
 use super::state::sites;
 use super::{Message, Quorums, ThreePhaseCommit, rules};
 use crate::model::figure::CellState::{Missing, Now, Settled};
-use crate::model::figure::{Figure, Part, Tile};
+use crate::model::figure::{Figure, Part, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::observation::Observation;
 use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, figure as bank};
@@ -18,8 +18,33 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
     }
+    figure.parts.push(phases(seen, bank::present(&shards)));
     figure.summary = bank::summary(&shards);
     figure
+}
+
+/// The three phases, as far as the site that is furthest has come.
+fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
+    let state = |id| seen.disk(id).shard.state(tx?);
+    let is_decided = |id| state(id).is_some_and(State::is_decided);
+    let took_side =
+        |name| seen.ids().any(|id| matches!(side(seen, id, tx), (it, Now | Settled) if it == name));
+    let has_ended = seen.ids().any(is_decided);
+    let is_over = has_ended && seen.ids().all(|id| state(id).is_none() || is_decided(id));
+    let sides = [("pre-commit", "spreads that all voted yes"), ("pre-abort", "prepares an abort")];
+    let second = sides.into_iter().find(|(name, _)| took_side(*name));
+    let reached = |has_begun, is_done| match (has_begun, is_done) {
+        (false, _) => Missing,
+        (true, false) => Now,
+        (true, true) => Settled,
+    };
+    let (name, note) = second.unwrap_or(sides[0]);
+    let cells = vec![
+        parts::row("vote", "as in 2PC", 0, reached(tx.is_some(), has_ended || second.is_some())),
+        parts::row(name, note, 0, reached(second.is_some(), has_ended)),
+        parts::row("outcome", "another site can take over", 0, reached(has_ended, is_over)),
+    ];
+    Part::new(PartKind::Track, "", 0, cells)
 }
 
 fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
@@ -35,16 +60,26 @@ fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
         first.1 = Now;
     }
     let track = parts::track(&[first, side(seen, id, tx), bank::outcome(record)]);
-    let heard =
-        shown.and_then(|(tx, record)| heard(seen, id, tx, record)).unwrap_or_else(parts::no_tally);
+    let heard = shown.and_then(|(tx, record)| heard(seen, id, tx, record));
     if id == COORDINATOR {
-        let votes =
-            shown.and_then(|(tx, record)| votes(seen, tx, record)).unwrap_or_else(parts::no_tally);
-        return bank::tile(id, tx, &bank::purpose(record), vec![votes, track, heard]);
+        let counted = heard.or_else(|| shown.and_then(|(tx, record)| votes(seen, tx, record)));
+        let parts = vec![track, counted.unwrap_or_else(parts::no_tally)];
+        return bank::tile(id, tx, &bank::purpose(record), parts);
+    }
+    let has_counted = heard.is_some() && state.is_some_and(State::is_decided);
+    let mut heard = heard.unwrap_or_else(parts::no_tally);
+    if has_counted {
+        heard.state = Now; // It needs no more answers.
     }
     let takes_over = node.is_some_and(|node| !node.heard.is_empty());
-    let status = if takes_over { "takes over" } else { bank::status(node.map(|node| &node.reads)) };
-    bank::tile(id, tx, status, vec![track, bank::accounts(shard, seen.keys()), heard])
+    let status = match (takes_over, has_counted) {
+        (true, _) => "takes over",
+        (false, true) => "took over",
+        (false, false) => bank::status(node.map(|node| &node.reads)),
+    };
+    let leads = (takes_over || has_counted) && seen.node(COORDINATOR).is_none();
+    let parts = vec![track, bank::accounts(shard, seen.keys()), heard];
+    Tile { leads: leads.then_some(true), ..bank::tile(id, tx, status, parts) }
 }
 
 /// The second phase. A decision overwrites the side that a site took, and may come without one.

@@ -263,7 +263,10 @@ impl Protocol for ThreePhaseCommit {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        super::arrows::with_all(figure::figure(seen), seen)
+        // What a site was told before it crashed is no news beside the others' way on without it.
+        super::arrows::with_chosen(figure::figure(seen), seen, |(_, to), _, has_arrived| {
+            !has_arrived || seen.node(to).is_some()
+        })
     }
 
     fn period_of(&self, message: &Message) -> u64 {

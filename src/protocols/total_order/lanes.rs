@@ -18,14 +18,17 @@ pub fn additions(
     let (before, mut marks) = (seen.before(), Vec::new());
     for id in seen.ids() {
         let (node, earlier) = (seen.node(id), before.as_ref().and_then(|it| it.node(id)));
-        if held_back(node) != held_back(earlier) {
-            marks.push(LaneMark::new(Kind::Span, id.0, 0, held_back(node)));
-        }
         let Some((node, earlier)) = node.zip(earlier) else { continue };
         let mut cells = deliveries(earlier, node);
         if let Some((_, Message::Order { entry, .. })) = seen.received(id) {
             let cell = Cell::new(entry.number.to_string(), entry.number, CellState::Open);
-            cells.insert(0, Cell { note: "receives".to_owned(), ..cell });
+            let is_early =
+                node.early.contains_key(&entry.number) && !has_delivered(node, entry.number);
+            let note = match is_early {
+                true => worded!("waits for {0}", node.disk.log.len() + 1),
+                false => "receives".to_owned(),
+            };
+            cells.insert(0, Cell { note, ..cell });
         }
         if node.is_sequencer() && !earlier.is_sequencer() {
             let note = worded!("{0} {1}", "epoch", node.disk.epoch);
@@ -44,14 +47,6 @@ pub fn additions(
         _ => Some(0),
     };
     LaneAdditions { marks, main: Some(sent.map(colour).collect()), ..LaneAdditions::default() }
-}
-
-/// The first number that waits for a lower one.
-fn held_back(node: Option<&Node>) -> Cell {
-    match node.and_then(|it| it.early.keys().find(|number| !has_delivered(it, **number))) {
-        Some(&number) => Cell::new(worded!("holds back {0}", number), number, CellState::Open),
-        None => Cell::new(String::new(), 0, CellState::Missing),
-    }
 }
 
 fn has_delivered(node: &Node, number: u64) -> bool {

@@ -24,7 +24,11 @@ addWords(words, () => import("../../locale/zh.lanes.js"));
 /** The room of a client's lane, in parts of a node's. */
 const CLIENT_SHARE = 0.62;
 /** In em: the room for titles above the lanes and for times below them, and the widths of a head. */
-const [TITLES, TIMES, HEAD] = [3.3, 1.2, { wide: 9.2, slim: 6.6, name: 4.4, phone: 7.5, least: 2.4 }];
+const [TITLES, TIMES, HEAD] = [3.3, 1.2, { wide: 9.2, slim: 6.6, name: 4.1, phone: 7.5, least: 2.4 }];
+/** In em: the room that the first and the last lane need on their outer sides. */
+const OUTER = { first: 2.1, last: 3.3 };
+/** The lanes move apart by at most this factor to use what the outer ones do not need. */
+const SPREAD_MAX = 1.3;
 const EDGE = 8;
 /** On a narrower stage heads are slim, and a client's words stand on its arrows alone. */
 const SLIM_BELOW = 900;
@@ -43,18 +47,27 @@ function arrange({ figure, count, clients: clientCount, width, height, narrow, e
   const letters = figure.tiles.map(({ status }) => status?.replace(/[\u2e80-\uffef]/g, "..").length ?? Infinity);
   const longest = clientCount > 0 ? Infinity : Math.max(...letters);
   const head = longest === 0 ? HEAD.name : width < SLIM_BELOW || longest <= SLIM_LETTERS ? HEAD.slim : HEAD.wide;
+  // Below a short title, the lane of a client needs little room.
+  const titles = clientCount > 0 ? 1.4 : height < 400 ? 2.2 : TITLES;
   for (const lines of longest === 0 ? [-1] : [0, -1]) {
     for (const em of ems) {
       const [least, most] = narrow ? [2, width - 2] : [4, height - 4];
-      const [from, to] = narrow ? [least, most] : [least + (height < 400 ? 2.2 : TITLES) * em, most - TIMES * em];
-      const apart = (to - from) / shares;
+      const [from, to] = narrow ? [least, most] : [least + titles * em, most - TIMES * em];
+      const even = (to - from) / shares;
       const h = cardHeight(null, { em, lines });
+      const spareOf = (/** @type {number} */ need) => (narrow ? 0 : Math.max(0, even / 2 - Math.max(h / 2, need * em)));
+      const [above, below] = [clientCount > 0 ? 0 : spareOf(OUTER.first), spareOf(OUTER.last)];
+      const apart = Math.min(
+        SPREAD_MAX * even,
+        even + (above + below) / Math.max(1, shares - 1 + Number(clientCount > 0)),
+      );
       const w = Math.round(narrow ? Math.min((longest === 0 ? head : HEAD.phone) * em, apart - 5) : head * em);
       const fits = narrow ? w >= (lines < 0 ? HEAD.least : HEAD.slim - 0.8) * em : apart >= h + 6;
       if (!fits || (clientCount > 0 && CLIENT_SHARE * apart < 22) || figure.tiles.length < count) continue;
       // Clients stand first, as in the papers.
       const clientsAt = Array.from({ length: clientCount }, (_, place) => from + (place + 0.5) * CLIENT_SHARE * apart);
-      const first = from + clientCount * CLIENT_SHARE * apart;
+      const upwards = above > 0 ? (above / (above + below)) * (apart - even) * (shares - 1) + (apart - even) / 2 : 0;
+      const first = from - upwards + clientCount * CLIENT_SHARE * apart;
       const nodesAt = order.map((_, node) => Math.round(first + (order.indexOf(node) + 0.5) * apart));
       const middle = EDGE + (narrow ? h : w) / 2;
       const nodes = nodesAt.map((v) => (narrow ? { x: v, y: middle, w, h } : { x: middle, y: v, w, h }));

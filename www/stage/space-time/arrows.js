@@ -12,6 +12,7 @@ import { between } from "./board.js";
  * @property {Point} [bend] the control point of a way that goes round a box
  * @property {import("./board.js").Ink} colour
  * @property {boolean} [isNamed] true if its phase's title says what it is
+ * @property {boolean} [opens] true if it belongs to the first phase
  * @property {boolean} [isFaint]
  * @property {boolean} [isLate] true if the round that it belongs to has ended without it
  * @property {boolean} [isStressed] true if the figure turns on it
@@ -25,6 +26,7 @@ import { between } from "./board.js";
  * @property {Point} [whole] given for a stub, which only points towards the receiver: a point on that one's lane
  * @property {number} [unseen] the part of its colour that a new way does not have yet
  * @property {number} [crossing] the part of its way at which it crosses a snapshot's cut
+ * @typedef {Pick<Way, "from" | "to" | "bend">} Line
  */
 
 /** A lost message ends short of its receiver by this part of the distance between two lanes. */
@@ -66,7 +68,7 @@ export function toEdge(from, to, rect) {
   return between(to, from, Math.max(0, Math.min(0.45, part)));
 }
 
-/** The point after a part of a way. @param {Way} way @param {number} part */
+/** The point after a part of a way. @param {Line} way @param {number} part */
 export const pointOn = ({ from, to, bend }, part) =>
   bend ? between(between(from, bend, part), between(bend, to, part), part) : between(from, to, part);
 
@@ -102,10 +104,12 @@ export function addArrows(board, ways, now) {
   const ended = ways.filter(({ arrow }) => arrow.ended <= now);
   const isCrowd = ended.length > (ended[0]?.isNamed ? (board.plot.isDown ? 0.5 : 2) : 1) * FEW;
   const areLiesMany = ended.filter(({ arrow }) => arrow.isForged).length > FORGED_FEW;
-  // Along phases, the boxes and tallies say what the earlier ones have brought about.
+  // Along phases, the boxes and tallies say what the earlier ones have brought about. Those that open the
+  // run lose only their labels.
   const isMuted = (/** @type {Way} */ { arrow, isNamed }) =>
     Boolean(areLiesMany && isNamed && arrow.isForged && arrow.ended < now);
-  for (const way of ended) board.about(`way ${way.arrow.id}`, () => addArrow(board, way, now, isCrowd, isMuted(way)));
+  for (const way of ended)
+    board.about(`way ${way.arrow.id}`, () => addArrow(board, way, now, isCrowd, isMuted(way) && !way.opens));
   const labelled = ended.filter(
     (way, place) =>
       !isMuted(way) && !way.isLate && (!isCrowd || way.arrow.isForged || place >= ended.length - CROWD_LABELS),
@@ -130,11 +134,10 @@ function addArrow(board, way, now, isCrowd, isMuted) {
   const isQuiet = way.isFaint || (isMinor && !isBad && arrow.ended < now);
   const isLatest = arrow.ended === now && !isMinor && !way.isMarker && !way.isPlain;
   const isLoud = arrow.isForged && !isMuted && !board.plot.isDown;
-  const isBold = isLatest || Boolean(crossing) || isRefused || isLoud || way.isStressed;
+  const isBold = isLatest || Boolean(crossing) || isRefused || isLoud || (way.isStressed && way.isNamed);
   const points = arrow.isForged ? zigzag(from, end) : pieceOf(way, 0, reach);
   if (arrow.isMain && arrow.period && !isBad && !isCrowd)
     board.layers.ground.push({ points, stroke: arrow.period, width: 8, grows: true });
-  if (way.isStressed) board.layers.ground.push({ points, stroke: way.tint ?? "t1", width: 10, grows: true });
   board.layers.lines.push({
     points,
     stroke: isBad ? "bad" : crossing ? "client" : colour,
@@ -153,7 +156,7 @@ function addArrow(board, way, now, isCrowd, isMuted) {
 /** The width of a usual arrow. @param {{small: number}} layout */
 export const widthOf = ({ small }) => (small < 14 ? 1.5 : 2);
 
-/** True if a way passes through the box of a size around a point. @param {Way} way @param {Point} at @param {{w: number, h: number}} size */
+/** True if a way passes through the box of a size around a point. @param {Line} way @param {Point} at @param {{w: number, h: number}} size */
 function passes(way, at, { w, h }) {
   const count = Math.ceil(Math.hypot(way.to.x - way.from.x, way.to.y - way.from.y) / h);
   for (let place = 0; place <= count; place++) {
@@ -193,9 +196,10 @@ function addLabels(board, ended, now) {
     const all = LABEL_PLACES.map((part) => pointOn(way, part * (arrow.isLost ? lostReach(board, way) * 0.8 : 1)));
     // On a lane, a label would seem to be that node's.
     const off = all.filter((at) => !board.isOnLane(at));
-    const size = { w: board.width(arrow.text, 600) + board.small, h: 1.55 * board.small };
+    const size = { w: board.width(arrow.text, 700) + board.small, h: 1.65 * board.small };
     const aside = [1, -1].flatMap((side) => off.map(({ x, y }) => ({ x: x + side * (size.w / 2 - 3), y })));
-    const isClear = (/** @type {Point} */ at) => !avoided.some((other) => other !== way && passes(other, at, size));
+    const isClear = (/** @type {Point} */ at) =>
+      ![...avoided, ...board.edges].some((other) => other !== way && passes(other, at, size));
     const points = mayHide
       ? [...(crossing ? [pointOn(way, crossing)] : []), ...off, ...all]
       : [...off, ...aside].filter(isClear);
@@ -204,11 +208,11 @@ function addLabels(board, ended, now) {
       arrow.isForged || way.isOrphan
         ? { fill: "bad", stroke: "bad", colour: "bg", weight: 700 }
         : crossing
-          ? { fill: "mark", stroke: "client", weight: 700 }
+          ? { fill: "mark", stroke: "client", width: 2.5, weight: 700, hasCoin: board.hasCoins }
           : {
-              weight: 600,
+              weight: 700,
               fill: way.tint ?? (arrow.period || "bg"),
-              stroke: arrow.isLost ? "bad" : "soft",
+              stroke: arrow.isLost ? "bad" : "ink",
               colour: arrow.isLost ? "bad" : "ink",
             };
     const texts = way.isOrphan ? [`${arrow.text} · ${board.t("lanes.orphan")}`, arrow.text] : [arrow.text];

@@ -9,10 +9,12 @@ import { roomsOf, rowsOf, spanLength, sumOf } from "./stamps.js";
  * @typedef {import("./record.js").Mark} Mark
  */
 
-/** The least distances, in em: between any two events, two on one lane, and the ends of a message. */
-const LEAST = { step: 0.45, lane: 0.9, flight: 3.4 };
+/** The least distances, in em: between any two events, the same around a cut, two on one lane, and the ends of a message. */
+const LEAST = { step: 0.45, aroundCut: 1.5, lane: 0.9, flight: 3.4 };
 /** The same for a message that carries the figure's idea, and for one that leaves that to others. */
 const FLIGHT = { main: 8, minor: 1.2 };
+/** The room after the last event for the title of the causal future, in em. */
+const FUTURE = 8.8;
 /** On an even axis the shortest flight must be so many em long. */
 const EVEN_FLIGHT = 0.4;
 /** A short run is stretched by at most this much. */
@@ -42,7 +44,8 @@ export function axis(board, record) {
   const isOpen = [...arrows.values()].some(({ ended }) => ended === Infinity);
   const flight = 1.6 * LEAST.flight * em;
   const lead = Math.max(em, ...halves.slice(0, 3).map((half) => half + 0.6 * em));
-  const tail = Math.max(em, ...halves.slice(-3).map((half) => half + 0.4 * em), isOpen ? flight : 0);
+  const future = !plot.isDown && room > 40 * em && marks.some(({ kind }) => kind === "vector") ? FUTURE * em : em;
+  const tail = Math.max(future, ...halves.slice(-3).map((half) => half + 0.4 * em), isOpen ? flight : 0);
   // The time that passes after the last thing that happened gets no room.
   const lastMs =
     events.findLast(({ at, taken, isCut }, step) => at !== null || taken !== null || isCut !== events[step - 1]?.isCut)
@@ -55,8 +58,11 @@ export function axis(board, record) {
     if (hasRoom(board, record, us, halves, lengths)) return { us, flight, tail, perMs };
   }
   const perMs = (0.9 * room) / Math.max(SPAN_LEAST_MS, spanMs);
-  const flightOf = (/** @type {import("./record.js").Arrow} */ { isMain }) =>
-    isMain === false ? FLIGHT.minor : isMain && !plot.isDown ? FLIGHT.main : LEAST.flight;
+  // A steep cut leaves the room to the messages that cross or follow it.
+  const cuts = new Set(plot.isDown ? [] : marks.flatMap(({ kind, step }) => (kind === "cut" ? step : [])));
+  const least = (cuts.size > 0 ? LEAST.aroundCut : LEAST.step) * em;
+  const flightOf = (/** @type {import("./record.js").Arrow} */ { isMain, ended }) =>
+    isMain === false || cuts.has(ended) ? FLIGHT.minor : isMain && !plot.isDown ? FLIGHT.main : LEAST.flight;
   const spaced = (/** @type {number} */ weight) => {
     /** @type {Map<number | null, number>} */
     const free = new Map();
@@ -66,7 +72,7 @@ export function axis(board, record) {
       const passed = step === 0 ? 0 : Math.max(0, Math.min(ms, lastMs) - events[step - 1].ms);
       const arrow = arrows.get(taken ?? -1);
       const u = Math.max(
-        step === 0 ? 0 : us[step - 1] + Math.max(LEAST.step * em, Math.min(PAUSE_MAX * room, passed * perMs * weight)),
+        step === 0 ? 0 : us[step - 1] + Math.max(least, Math.min(PAUSE_MAX * room, passed * perMs * weight)),
         (free.get(at) ?? (step === 0 ? 0 : us[0] + halves[0] + LEAST.lane * em)) + halves[step],
         arrow ? us[arrow.sent] + Math.max(flightOf(arrow) * em, rowHalf(arrow.sent) + rowHalf(step)) : 0,
         ...lengths[step].map((mark) => us[mark.step] + spanLength(board, mark)),
@@ -84,8 +90,11 @@ export function axis(board, record) {
     us = spaced(weight);
     if (us[us.length - 1] <= 1.05 * room) break;
   }
-  const scale = Math.min(STRETCH_MAX, (plot.end - plot.start - lead - tail) / Math.max(1, (us.at(-1) ?? 0) - us[0]));
-  return { us: us.map((u) => plot.start + lead + (u - us[0]) * scale), flight, tail };
+  const [length, whole] = [Math.max(1, (us.at(-1) ?? 0) - us[0]), plot.end - plot.start - tail];
+  // Unless they are squeezed, the first events keep their boxes off the heads by themselves.
+  const first = length + lead <= whole ? halves[0] + 0.3 * em : lead;
+  const scale = Math.min(STRETCH_MAX, (whole - first) / length);
+  return { us: us.map((u) => plot.start + first + (u - us[0]) * scale), flight, tail };
 }
 
 /**

@@ -36,11 +36,18 @@ import { endRects, touches } from "../place.js";
  * @typedef {Outline | Box} Shape
  */
 
+/** The room of a coin before a text, in the size of its letters. */
+export const COIN_ROOM = 1.35;
+
 export class Board {
   /** From the bottom up. @type {Record<"ground" | "lines" | "bars" | "boxes", Shape[]>} */
   layers = { ground: [], lines: [], bars: [], boxes: [] };
   /** What the labels of messages in flight keep out of. @type {Rect[]} */
   firm = [];
+  /** Lines that labels keep off. @type {{from: Point, to: Point}[]} */
+  edges = [];
+  /** True if the figure counts coins, and has room to draw them. */
+  hasCoins = false;
   /** @type {Rect[]} */
   #yielding = [];
   #pen;
@@ -137,17 +144,36 @@ export class Board {
    * Writes a line around the first of some points at which it is free.
    * @param {string} text
    * @param {Point[]} points
-   * @param {Partial<Text> & Pick<Box, "fill" | "stroke" | "yields">} style with a stroke, it stands in a pill
+   * @param {Partial<Text> & Pick<Box, "fill" | "stroke" | "yields" | "width"> & {hasCoin?: boolean}} style with a
+   *   stroke, it stands in a pill
    */
-  say(text, points, { colour = "ink", weight = 400, size = this.small, fill, stroke, yields } = {}) {
-    const [pad, high] = stroke ? [size, 1.55] : [fill ? 6 : 0, 1.2];
+  say(
+    text,
+    points,
+    { colour = "ink", weight = 400, size = this.small, fill, stroke, width = 1, yields, hasCoin } = {},
+  ) {
+    const [pad, high] = stroke ? [size, hasCoin ? 1.9 : 1.65] : [fill ? 6 : 0, 1.2];
+    const lead = hasCoin ? COIN_ROOM * size : 0;
     const rect = text
-      ? this.take({ w: this.width(text, weight, size) + pad, h: high * size }, points, yields)
+      ? this.take({ w: this.width(text, weight, size) + pad + lead, h: high * size }, points, yields)
       : undefined;
     if (!rect) return undefined;
-    const texts = [{ text, ...middleOf(rect), size, weight, colour }];
-    this.layers.boxes.push({ rect, radius: stroke ? size : 3, fill, stroke, width: 1, texts, yields });
+    const { x, y } = middleOf(rect);
+    const texts = [{ text, x: x + lead / 2, y, size, weight, colour }];
+    this.layers.boxes.push({ rect, radius: stroke ? size : 3, fill, stroke, width, texts, yields });
+    if (hasCoin) this.coin({ x: rect.x + size, y }, 0.6 * size, yields);
     return rect;
+  }
+
+  /** @param {Point} at @param {number} r @param {boolean} [yields] */
+  coin({ x, y }, r, yields) {
+    for (const [radius, width] of [
+      [r, 1.4],
+      [0.55 * r, 0.8],
+    ]) {
+      const rect = { x: x - radius, y: y - radius, w: 2 * radius, h: 2 * radius };
+      this.layers.boxes.push({ rect, radius, fill: "t1", stroke: "client", width, yields });
+    }
   }
 
   /**

@@ -81,11 +81,13 @@ const across = ({ plot, small }) =>
 
 /** A red title at the figure's edge. @param {Board} board @param {string} text @param {number} u */
 function addTitle(board, text, u) {
-  const [{ plot }, size] = [board, board.sizeOf(text, 700)];
+  const { plot } = board;
+  const letters = plot.isDown ? board.small : board.em;
+  const size = { w: board.width(text, 700, letters), h: 1.2 * letters };
   const half = board.across(size) / 2 + 4;
   const vs = plot.isDown ? [plot.most - half, plot.least + half] : [plot.least + half, plot.least + 2.8 * half];
   const points = [0, -board.along(size) / 2].flatMap((shift) => vs.map((v) => board.point(u + shift, v)));
-  board.say(text, points, { colour: "bad", weight: 700, fill: "bg" });
+  board.say(text, points, { colour: "bad", weight: 700, fill: "bg", size: letters });
 }
 
 /** A red line across all lanes. @param {Board} board @param {string} text @param {number} u */

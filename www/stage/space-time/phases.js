@@ -4,7 +4,7 @@
 import { addArrows, toEdge } from "./arrows.js";
 import { middleOf } from "./board.js";
 import { standing } from "./record.js";
-import { boxSize, stamp, sumOf } from "./stamps.js";
+import { boxSize, isBoxed, stamp, sumOf } from "./stamps.js";
 
 /**
  * @typedef {import("./board.js").Board} Board
@@ -90,7 +90,7 @@ function addBand(board, { from, to, colour }, title) {
   const half = board.width(title, 700, size) / 2 + 6;
   const strip = plot.isDown
     ? { x: plot.least, y: from + 1, w: 2 * half, h: 1.4 * small }
-    : { x: from + 1, y: plot.least, w: to - from - 2, h: 1.8 * small };
+    : { x: from + 1, y: plot.least, w: to - from - 2, h: 1.9 * small };
   board.layers.bars.push({ rect: strip, fill: colour });
   if (2 * half <= strip.w + 8) board.say(title, [middleOf(strip)], { colour: "bg", weight: 700, size });
 }
@@ -107,7 +107,7 @@ function addRemark(board, { from, to, colour }, notes) {
   const whole = notes.join(" · ");
   const note =
     [whole, ...(notes.length === 1 ? [whole.split(/, |，/)[0]] : [])].find((it) => board.width(it) < room) ?? "";
-  const below = { x: (from + to) / 2, y: plot.least + 2.6 * small };
+  const below = { x: (from + to) / 2, y: plot.least + 2.75 * small };
   const right = { x: plot.most - board.width(note) / 2 - 4, y: from + 0.8 * small };
   board.say(note, [plot.isDown ? right : below], { colour, fill: plot.isDown ? "bg" : undefined });
 }
@@ -168,7 +168,8 @@ function addQuorum(board, { node, cell, numbers }, { to, tally, colour }) {
  */
 export function alongPhases(board, record, now, frame) {
   const { plot, em, small } = board;
-  const outcomes = record.marks.filter(({ kind, name }) => kind === "stamp" && name !== "");
+  // The slots have a named stamp even where no node comes to have a value for it.
+  const outcomes = [...record.marks, ...record.slots.values()].filter(({ kind, name }) => kind === "stamp" && name);
   const widths = outcomes.flatMap((mark) => [
     boxSize(board, mark).w,
     board.width(mark.name, 700),
@@ -199,7 +200,7 @@ export function alongPhases(board, record, now, frame) {
   const startOf = (/** @type {Column} */ { from }) => from + title + Math.max(0.5 * em, lead / 2 + 3);
   /** The latest stamp of each node in each column. @type {Map<string, {mark: Mark, u: number}>} */
   const stamps = new Map();
-  for (const mark of record.marks.filter(({ kind, step }) => kind === "stamp" && step <= now)) {
+  for (const mark of record.marks.filter((it) => it.kind === "stamp" && isBoxed(it) && it.step <= now)) {
     const column = mark.step === 0 ? columns[0] : columnOf(record.events[mark.step].sent[0]?.phase?.at);
     const u = isAtEvent(mark) ? column && startOf(column) : end + (last + title) / 2;
     if (u && !frame.figure?.byzantine.includes(mark.node)) stamps.set(`${u} ${mark.node}`, { mark, u });
@@ -220,7 +221,9 @@ export function alongPhases(board, record, now, frame) {
     [...stamps].map(([key, { mark, u }]) => {
       const column = columns.find((it) => startOf(it) === u);
       const at = column ? placeOf(mark.node, column) : u;
-      return [key, board.about(`stamp ${mark.node} ${mark.step}`, () => stamp(board, mark, at))];
+      // The arrows that a node follows come from the left, so its note stands a little to the right.
+      const corners = followerAt(mark.node, column) ? [[0.6, -1]] : [];
+      return [key, board.about(`stamp ${mark.node} ${mark.step}`, () => stamp(board, mark, at, { corners }))];
     }),
   );
   // An outcome that is still to come has an empty place.
@@ -257,7 +260,8 @@ export function alongPhases(board, record, now, frame) {
     const isStressed = arrow.ended <= (followerAt(arrow.to, column)?.step ?? -1) && !isUncounted;
     const reach = isStressed ? placeOf(arrow.to, column) : column.to - column.tally - 0.2 * em;
     const to = board.point(reach, board.lane(arrow.to));
-    const isFaint = frame.figure?.byzantine.includes(arrow.to);
+    const isBeside = !isStressed && arrow.ended < now && follows.some(({ at }) => at === column.phase.at);
+    const isFaint = isBeside || frame.figure?.byzantine.includes(arrow.to);
     return {
       arrow,
       from: toEdge(to, from, box),
@@ -265,6 +269,7 @@ export function alongPhases(board, record, now, frame) {
       colour: column.colour,
       isNamed: true,
       isUncounted,
+      opens: column === columns[0],
       isFaint,
       isStressed,
       isPlain: follows.length > 0,

@@ -27,14 +27,17 @@ export function chosenVector({ marks, events, arrows }, now, focus) {
  * The line through one place on each node's lane, from one edge of the figure to the other.
  * @param {Board} board
  * @param {number[]} us
- * @param {number} [flat] the part of the distance between lanes over which it stays straight
+ * @param {number[]} [flats] how far on either side of each lane it stays straight
  */
-function boundary(board, us, flat = 0) {
-  const { nodes, least, most, apart } = board.plot;
-  const lanes = nodes.map((v, node) => [us[node], v]).sort((a, b) => a[1] - b[1]);
-  const inner = lanes.flatMap(([u, v]) => [v - flat * apart, v + flat * apart].map((at) => board.point(u, at)));
+function boundary(board, us, flats = []) {
+  const { nodes, least, most } = board.plot;
+  const lanes = nodes.map((v, node) => [us[node], v, flats[node] ?? 0]).sort((a, b) => a[1] - b[1]);
+  const inner = lanes.flatMap(([u, v, flat]) => [v - flat, v + flat].map((at) => board.point(u, at)));
   return [board.point(lanes[0][0], least), ...inner, board.point(lanes[lanes.length - 1][0], most)];
 }
+
+/** @param {Board} board */
+const titleSize = ({ em }) => Math.round(1.07 * em);
 
 /**
  * Writes a region's name at the first lane along which it is wide enough.
@@ -42,13 +45,13 @@ function boundary(board, us, flat = 0) {
  * @param {string} text
  * @param {number[]} from the region's beginning on each lane
  * @param {number[]} to
- * @param {boolean} [isBelow] true to name it only along the last lane
+ * @param {{isBelow?: boolean, weight?: number}} [how] `isBelow` names it only along the last lane
  */
-function name(board, text, from, to, isBelow) {
+function name(board, text, from, to, { isBelow, weight = 700 } = {}) {
   const { nodes, least, most, isDown, apart } = board.plot;
-  const fits = !isDown && to.some((u, node) => u - from[node] > board.width(text, 700, board.em) + 16);
-  const letters = fits ? board.em : board.small;
-  const size = { w: board.width(text, 700, letters), h: 1.2 * letters };
+  const fits = !isDown && to.some((u, node) => u - from[node] > board.width(text, weight, titleSize(board)) + 16);
+  const letters = fits ? titleSize(board) : board.small;
+  const size = { w: board.width(text, weight, letters), h: 1.2 * letters };
   const [first, last] = [Math.min, Math.max].map((pick) => nodes.indexOf(pick(...nodes)));
   const edge = board.across(size) / 2 + (isDown ? 2 : 8);
   const inner = nodes.flatMap((v, node) => (isDown ? [0] : [-0.3, 0.3]).map((part) => [node, v + part * apart]));
@@ -56,25 +59,25 @@ function name(board, text, from, to, isBelow) {
   const places = (isBelow ? [below] : [[first, least + edge], below, ...inner]).filter(
     ([node]) => to[node] - from[node] > board.along(size) + 8,
   );
-  const points = [0.5, 0.15, 0.85].flatMap((part) =>
-    places.map(([node, v]) => {
+  const points = places.flatMap(([node, v]) =>
+    [0.5, 0.85, 0.15, 1].map((part) => {
       const spare = to[node] - from[node] - board.along(size) - 8;
       return board.point((from[node] + to[node]) / 2 + (part - 0.5) * spare, v);
     }),
   );
-  return board.say(text, points, { weight: 700, size: letters, fill: isDown ? "bg" : undefined });
+  return board.say(text, points, { weight, size: letters, fill: isDown ? "bg" : undefined });
 }
 
 /**
  * An event is in the causal past of the chosen one if the chosen vector counts it, and in its future if its own
- * vector counts the chosen one.
+ * vector counts the chosen one. So is the arrival of a message from that future, though the receiver's vector counts
+ * it only on delivery: the edge follows its arrow, unless the receiver has an event of its own in between.
  * @param {Board} board
  * @param {Mark[]} marks
  * @param {Mark} chosen
- * @param {number[]} us
- * @param {number} horizon
+ * @param {{us: number[], horizon: number, arrived: import("./arrows.js").Way[]}} run
  */
-export function addCone(board, marks, chosen, us, horizon) {
+export function addCone(board, marks, chosen, { us, horizon, arrived }) {
   const { nodes, start } = board.plot;
   const vectors = marks.filter(({ kind }) => kind === "vector");
   const margin = (/** @type {number} */ step, /** @type {1 | -1} */ side) =>
@@ -85,25 +88,39 @@ export function addCone(board, marks, chosen, us, horizon) {
     );
     return !counted ? start : us[counted.step] + (counted === chosen ? 0 : margin(counted.step, 1));
   });
-  const futureFrom = nodes.map((_, node) => {
-    const heard = vectors.find((it) => it.node === node && it.numbers[chosen.node] >= chosen.numbers[chosen.node]);
-    return !heard
-      ? horizon
-      : us[heard.step] + (heard === chosen ? 0 : heard.name === OWN_EVENT ? margin(heard.step, -1) : -0.6 * board.em);
+  const heard = nodes.map((_, node) =>
+    vectors.find((it) => it.node === node && it.numbers[chosen.node] >= chosen.numbers[chosen.node]),
+  );
+  const entries = nodes.map((v, node) => {
+    const counted = heard[node];
+    if (counted === chosen) return [us[chosen.step], 0];
+    const until = counted?.step ?? Infinity;
+    const lastOwn = vectors.findLast((it) => it.node === node && it.name === OWN_EVENT && it.step < until)?.step ?? -1;
+    const [first] = arrived
+      .filter(({ arrow }) => arrow.to === node && arrow.sent >= (heard[arrow.from]?.step ?? Infinity))
+      .filter(({ arrow }) => lastOwn < arrow.ended && arrow.ended <= until)
+      .sort((a, b) => a.arrow.ended - b.arrow.ended);
+    if (first && !(first.arrow.ended === until && counted?.name === OWN_EVENT)) {
+      const { x, y } = first.to;
+      return board.plot.isDown ? [y, Math.abs(x - v)] : [x, Math.abs(y - v)];
+    }
+    return counted ? [us[until] + margin(until, -1), 0] : [horizon, 0];
   });
-  const edges = [nodes.map(() => start), pastUntil, futureFrom, nodes.map(() => horizon)];
+  const edges = [nodes.map(() => start), pastUntil, entries.map(([u]) => u), nodes.map(() => horizon)];
+  const flats = entries.map(([, flat]) => flat);
+  const lines = edges.map((edge, place) => boundary(board, edge, place === 2 ? flats : []));
   /** @type {const} */ ([
     ["t2", "lanes.past"],
     ["t1", "lanes.concurrent"],
     ["t3", "lanes.future"],
   ]).forEach(([fill, key], place) => {
-    const points = [...boundary(board, edges[place], 0.12), ...boundary(board, edges[place + 1], 0.12).reverse()];
+    const points = [...lines[place], ...lines[place + 1].toReversed()];
     board.layers.ground.push({ points, fill, alpha: 0.45 });
     const named = name(board, board.t(key), edges[place], edges[place + 1]);
     // The chosen event parts what is concurrent with it in two.
     const v = board.lane(chosen.node);
     if (place === 1 && named && (board.plot.isDown ? named.x : named.y) < v && v < Math.max(...nodes))
-      name(board, board.t(key), edges[place], edges[place + 1], true);
+      name(board, board.t(key), edges[place], edges[place + 1], { isBelow: true });
   });
   const [legend, { least, most, isDown }] = [board.t("lanes.legend"), board.plot];
   const half = board.width(legend) / 2 + 8;
@@ -116,6 +133,22 @@ export function addCone(board, marks, chosen, us, horizon) {
 
 /** The step at which a node recorded its state. @param {Mark[]} marks @param {number} node */
 const cutOf = (marks, node) => marks.find((mark) => mark.kind === "cut" && mark.node === node)?.step;
+
+/**
+ * The corners of a node's box on the cut that the cut leans away from, as signs of `u` and `v`; the outer one first.
+ * @param {Board} board
+ * @param {Mark[]} marks
+ * @param {number} node
+ */
+export function freeCorners({ plot: { nodes } }, marks, node) {
+  const order = nodes.toSorted((a, b) => a - b);
+  const place = order.indexOf(nodes[node]);
+  return (place > 0 && place === order.length - 1 ? [1, -1] : [-1, 1]).map((across) => {
+    const neighbour = nodes.indexOf(order[place + across]);
+    const leansOn = neighbour >= 0 && (cutOf(marks, neighbour) ?? Infinity) > (cutOf(marks, node) ?? 0);
+    return [leansOn ? -1 : 1, across];
+  });
+}
 
 /**
  * 1 for a message that was sent before its sender recorded and arrived after its receiver did; -1 for the reverse,
@@ -173,16 +206,18 @@ export function addCut(board, marks, us, horizon, isConsistent) {
     width: isComplete ? 4 : 1.5,
     dash: isComplete ? [] : [5, 5],
   });
+  board.edges.push(...line.slice(1).map((to, place) => ({ from: line[place], to })));
   if (isComplete && !board.plot.isDown) {
     const title = `← ${board.t(isConsistent ? "lanes.consistent" : "lanes.inconsistent")}`;
-    const at = { x: line[0].x + board.width(title, 700, board.em) / 2 + 10, y: line[0].y + 0.6 * board.em + 8 };
-    board.say(title, [at], { weight: 700, size: board.em, colour: isConsistent ? "ink" : "bad" });
+    const at = { x: line[0].x + board.width(title, 700, titleSize(board)) / 2 + 10, y: line[0].y + 0.6 * board.em + 8 };
+    board.say(title, [at], { weight: 700, size: titleSize(board), colour: isConsistent ? "ink" : "bad" });
   }
-  name(board, board.t("lanes.before"), first, cut);
+  name(board, board.t("lanes.before"), first, cut, { weight: 400 });
   name(
     board,
     board.t("lanes.after"),
     cut,
     nodes.map(() => horizon),
+    { weight: 400 },
   );
 }

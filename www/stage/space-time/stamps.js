@@ -1,6 +1,6 @@
 // The state at events: values and vectors in boxes on the lanes, and the bars of states that last.
 
-import { middleOf } from "./board.js";
+import { COIN_ROOM, middleOf } from "./board.js";
 import { OWN_EVENT } from "./record.js";
 
 /**
@@ -16,8 +16,8 @@ const WIDEST = 13;
 const BAR = { em: 1.75, thin: 10 };
 
 /** True for a mark that stands in a box at its event. @param {Mark} mark */
-export const isBoxed = ({ kind, name }) =>
-  kind === "stamp" || kind === "cut" || (kind === "vector" && name === OWN_EVENT);
+export const isBoxed = ({ kind, name, cell }) =>
+  (kind === "stamp" && cell.text !== "") || kind === "cut" || (kind === "vector" && name === OWN_EVENT);
 
 /** True for a stamp which says that the message of its event was refused. @param {Mark} mark */
 export const isRefusal = ({ kind, cell }) => kind === "stamp" && cell.state === "gone";
@@ -50,7 +50,7 @@ export const sumOf = (numbers) => numbers.reduce((sum, one) => sum + one, 0);
 
 /** The size of the words in a box. @param {Board} board */
 const sizeIn = ({ plot, em, small }) =>
-  plot.isDown || plot.apart < 5 * em ? small : plot.apart < 7 * em ? em : Math.round(1.15 * em);
+  plot.isDown || plot.apart < 5 * em ? small : plot.apart < 7 * em ? em : Math.round(1.2 * em);
 
 /** Values are large, and remarks on them are not. @param {Board} board @param {Mark} mark */
 const lettersOf = (board, { cell }) =>
@@ -61,11 +61,11 @@ export function boxSize(board, mark) {
   const [{ kind, cell, numbers }, size] = [mark, lettersOf(board, mark)];
   if (isRefusal(mark)) return { w: 1.5 * size, h: 1.5 * size };
   if (kind !== "vector") {
-    const w = board.width(cell.text, 700, size) + size;
+    const w = board.width(cell.text, 700, size) + size + (kind === "cut" && board.hasCoins ? COIN_ROOM * size : 0);
     return w > WIDEST * board.em ? { w: 0, h: 0 } : { w: Math.max(w, 1.8 * size), h: 1.8 * size };
   }
   const widest = Math.max(...numbers.map((number) => board.width(String(number), 700, size)));
-  return { w: numbers.length * (widest + 0.75 * size), h: 2.6 * size };
+  return { w: numbers.length * (widest + 0.85 * size), h: 2.6 * size };
 }
 
 /** Cells look alike everywhere. @param {Cell} cell @returns {Omit<Box, "rect"> & {ink: import("./board.js").Ink}} */
@@ -80,13 +80,15 @@ function lookOf({ state, colour }) {
  * @param {Board} board
  * @param {Mark} mark
  * @param {number} u
- * @param {{away?: number, side?: number, chosen?: number[], isTerse?: boolean, starts?: boolean}} [how]
- *   `isTerse` leaves out the note; `starts` is true for the first point of a cut;
+ * @param {{away?: number, side?: number, chosen?: number[], isTerse?: boolean, starts?: boolean,
+ *   corners?: number[][]}} [how]
+ *   `isTerse` leaves out the note; `starts` is true for the first point of a cut; `corners` has
+ *   the signs of `u` and `v` of the corners of its box that its lines leave free;
  *   `away` keeps it off a bar, on that `side`; `chosen` is the vector that all are
  *   compared with
  * @returns {import("../place.js").Rect | undefined} its room, if that is on the lane
  */
-export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, starts } = {}) {
+export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, starts, corners = [] } = {}) {
   if (isRefusal(mark)) return refusal(board, mark, u, side);
   const [size, v, letters] = [boxSize(board, mark), board.lane(mark.node), lettersOf(board, mark)];
   const hasRoomBeside = board.plot.apart > 2 * board.across(size) + 2 * away;
@@ -105,9 +107,12 @@ export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, starts 
     ...look,
     texts: [{ text: mark.cell.text, ...middle, size: letters, weight: 700, colour: ink }],
   };
-  if (mark.kind === "cut") Object.assign(box, { radius: size.h, width: 2.8 });
+  const hasCoin = mark.kind === "cut" && board.hasCoins;
+  if (hasCoin && box.texts) box.texts[0].x += (COIN_ROOM * letters) / 2;
+  if (mark.kind === "cut") Object.assign(box, { radius: size.h, width: 2.2 });
   if (mark.kind === "vector") Object.assign(box, vectorLook(board, mark.numbers, rect, chosen));
   board.layers.boxes.push(box);
+  if (hasCoin) board.coin({ x: rect.x + letters, y: middle.y }, 0.55 * letters);
   for (let place = 1; mark.kind === "vector" && place < mark.numbers.length; place++) {
     const x = rect.x + (place * rect.w) / mark.numbers.length;
     board.layers.boxes.push({
@@ -123,17 +128,34 @@ export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, starts 
   const [at, from] = board.plot.isDown ? [middle.y, middle.x] : [middle.x, middle.y];
   const line = board.sizeOf(note, 600);
   const below = [1, -1].map((sign) => ({ x: middle.x, y: middle.y + sign * (size.h / 2 + 0.6 * board.small + 3) }));
-  board.say(
-    note,
-    [...(board.plot.isDown ? below : []), ...board.beside(at, from, board.across(size) / 2, line, side)],
-    {
-      colour,
-      weight: mark.kind === "vector" ? 700 : 600,
-      fill: mark.kind === "vector" && !board.plot.isDown ? undefined : "bg",
-      yields: true,
-    },
+  const clear = corners.map(([along, across]) =>
+    board.point(at + along * (line.w / 2 + 10), from + across * (size.h / 2 + line.h / 2 + 3)),
   );
+  // Arrows leave a vector's box at its sides, so its name can stand in the middle.
+  const noteSide = mark.kind === "vector" ? side || undefined : side;
+  const isOffBar = (/** @type {import("./board.js").Point} */ { y }) =>
+    board.plot.isDown || isOnLane || Math.abs(y - v) > away + line.h / 2;
+  const around = board.beside(at, from, board.across(size) / 2, line, noteSide).filter(isOffBar);
+  board.say(note, [...(board.plot.isDown ? below : clear), ...around], {
+    colour,
+    weight: mark.kind === "vector" ? 700 : 600,
+    fill: mark.kind !== "stamp" && !board.plot.isDown ? undefined : "bg",
+    yields: true,
+  });
   return isOnLane ? rect : undefined;
+}
+
+/**
+ * A stamp that is a note alone stands beside the dot of its event.
+ * @param {Board} board
+ * @param {Mark} mark
+ * @param {number} u
+ * @param {number} [side]
+ */
+export function remark(board, { node, cell: { note, colour } }, u, side) {
+  const points = board.beside(u, board.lane(node), 8, board.sizeOf(note, 700), side);
+  const fill = board.plot.isDown ? "bg" : undefined;
+  board.say(note, points, { colour: colour ? "client" : "ink", weight: 700, fill, yields: true });
 }
 
 /**
@@ -179,7 +201,7 @@ function vectorLook(board, numbers, { x, y, w, h }, chosen = numbers) {
       colour: "ink",
     };
     if (isChosen) return [{ ...digits, colour: /** @type {const} */ ("bg") }];
-    return [digits, { ...digits, text: signs[place], y: y + h * 0.76, size: board.small, weight: 400 }];
+    return [digits, { ...digits, text: signs[place], y: y + h * 0.76, size: board.small, weight: 600 }];
   });
   return { fill: isChosen ? "ink" : isLess && isGreater ? "t1" : isLess ? "t2" : "t3", texts };
 }

@@ -4,8 +4,8 @@ import { plain } from "../../core/names.js";
 import { addArrows } from "./arrows.js";
 import { axis } from "./axis.js";
 import { addAlarm, addEvenTimes, addEventTimes, addFaults } from "./guides.js";
-import { addCone, addCut, chosenVector } from "./regions.js";
-import { bar, barThickness, barWords, roomsOf, rowsOf, spanLength, stamp, sumOf } from "./stamps.js";
+import { addCone, addCut, chosenVector, freeCorners } from "./regions.js";
+import { bar, barThickness, barWords, remark, roomsOf, rowsOf, spanLength, stamp, sumOf } from "./stamps.js";
 import { waysOf } from "./step-ways.js";
 
 /**
@@ -74,12 +74,13 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
     const [{ kind, node, step }, rooms] = [row[0], roomsOf(board, row)];
     const away = kind === "stamp" && barAt(node, step) ? barThickness(board) / 2 : 0;
     const how = { away, side: freeSide(board, record, step), chosen: chosen?.numbers, starts: past[step].cause !== "" };
+    const corners = kind === "cut" ? freeCorners(board, marks, node) : [];
     const rects = row.map((mark, place) => {
       const u = us[step] - sumOf(rooms) / 2 + sumOf(rooms.slice(0, place)) + rooms[place] / 2;
       // On a phone a note is written once, and a row leaves no room for any.
       const isTerse = plot.isDown && (row.length > 1 || noted.has(mark.cell.note)) && kind !== "cut";
       if (!isTerse) noted.add(mark.cell.note);
-      return board.about(aboutOf(mark), () => stamp(board, mark, u, { ...how, isTerse }));
+      return board.about(aboutOf(mark), () => stamp(board, mark, u, { ...how, isTerse, corners }));
     });
     const [first, last] = [rects[0], rects.at(-1)];
     if (first && last)
@@ -98,9 +99,12 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   }
   const horizon = now === us.length - 1 ? plot.end : Math.min(plot.end, us[now] + Math.max(tail, 2.5 * em));
   addFaults(board, past, us);
-  if (chosen) addCone(board, marks, chosen, us, horizon);
   const ways = waysOf(board, record, now, { us, flight, isManual, boxes, barAt });
+  const arrived = ways.filter(({ arrow }) => arrow.ended <= now && !arrow.isLost);
+  if (chosen) addCone(board, marks, chosen, { us, horizon, arrived });
   addCut(board, marks, us, horizon, !ways.some(({ isOrphan }) => isOrphan));
+  for (const mark of marks.filter(({ kind, cell }) => kind === "stamp" && cell.text === ""))
+    board.about(aboutOf(mark), () => remark(board, mark, us[mark.step], freeSide(board, record, mark.step)));
   addArrows(board, ways, now);
 
   const r = Math.max(1.5, Math.min(4.5, (plot.end - plot.start) / us.length / 2));

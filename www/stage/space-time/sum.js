@@ -9,7 +9,7 @@ import { standing } from "./record.js";
  */
 
 /** The panel's width in em; the most coins that are drawn in a heap. */
-const [WIDTH, COINS_MAX] = [13.5, 14];
+const [WIDTH, COINS_MAX] = [14.5, 14];
 
 /**
  * Takes its room off the end of the lanes. Without room for a panel it is one line.
@@ -27,7 +27,7 @@ export function addSum(board, record, now) {
   const amount = (/** @type {Mark} */ { numbers }) => String(numbers[0] ?? "?");
   const colour = sum.cell.state === "bad" ? "bad" : sum.cell.state === "open" ? "soft" : "ok";
   const verdict = `${colour === "ok" ? "✓ " : ""}${sum.cell.text}`;
-  const row = Math.min(3.4 * em, (plot.most - plot.least - 6.4 * em) / Math.max(1, heaps.length));
+  const row = Math.min(3.9 * em, (plot.most - plot.least - 6.4 * em) / Math.max(1, heaps.length));
   if (plot.isDown || layout.width < 56 * em || row < 1.4 * small) {
     if (plot.isDown) plot.end -= 2.2 * small;
     const whole = `${heaps.map(amount).join(" + ")} = ${amount(sum)}`;
@@ -36,6 +36,7 @@ export function addSum(board, record, now) {
     texts.some((text) => board.say(text, [at], { colour, weight: 700, fill: "panel", stroke: colour }));
     return;
   }
+  board.hasCoins = true;
   const h = heaps.length * row + 6 * em;
   const rect = { x: plot.end - WIDTH * em, y: (plot.least + plot.most - h) / 2, w: WIDTH * em, h };
   plot.end = rect.x - em;
@@ -48,32 +49,25 @@ export function addSum(board, record, now) {
     /** @type {string} */ number,
     /** @type {number} */ y,
     /** @type {Partial<Text>} */ style,
-    size = em,
+    size = 1.2 * em,
   ) => {
     const room = right - left - board.width(number, 700, size) - 6;
-    if (board.width(words, style.weight) <= room)
+    if (board.width(words, style.weight, style.size) <= room)
       texts.push({ text: words, x: left, y, size: small, colour: "ink", align: "left", ...style });
     texts.push({ text: number, x: right, y, size, weight: 700, colour: style.colour ?? "ink", align: "right" });
   };
-  line(sum.name, "", rect.y + 1.3 * em, { weight: 700 });
+  line(sum.name, "", rect.y + 1.3 * em, { weight: 700, size: 1.05 * em });
   board.layers.boxes.push({ rect, radius: 10, fill: "panel", stroke: "line", width: 1.2, texts });
   heaps.forEach((heap, place) => {
     const y = top + place * row + 0.7 * em;
     line(heap.cell.text, amount(heap), y, heap.cell.colour ? { colour: "client", weight: 700 } : {});
-    const [count, r] = [heap.numbers[0] ?? 0, 0.55 * em];
+    const [count, r] = [heap.numbers[0] ?? 0, 0.6 * em];
     for (let coin = 0; coin < count && count <= COINS_MAX && row > 2.9 * em; coin++) {
-      const one = { x: left + (coin * (right - left - 2 * r)) / (COINS_MAX - 1), y: y + 0.8 * em, w: 2 * r, h: 2 * r };
-      board.layers.boxes.push({
-        rect: one,
-        radius: r,
-        fill: "t1",
-        stroke: "client",
-        width: 1.2,
-        about: `heap ${place}`,
-      });
+      const x = left + r + (coin * (right - left - 2 * r)) / (COINS_MAX - 1);
+      board.about(`heap ${place}`, () => board.coin({ x, y: y + 1.4 * em }, r));
     }
   });
   const y = top + heaps.length * row + 0.3 * em;
   board.layers.boxes.push({ points: [left, right].map((x) => ({ x, y })), stroke: "ink", width: 1.6 });
-  line(verdict, amount(sum), y + 1.6 * em, { colour, weight: 600 }, 1.6 * em);
+  line(verdict, amount(sum), y + 1.6 * em, { colour, weight: 600 }, 2 * em);
 }

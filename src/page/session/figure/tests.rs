@@ -246,7 +246,8 @@ fn a_site_that_takes_over_goes_through_the_pre_commit() {
         "three_phase_commit/crash-after-pre-commit",
         13,
         &[
-            "n3 | T1 | participant | [voted yes, pre-commit, committed] | [b = 80] | states[n2, n3] of 3",
+            "n3 | T1 | took over | [voted yes, pre-commit, committed] | [b = 80] | states (Now)[n2, n3] of 3",
+            "[vote as in 2PC, pre-commit spreads that all voted yes, outcome another site can take over (Now)]",
         ],
     );
 }
@@ -262,6 +263,11 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
         "paxos_commit/leader-crash",
         10,
         &["n2 | T1 | promised ballot 1.n2 | [n2: yes accepted, n3: yes accepted]"],
+    );
+    shows(
+        "paxos_commit/leader-crash",
+        14,
+        &["n2 | new leader | committed | n2: yes[n2, n3] of 2 | n3: yes[n2, n3] of 2"],
     );
 }
 
@@ -358,7 +364,9 @@ fn memory_shows_half_a_write_and_a_torn_read() {
     shows(
         "shared_memory/no-check-after",
         13,
-        &["n1 | x is half written | [counter 1, odd (Locked), x[0] new (Bad), x[1] old (Bad)]"],
+        &[
+            "n1 | x is half written | [counter 1, odd (Locked), x[0] = new (Open), x[1] = old (Open)]",
+        ],
     );
     shows(
         "shared_memory/early-release",

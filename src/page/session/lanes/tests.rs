@@ -41,7 +41,9 @@ fn replicas_deliver_in_one_order_what_they_receive_in_two() {
     assert_eq!(texts(&events, Kind::Stamp, 0), ["x=a", "x=b"]);
     assert_eq!(texts(&events, Kind::Stamp, 1), ["2", "1", "x=a", "x=b"]);
     assert_eq!(texts(&events, Kind::Stamp, 2), ["1", "2", "x=a", "x=b"]);
-    assert_eq!(texts(&events, Kind::Span, 1), ["holds back 2", ""]);
+    let notes: Vec<_> =
+        marks(&events, Kind::Stamp, 1).into_iter().map(|it| it.cell.note.clone()).collect();
+    assert_eq!(notes[..2], ["waits for 1", "receives"]);
     let main = events.iter().flat_map(|it| &it.sent).filter(|it| it.is_main == Some(true));
     assert_eq!(main.map(|it| it.period).collect::<Vec<_>>(), [1, 1, 2, 2]);
     assert_eq!(session("total_order/messages-overtake").figure().arrangement, Arrangement::Lanes);

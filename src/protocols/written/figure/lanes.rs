@@ -39,6 +39,8 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
                 former.cell.text.is_empty()
             }
             (Kind::Tally, _) if mark.numbers.is_empty() && mark.cell.text.is_empty() => false,
+            // The column of a named stamp stands before any node has a value for it.
+            (Kind::Stamp, None) if !mark.name.is_empty() => true,
             (Kind::Stamp | Kind::Span | Kind::Cut, None) => mark.cell.state != CellState::Missing,
             (Kind::Stamp, _) if mark.cell.state == CellState::Missing => false,
             (Kind::Vector, Some(former)) => former.numbers != mark.numbers,
@@ -89,14 +91,15 @@ fn slots<'a>(sources: &Sources<'a>) -> impl Iterator<Item = (Kind, u64, Call<'a>
     })
 }
 
-/// A stamp or a span. A value that is empty or false is `Missing`; a span of a field has its call's name.
+/// A stamp or a span. A value that is empty or false is `Missing`, but a stamp may be a note alone. A span of
+/// a field has its call's name.
 fn mark_of(kind: Kind, id: NodeId, slot: u64, call: Call<'_>, datum: Option<Datum>) -> LaneMark {
     let name = call.text("name").unwrap_or_default().to_owned();
     let mut cell = datum
         .filter(|it| it.value != Value::Bool(false))
         .map(|it| described(&it))
         .unwrap_or_default();
-    if cell.text.is_empty() {
+    if cell.text.is_empty() && (kind == Kind::Span || cell.note.is_empty()) {
         cell = Cell::new(String::new(), 0, CellState::Missing);
     } else if kind == Kind::Span && !name.is_empty() {
         (cell.text, cell.note) = (name.clone(), String::new());

@@ -15,6 +15,16 @@ const KEYS_MAX: usize = 12;
 const DOUBT: u64 = 5;
 const NEWS: u64 = 2;
 
+/// A member's colour from its number, and back. The fourth colour is too close to the second for arcs
+/// that meet.
+fn swapped(number: u64) -> u64 {
+    match number {
+        4 => 5,
+        5 => 4,
+        other => other,
+    }
+}
+
 fn is_before(one: &Value, other: &Value) -> bool {
     match (one, other) {
         (Value::Text(one), Value::Text(other)) => one < other,
@@ -46,7 +56,12 @@ pub fn ring(
     let placed = |nodes: Vec<NodeId>| {
         let member = |id: NodeId| {
             let to = tick_of(&sources.value(call.text("place")?, id)?)?;
-            Some(Cell { at: id.0.into(), to, colour: u64::from(id.0) + 1, ..Cell::default() })
+            Some(Cell {
+                at: id.0.into(),
+                to,
+                colour: swapped(u64::from(id.0) + 1),
+                ..Cell::default()
+            })
         };
         nodes.into_iter().map(member).collect::<Option<Vec<Cell>>>()
     };
@@ -59,7 +74,7 @@ pub fn ring(
     let members = placed(nodes)?;
     let cell = |tick, text| Cell::entry(tick, text, owner(&members, tick), CellState::Settled);
     let arcs = (0..).zip(&ticks).map(|(tick, (_, text))| cell(tick, text.clone())).collect();
-    let name = |colour: u64| NodeId(colour as u16 - 1);
+    let name = |colour: u64| NodeId(swapped(colour) as u16 - 1);
     let was = |tick| {
         let old = owner(former.as_deref()?, tick);
         (old != 0 && old != owner(&members, tick))
@@ -113,7 +128,7 @@ pub fn chips(panel: &[Part], tiles: &mut [Tile]) {
         let node = u64::from(tile.node);
         let chip = match panel {
             [ring, _, _, members] => {
-                arc(&ring.cells, &members.cells, node).map(|it| (it, node + 1))
+                arc(&ring.cells, &members.cells, node).map(|it| (it, swapped(node + 1)))
             }
             [matrix] if !matrix.name.is_empty() => {
                 let own = matrix.cells.iter().find(|it| (it.at, it.to) == (node + 1, node + 1));

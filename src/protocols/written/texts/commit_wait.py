@@ -38,18 +38,15 @@ def always_later_is_greater(nodes):
 
 # The figure. Nothing from here on changes a run.
 
-show(arrange = "lanes", stamp = "true_time", role = "part", main = "is_start_or_end")
+show(arrange = "lanes", role = "part", main = "is_start_or_end")
 show(stamp = "interval")
 show(span = "wait")
 
 def part():
-    return "true time" if me == 0 else "clock ahead" if me % 2 == 1 else "clock behind"
+    return "user" if me == 0 else "clock ahead" if me % 2 == 1 else "clock behind"
 
 def is_start_or_end(message):
     return message["kind"] == "Done" or message["time"] == None
-
-def true_time():
-    return my.clock if me == 0 else None
 
 def reading(message):
     return message["now"] + (error if me % 2 == 1 else -error) + my.defect
@@ -62,19 +59,19 @@ def is_waiting(message):
 
 def interval(message):
     if message["kind"] != "Now":
-        return None
-    bounds = "[%d, %d]" % (reading(message) - error, reading(message) + error)
+        return (("true time {}", my.clock), "") if message["kind"] == "Done" else None
+    bounds = ("now is in [{}, {}]", reading(message) - error, reading(message) + error)
     if message["time"] == None:
-        return (bounds, ("timestamp {}", timestamp(message)), "", me)
-    return None if is_waiting(message) else (bounds, ("{} is past", timestamp(message)), "locked")
+        return (("timestamp {}", timestamp(message)), bounds, "", me)
+    return None if is_waiting(message) else (("{} is past", timestamp(message)), bounds, "locked")
 
 def wait(message):
     if message["kind"] == "Now" and is_waiting(message):
-        return ("commit wait", ("until {} is past", timestamp(message)), "open", me)
+        return ("commit wait", "", "open", me)
 
 show(message = "Now", label = "now_label")
 show(message = "Look", label = "{time} past?")
 show(message = "Done", label = "commit at {time}")
 
 def now_label(time):
-    return "write" if time == None else "time {now}"
+    return "write, true time {now}" if time == None else "time {now}"

@@ -105,8 +105,12 @@ show(role = "duty", table = "held", rows = 2, log = "directory", main = "is_main
 def is_main(message):
     return message["kind"] != "Members"
 
+def colour(node):
+    """That of the node's arc."""
+    return {3: 5, 4: 4}.get(node, node + 1)
+
 def directory():
-    return [("n%d" % (node + 1), "", "", node + 1) for node in my.members] if me == 0 else None
+    return [("n%d" % (node + 1), "", "", colour(node)) for node in my.members] if me == 0 else None
 
 def all_keys(nodes):
     return sorted({entry[0] for a in nodes for entry in a.log})
@@ -122,7 +126,7 @@ def held(nodes):
     for key in all_keys(nodes):
         holder = owner(key, nodes[0].members)
         if key in values and holder == me:
-            rows.append(("%s = %s" % (key, values[key]), "", "", me + 1))
+            rows.append(("%s = %s" % (key, values[key]), "", "", colour(me)))
         elif key in values:
             rows.append((key, ("now {}’s", "n%d" % (holder + 1)), "missing"))
         elif holder == me:

@@ -64,6 +64,7 @@ show(message = "Marker", label = "marker", colour = 4)
 # The figure.
 
 show(arrange = "lanes", order = "lanes", stamp = "in_channel", role = "no_role")
+show(stamp = "payment")
 show(span = "early", name = "held back")
 show(coins = "heaps", need = "at_start", name = "snapshot")
 show(table = ["money", "saved", "way"])
@@ -76,7 +77,13 @@ def no_role():
     return ""
 
 def in_channel():
-    return (("in channel: {}", my.way), "", "", 1) if my.way > 0 else None
+    words = "adds it to the channel" if my.way == 1 else ("in channel: {}", my.way)
+    return ("", words, "", 1) if my.way > 0 else None
+
+def payment():
+    """All that a node has sent but its markers."""
+    coins = sum(my.sent.values()) - (0 if my.saved == None else node_count() - 1)
+    return None if coins == 0 else ("", "pays 1" if coins == 1 else ("pays 1, {} in all", coins))
 
 def heaps(nodes):
     is_open = any(a.saved == None or a.awaited != [] for a in nodes)

@@ -87,6 +87,6 @@ fn an_answer_is_stale_only_if_it_missed_an_acknowledged_write() {
 
 #[test]
 fn shared_memory_shows_who_is_inside_who_spins_and_a_torn_answer() {
-    shows("shared_memory/with-a-lock", 10, &["critical section[n2]", "n3 → n1 spins (Bad)"]);
+    shows("shared_memory/with-a-lock", 10, &["critical section[n2]", "n3 → n1 locked out (Bad)"]);
     shows("shared_memory/torn-read", 12, &["B → B torn (Bad)"]);
 }
