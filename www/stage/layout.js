@@ -79,7 +79,11 @@ const EM = { narrow: 13.5, most: 18.5 };
  */
 export function layoutInput(figure, { nodes, clients }, width, height) {
   const isRoomy = width >= 1000 && height >= 420 && nodes.length <= 5 && clients.length > 0 && clients.length <= 3;
-  const isSeated = isRoomy && !["rows", "lanes"].includes(figure.arrangement) && !partOfKind(figure, "race");
+  const isSeated =
+    isRoomy &&
+    !["rows", "lanes"].includes(figure.arrangement) &&
+    !partOfKind(figure, "race") &&
+    !partOfKind(figure, "ring");
   const asked = isSeated ? clients.map(({ open, last, contact }) => (open || last ? contact : -1)) : undefined;
   return { figure, count: nodes.length, clients: clients.length, width, height, asked };
 }

@@ -13,7 +13,7 @@ import { giveLabels } from "./place.js";
 /** The least sizes, in px: of a ring, and of a matrix's column and row. */
 const LEAST = { ring: 220, column: 58, row: 24 };
 /** In em: the width of a card beside a ring, and the room between the two. */
-const [CARD, BESIDE] = [13, { least: 3, most: 4 }];
+const [CARD, BESIDE] = [14.5, { least: 3, most: 4 }];
 /** The most that a client takes of its column, in px. */
 const CLIENT_HEIGHT = 92;
 
@@ -84,7 +84,8 @@ function aroundRing({ figure, count, box, ems, width }) {
   for (let lines = linesWanted(tiles); lines >= 0; lines--) {
     for (const em of ems) {
       const w = Math.round(CARD * em);
-      const heightOf = (/** @type {import("./figure.js").Tile} */ tile) => cardHeight(tile, { em, lines });
+      const heightOf = (/** @type {import("./figure.js").Tile} */ tile) =>
+        cardHeight(tile, { em, lines, isFlat: true });
       const size = Math.min(high, wide - 2 * w - 2 * BESIDE.least * em);
       const gaps = sides.map(
         (side) => (high - side.reduce((sum, tile) => sum + heightOf(tile), 0)) / Math.max(1, side.length - 1),
@@ -99,7 +100,13 @@ function aroundRing({ figure, count, box, ems, width }) {
         const tall = (/** @type {typeof side} */ some) => some.reduce((sum, one) => sum + heightOf(one) + gap, 0);
         const top = box.top + (high - tall(side) + gap) / 2 + tall(side.slice(0, side.indexOf(tile)));
         const h = heightOf(tile);
-        return { x: Math.round(middle + (column ? 1 : -1) * (reach - w / 2)), y: Math.round(top + h / 2), w, h };
+        return {
+          x: Math.round(middle + (column ? 1 : -1) * (reach - w / 2)),
+          y: Math.round(top + h / 2),
+          w,
+          h,
+          isFlat: true,
+        };
       });
       const panel = { x: middle - size / 2, y: box.top + (high - size) / 2, w: size, h: size };
       /** Messages pass behind the ring. @type {import("./layout.js").Draw} */
@@ -122,7 +129,7 @@ function aroundRing({ figure, count, box, ems, width }) {
  */
 function drawFilled(pen, tile, place, scene) {
   const used = tile.parts.map((part) =>
-    part.kind === "table" ? { ...part, size: Math.max(1, Math.min(part.size, part.cells.length)) } : part,
+    part.kind === "table" ? { ...part, size: Math.min(part.size, part.cells.length) } : part,
   );
   const filled = { ...tile, parts: used };
   const h = place.h - cardHeight(tile, scene.layout) + cardHeight(filled, scene.layout);

@@ -46,6 +46,8 @@ const PHONE_LABELS = 4;
 /** A message that is not counted ends so many px short of its receiver's tally. */
 const UNCOUNTED_SHORT = 30;
 const LABEL_PLACES = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82];
+/** The same, from the place where a message crosses a cut. */
+const AT_CUT = [0, -0.03, 0.03, -0.06, 0.06, -0.1];
 const CURVE_PIECES = 14;
 const ZIGZAG = { along: 7, aside: 3.5 };
 
@@ -201,7 +203,7 @@ function addLabels(board, ended, now) {
     const isClear = (/** @type {Point} */ at) =>
       ![...avoided, ...board.edges].some((other) => other !== way && passes(other, at, size));
     const points = mayHide
-      ? [...(crossing ? [pointOn(way, crossing)] : []), ...off, ...all]
+      ? [...(crossing ? AT_CUT.map((by) => pointOn(way, crossing + by)) : []), ...off, ...all]
       : [...off, ...aside].filter(isClear);
     /** @type {Parameters<Board["say"]>[2]} */
     const style =

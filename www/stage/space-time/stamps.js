@@ -153,7 +153,9 @@ export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, starts,
  * @param {number} [side]
  */
 export function remark(board, { node, cell: { note, colour } }, u, side) {
-  const points = board.beside(u, board.lane(node), 8, board.sizeOf(note, 700), side);
+  const both = board.beside(u, board.lane(node), 8, board.sizeOf(note, 700), side);
+  // It moves along the side without arrows before it takes the other.
+  const points = [0, 1].flatMap((turn) => both.filter((_, place) => place % 2 === turn));
   const fill = board.plot.isDown ? "bg" : undefined;
   board.say(note, points, { colour: colour ? "client" : "ink", weight: 700, fill, yields: true });
 }
