@@ -79,9 +79,9 @@ export function groupLabels(figure, layout, inBoth) {
       layout.belowTile?.(own ?? members[0]) ??
       outside(figure, layout, members) ??
       rectOf(layout, own ?? members[0]);
-    const isCount = layout.besideGroup && (group.state === "open" || (layout.cutBox && group.size > 0));
+    const isCount = layout.isRows && (group.state === "open" || group.size > 0);
     const ink = isCount ? /** @type {const} */ ("client") : colour;
-    return { title: group.name, text: group.note, near, colour: ink, isCentred: !layout.besideGroup && near.w === 0 };
+    return { title: group.name, text: group.note, near, colour: ink, isCentred: !layout.isRows && near.w === 0 };
   });
   return [...overlap, ...names];
 }
