@@ -247,7 +247,8 @@ fn a_site_that_takes_over_goes_through_the_pre_commit() {
         13,
         &[
             "n3 | T1 | took over | [voted yes, pre-commit, committed] | [b = 80] | states (Now)[n2, n3] of 3",
-            "[vote as in 2PC, pre-commit spreads that all voted yes, outcome another site can take over (Now)]",
+            "[vote as in 2PC, pre-commit spreads that all voted yes, \
+             outcome another site can take over (Now)]",
         ],
     );
 }
