@@ -2848,9 +2848,17 @@ export class Playground {
      */
     divergence(): string | undefined;
     /**
+     * Why it would be wrong to say of this run without a violation that its invariants hold, if it would.
+     */
+    doubt(): string | undefined;
+    /**
      * The scenario's expectations.
      */
     expectations(): ExpectationView[];
+    /**
+     * The first function of the source's figure that fails at the steps `from..to`.
+     */
+    figureFailure(from: number, to: number): TextProblem | null;
     /**
      * The protocol's figure of the present step.
      */
@@ -2896,9 +2904,9 @@ export class Playground {
      */
     hunts(): Hunt[];
     /**
-     * A node now and before the last action.
+     * A node now and before the last action; with `in_words`, a source's values are worded for a reader.
      */
-    inspect(node: number): Inspection | null;
+    inspect(node: number, in_words?: boolean | null): Inspection | null;
     /**
      * One slice of the actions of `json`, after the first `from`.
      */
@@ -2913,9 +2921,9 @@ export class Playground {
      */
     knownCounterexamples(): KnownCounterexample[];
     /**
-     * A message in flight in words.
+     * A message in flight; with `in_words`, a source's values are worded for a reader.
      */
-    label(id: number): LabelView | null;
+    label(id: number, in_words?: boolean | null): LabelView | null;
     /**
      * At most `most` steps around the present one, without the `known` ones from `first` on.
      */
@@ -2981,6 +2989,10 @@ export class Playground {
      * The nodes.
      */
     nodes(): NodeFrame[];
+    /**
+     * How many rules are off that an invariant needs, or that were switched off during the run.
+     */
+    notableRulesOff(): number;
     /**
      * The narration at this moment, or null.
      */
@@ -3124,6 +3136,10 @@ export class Playground {
      * Actions of the present branch, a line each.
      */
     transcript(from: number, to: number): string[];
+    /**
+     * The recorded action that comes next, in a few words.
+     */
+    upcoming(): string;
     /**
      * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, `network`,
      * `rest`, `busyWorkload`, or `setting.` and the id of a protocol's setting.
@@ -3348,8 +3364,10 @@ export interface InitOutput {
     readonly playground_described: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly playground_diagram: (a: number, b: number, c: number, d: number) => any;
     readonly playground_divergence: (a: number) => [number, number];
+    readonly playground_doubt: (a: number) => [number, number];
     readonly playground_expectations: (a: number) => [number, number, number];
     readonly playground_figure: (a: number) => [number, number, number];
+    readonly playground_figureFailure: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_fingerprint: (a: number) => [number, number];
     readonly playground_forComparison: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_forProtocol: (a: number, b: number, c: number) => [number, number, number, number];
@@ -3360,11 +3378,11 @@ export interface InitOutput {
     readonly playground_fromText: (a: number, b: number) => [number, number, number];
     readonly playground_history: (a: number) => [number, number, number, number];
     readonly playground_hunts: (a: number) => [number, number, number];
-    readonly playground_inspect: (a: number, b: number) => [number, number, number];
+    readonly playground_inspect: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_json: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_jsonActions: (a: number, b: number) => [number, number, number];
     readonly playground_knownCounterexamples: (a: number) => [number, number, number];
-    readonly playground_label: (a: number, b: number) => [number, number, number];
+    readonly playground_label: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_lanes: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_last: (a: number) => [number, number, number];
     readonly playground_leaderSpans: (a: number, b: number) => [number, number, number];
@@ -3381,6 +3399,7 @@ export interface InitOutput {
     readonly playground_next: (a: number) => [number, number, number];
     readonly playground_nextMs: (a: number) => [number, number];
     readonly playground_nodes: (a: number) => [number, number, number];
+    readonly playground_notableRulesOff: (a: number) => number;
     readonly playground_note: (a: number) => [number, number, number];
     readonly playground_notes: (a: number) => [number, number, number];
     readonly playground_operations: (a: number, b: number) => [number, number, number];
@@ -3416,6 +3435,7 @@ export interface InitOutput {
     readonly playground_text: (a: number) => [number, number];
     readonly playground_tradeoff: (a: number, b: number) => [number, number, number];
     readonly playground_transcript: (a: number, b: number, c: number) => [number, number];
+    readonly playground_upcoming: (a: number) => [number, number];
     readonly playground_withSetup: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];
     readonly protocolLoaded: (a: number, b: number) => void;
     readonly protocolText: (a: number, b: number) => [number, number, number];

@@ -799,6 +799,24 @@ export class Playground {
         return v1;
     }
     /**
+     * Why it would be wrong to say of this run without a violation that its invariants hold, if it would.
+     * @returns {string | undefined}
+     */
+    doubt() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_doubt(this.__wbg_ptr);
+        let v1;
+        if (ret[0] !== 0) {
+            v1 = getStringFromWasm0(ret[0], ret[1]);
+            wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+        }
+        return v1;
+    }
+    /**
      * The scenario's expectations.
      * @returns {ExpectationView[]}
      */
@@ -809,6 +827,24 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_expectations(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The first function of the source's figure that fails at the steps `from..to`.
+     * @param {number} from
+     * @param {number} to
+     * @returns {TextProblem | null}
+     */
+    figureFailure(from, to) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_figureFailure(this.__wbg_ptr, from, to);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -1036,17 +1072,18 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * A node now and before the last action.
+     * A node now and before the last action; with `in_words`, a source's values are worded for a reader.
      * @param {number} node
+     * @param {boolean | null} [in_words]
      * @returns {Inspection | null}
      */
-    inspect(node) {
+    inspect(node, in_words) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_inspect(this.__wbg_ptr, node);
+        ret = wasm.playground_inspect(this.__wbg_ptr, node, isLikeNone(in_words) ? 0xFFFFFF : in_words ? 1 : 0);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -1106,17 +1143,18 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * A message in flight in words.
+     * A message in flight; with `in_words`, a source's values are worded for a reader.
      * @param {number} id
+     * @param {boolean | null} [in_words]
      * @returns {LabelView | null}
      */
-    label(id) {
+    label(id, in_words) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_label(this.__wbg_ptr, id);
+        ret = wasm.playground_label(this.__wbg_ptr, id, isLikeNone(in_words) ? 0xFFFFFF : in_words ? 1 : 0);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -1421,6 +1459,19 @@ export class Playground {
             throw takeFromExternrefTable0(ret[1]);
         }
         return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * How many rules are off that an invariant needs, or that were switched off during the run.
+     * @returns {number}
+     */
+    notableRulesOff() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_notableRulesOff(this.__wbg_ptr);
+        return ret >>> 0;
     }
     /**
      * The narration at this moment, or null.
@@ -2042,6 +2093,28 @@ export class Playground {
         var v1 = getArrayJsValueFromWasm0(ret[0], ret[1]);
         wasm.__wbindgen_free(ret[0], ret[1] * 4, 4);
         return v1;
+    }
+    /**
+     * The recorded action that comes next, in a few words.
+     * @returns {string}
+     */
+    upcoming() {
+        let deferred1_0;
+        let deferred1_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_upcoming(this.__wbg_ptr);
+            deferred1_0 = ret[0];
+            deferred1_1 = ret[1];
+            return getStringFromWasm0(ret[0], ret[1]);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
+        }
     }
     /**
      * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, `network`,

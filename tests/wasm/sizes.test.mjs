@@ -24,7 +24,7 @@ const CEILINGS = {
   "protocol_paxos_commit.wasm": 45,
   "protocol_primary_backup.wasm": 50,
   "protocol_quorum.wasm": 61,
-  "protocol_raft.wasm": 56,
+  "protocol_raft.wasm": 57,
   "protocol_shared_memory.wasm": 36,
   "protocol_three_phase_commit.wasm": 40,
   "protocol_total_order.wasm": 41,

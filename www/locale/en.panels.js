@@ -7,7 +7,7 @@ export default {
   "timeline.action": "step {index}",
   "timeline.crashed": "crashed",
   "timeline.paused": "paused",
-  "timeline.cut": "links cut",
+  "timeline.cut": "partition",
   "timeline.open": "open",
   "timeline.snapshot": "snapshot",
   "timeline.gave-up": "gave up",

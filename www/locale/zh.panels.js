@@ -8,7 +8,7 @@ export default {
   "timeline.action": "第 {index} 步",
   "timeline.crashed": "已崩溃",
   "timeline.paused": "已暂停",
-  "timeline.cut": "链路切断",
+  "timeline.cut": "分区",
   "timeline.open": "未完成",
   "timeline.snapshot": "快照",
   "timeline.gave-up": "已放弃",

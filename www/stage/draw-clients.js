@@ -12,7 +12,10 @@ export function drawClients(pen, { frame, layout, colours, look, moving = layout
   frame.clients.forEach(({ name, open, last }, index) => {
     if (!moving.clients[index]) return;
     const { x, y, r, w, h } = moving.clients[index];
-    const size = Math.min(r > 17 ? 16 : 14, layout.small);
+    // A seat has room for larger letters, unless the words are long.
+    const lines = [(open ?? last)?.brief ?? "", open ? "" : `→ ${last?.outcome}`];
+    const isLarge = r > 17 && lines.every((text) => textWidth(pen, text, font(16, 700)) * CLOSEST <= w);
+    const size = Math.min(isLarge ? 16 : 14, layout.small);
     if (look.selectedClient === index) {
       circle(pen, x, y, r + 4);
       paint(pen, null, colours.append, 3);

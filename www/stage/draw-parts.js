@@ -12,8 +12,6 @@ import { CLOSEST, drawIcon, font, paint, roundRect, STEP_SIGNS, textWidth, write
  */
 
 const GAP = 3;
-/** A long value is written this small before any of it is left out. */
-const CROWDED_PX = 14;
 /** @type {Partial<Record<Cell["state"], number[]>>} */
 const DASHES = { open: [5, 4], conflict: [4, 4], missing: [1.5, 4] };
 
@@ -87,7 +85,7 @@ export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout:
       const squeeze = hasNote ? Math.min(1, (right - left - 6) / (wide + note)) : 1;
       const isCrowded = hasSign && wide > right - left;
       write(pen, cell.text.slice(isCrowded ? 2 : 0), left, middle, {
-        size: wide * CLOSEST > right - left ? Math.min(small, CROWDED_PX) : small,
+        size: small,
         weight,
         colour,
         paper: colours.bg,

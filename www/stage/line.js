@@ -14,19 +14,17 @@ const WIDTH = { most: 16, least: 11.5 };
 const BETWEEN = { along: 4, down: 2.4, across: 4 };
 /** The height of the words below the ends, in em. */
 const ENDS = 3.4;
-/** A client beside the node apart, and its distance from that card. */
-const CLIENT = { r: 19, w: 150, h: 80, away: 215 };
 
 /**
  * @param {import("./layout.js").Room} room
  * @returns {import("./layout.js").Arranged | null}
  */
-function arrange({ figure, clients: clientCount, width, box: given, narrow, ems }) {
+function arrange({ figure, clients: clientCount, width, box: given, narrow, ems, isSeated }) {
   const { tiles } = figure;
   const chain = tiles.filter(({ tier }) => tier > 0);
   const apart = tiles.find(({ tier }) => tier === 0);
-  // One or two clients stand beside the node apart, and leave the whole width to the line.
-  const areBeside = apart && clientCount <= 2 && width >= 900 && given.bottom - given.top >= 420;
+  // Seated clients stand beside the node apart, and leave the whole width to the line.
+  const areBeside = apart && (isSeated || clientCount === 0) && width >= 900 && given.bottom - given.top >= 420;
   const box = areBeside ? { ...given, left: width - given.right } : given;
   // Without a node apart the first node faces the clients, and their messages need room.
   const inset = !apart && !narrow && box.left > 40 && box.right - box.left > 900 ? 100 : 0;
@@ -65,25 +63,10 @@ function arrange({ figure, clients: clientCount, width, box: given, narrow, ems 
         drawArrows(pen, scene);
         if (below) drawEnds(pen, scene, places[0].y + h / 2);
       };
-      const beside = top && areBeside ? { box, clients: clientsBeside(top, clientCount) } : {};
-      return { nodes, em, lines, reserved, route: routeAlong(places), drawBehind, ...beside };
+      return { nodes, em, lines, reserved, route: routeAlong(places), drawBehind, box };
     }
   }
   return null;
-}
-
-/**
- * The first client on the left of a card, and the second on its right.
- * @param {import("./layout.js").Place} card
- * @param {number} count
- * @returns {import("./layout.js").ClientPlace[]}
- */
-function clientsBeside(card, count) {
-  const { r, w, h, away } = CLIENT;
-  return Array.from({ length: count }, (_, place) => {
-    const [x, y] = [card.x + (2 * place - 1) * (card.w / 2 + away), card.y - r];
-    return { x, y, r, left: x - w / 2, top: y - r, w, h };
-  });
 }
 
 /** The line between the node apart and the others. @param {import("./pen.js").Context} pen @param {import("./scene.js").Scene} scene @param {number} y */
