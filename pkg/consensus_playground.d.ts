@@ -670,7 +670,8 @@ export type Figure = {
     routes: Array<Array<number>>,
     /**
      * Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of
-     * message. One from a client to itself is a remark on its last answer.
+     * message. One from a client to itself is a remark on its last answer, and an `Open` or `Missing` one
+     * between nodes is the label of such a message in flight; the latter is grey.
      */
     arrows: Array<Cell>,
     /**

@@ -21,6 +21,8 @@ import { coloursOf, goToMoment, measure, openPlayground } from "./picture.mjs";
 const SIZE = { width: 900, height: 460 };
 /** The widths of outlines, and of lines that mean something. */
 const [THIN, THICK] = [5, 9];
+/** So many lines on lanes are a crowd, and have this width. */
+const [CROWD, FINE] = [20, 4];
 /** A node's patch, and the tip of an arrow. */
 const [PATCH, TIP] = [{ w: 132, h: 92 }, 36];
 /** The least height of a bar or a box on a lane. */
@@ -43,11 +45,11 @@ function shapes(draw) {
 }
 
 /** The same, with lines that a tile can show. An icon has small units of its own. */
-function bold(drawn) {
+function bold(drawn, thick = THICK) {
   return drawn.map(({ tag, attributes: { "stroke-dasharray": dashes, ...attributes } }) => {
     if (attributes.stroke && !attributes.transform) {
       const isLine = attributes.fill === "none" && tag !== "rect" && attributes["stroke-width"] > 1.2;
-      attributes["stroke-width"] = Math.max(attributes["stroke-width"], isLine ? THICK : THIN);
+      attributes["stroke-width"] = Math.max(attributes["stroke-width"], isLine ? thick : Math.min(thick, THIN));
       if (dashes && tag === "rect") attributes["stroke-dasharray"] = 12;
     }
     if (attributes["fill-opacity"] < 0.2) attributes["fill-opacity"] *= 2;
@@ -161,7 +163,9 @@ function ofLanes(scene) {
   const masks = shapes((pen) => {
     for (const node of figure.byzantine) drawPatch(pen, figure.tiles[node], layout.nodes[node], scene);
   });
-  return [...bold(kept), ...masks];
+  // Thick arrows in a crowd merge into a blot.
+  const isArrow = ({ tag, attributes }) => tag !== "rect" && attributes.fill === "none" && attributes.stroke;
+  return [...bold(kept, kept.filter(isArrow).length > CROWD ? FINE : THICK), ...masks];
 }
 
 function drawnOf(scene) {

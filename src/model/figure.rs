@@ -22,8 +22,8 @@ pub struct Figure {
     /// then the number of its step, where the steps are numbered.
     pub(crate) routes: Vec<Vec<u16>>,
     /// Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of
-    /// message. One from a client to itself is a remark on its last answer, and an open one between nodes
-    /// is the label of such a message in flight, which then has no colour.
+    /// message. One from a client to itself is a remark on its last answer, and an `Open` or `Missing` one
+    /// between nodes is the label of such a message in flight; the latter is grey.
     pub(crate) arrows: Vec<Cell>,
     /// The kinds of message that are beside the point at this step. They are drawn small, without labels.
     pub(crate) background: Vec<u16>,

@@ -44,6 +44,10 @@ pub fn no_copy(key: &str, is_elsewhere: bool) -> Cell {
     row(key, if is_elsewhere { "missing" } else { "no value" }, 0, CellState::Missing)
 }
 
+/// The colours of a read quorum and of a write quorum, as periods.
+pub const READ_COLOUR: u64 = 4;
+const WRITE_COLOUR: u64 = 2;
+
 /// One round of an operation: its coordinator asks, and waits for a quorum.
 #[derive(Clone, Copy)]
 pub(crate) struct Round<'a> {
@@ -56,6 +60,12 @@ pub(crate) struct Round<'a> {
     pub answered_by: NodeSet,
     pub needed: u32,
     pub is_open: bool,
+}
+
+impl Round<'_> {
+    fn colour(&self) -> u64 {
+        if self.reads { READ_COLOUR } else { WRITE_COLOUR }
+    }
 }
 
 /// The latest write round of the latest key, and a read round that is later or of the same operation.
@@ -92,7 +102,9 @@ pub fn replica(id: NodeId, role: &str, table: Part, rounds: &[Round<'_>]) -> Til
         (false, false) => "coordinated the write",
     };
     let name = if round.reads { "replies" } else { "acks" };
-    parts::tile(id, 0, status, vec![table, parts::tally(name, round.needed, round.answered_by)])
+    let tally =
+        parts::coloured(parts::tally(name, round.needed, round.answered_by), round.colour());
+    parts::tile(id, 0, status, vec![table, tally])
 }
 
 /// Adds the write quorum and the read quorum of `replicas` nodes, and says where they meet.
@@ -105,7 +117,7 @@ pub fn add_quorums(figure: &mut Figure, rounds: &[Round<'_>], replicas: u32) {
         if !round.is_open && group.state == CellState::Open {
             (group.state, group.note) = (CellState::Bad, "less than a quorum".to_owned());
         }
-        figure.parts.push(group);
+        figure.parts.push(parts::coloured(group, round.colour()));
     }
     figure.summary = match (rounds.first(), write.zip(read)) {
         (None, _) => "No operation is under way.".to_owned(),
@@ -120,7 +132,11 @@ pub fn add_quorums(figure: &mut Figure, rounds: &[Round<'_>], replicas: u32) {
             both => worded!("The read quorum meets the write quorum in {0}.", both),
         },
         (Some(round), None) => {
-            worded!("{0} had answers from {1}.", round.coordinator, round.answered_by)
+            worded!(
+                "In the last operation, {0} had answers from {1}.",
+                round.coordinator,
+                round.answered_by
+            )
         }
     };
 }

@@ -42,6 +42,14 @@ pub fn tally(name: &str, needed: u32, nodes: NodeSet) -> Part {
     Part::of_nodes(PartKind::Tally, name, needed.into(), nodes)
 }
 
+/// A tally or a group in the colour of a period.
+pub fn coloured(mut part: Part, colour: u64) -> Part {
+    for member in &mut part.cells {
+        member.colour = colour;
+    }
+    part
+}
+
 /// The line of a tally while nothing is counted.
 pub fn no_tally() -> Part {
     tally("", 0, NodeSet::default())

@@ -172,7 +172,6 @@ impl World {
     }
 
     /// A node's view for a reader. Only that of a user-defined protocol differs.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn node_in_words(&self, node: NodeId) -> NodeView {
         let (mut view, state) = (self.node_view(node), self.nodes[node.index()].node());
         self.machine.put_in_words(&mut view, self.disk_seen(node), state, self.config.nodes);

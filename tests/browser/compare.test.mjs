@@ -345,7 +345,7 @@ test("a lease is compared with itself without its rule, which either side can sw
   await goTo(page, 490);
   await page.locator("#left").getByText("On this side every invariant holds.").waitFor();
   await goTo(page, 2000);
-  await page.locator("#left .side-last", { hasText: "has refused" }).waitFor();
+  await page.locator("#left .side-last", { hasText: "refuses token 1" }).waitFor();
   const caption = page.locator("#right .side-caption");
   assert.match(await caption.innerText(), /^\s*Violated: Nobody writes after a later holder\. This fails at n1\.\s*$/);
   assert.ok((await caption.boundingBox()).y < 400);

@@ -175,3 +175,33 @@ test("a new run keeps a built-in subject, and the end of a manual run offers to 
   calm();
   await page.close();
 });
+
+test("a reply on its way to a client beside its node can be clicked and dropped", async () => {
+  const { page, calm } = await open(browser, server.address, "?scenario=quorum/quorums-overlap&at=8", LAPTOP);
+  await idle(page);
+  const [client, node] = await Promise.all(
+    [1000, 2].map((end) => page.locator(`[data-endpoint="${end}"]`).boundingBox()),
+  );
+  // Between the client's disc and the card.
+  await page.mouse.click((client.x + client.width / 2 + 20 + node.x) / 2, client.y + 20);
+  await page.getByRole("menuitem", { name: /^Drop/ }).waitFor();
+  calm();
+});
+
+test("the diagram opens and grows by its upper edge, with the pointer and with the keys", async () => {
+  const { page, calm } = await open(browser, server.address, "?scenario=quorum/quorums-overlap&at=8", LAPTOP);
+  const height = async () => (await page.locator("#time").boundingBox()).height;
+  const edge = page.getByRole("separator", { name: "Height of the diagram" });
+  const { y } = await edge.boundingBox();
+  await page.mouse.move(400, y + 4);
+  await page.mouse.down();
+  await page.mouse.move(400, y - 250, { steps: 5 });
+  await page.mouse.up();
+  await page.locator("#time.tall").waitFor();
+  const dragged = await height();
+  assert.ok(Math.abs(dragged - 306) < 6, `${dragged} px`);
+  await edge.press("ArrowUp");
+  assert.equal(await height(), dragged + 40);
+  assert.match(page.url(), /at=8/);
+  calm();
+});

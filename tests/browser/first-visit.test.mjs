@@ -23,7 +23,7 @@ test("meters give way to the run's name, and none is cut", async () => {
 });
 
 test("the first lesson has no meter of hints, and its last step keeps clear of the meters", async () => {
-  const { page } = await open(browser, server.address, "?lesson=copies&step=6", LAPTOP);
+  const { page } = await open(browser, server.address, "?lesson=copies&step=6&view=circle", LAPTOP);
   await page.locator("[data-lesson=onward]").waitFor();
   await idle(page);
   assert.doesNotMatch(await page.locator(".meters").textContent(), /hints/);

@@ -243,9 +243,12 @@ for (const protocol of ["raft", "multi_paxos", "abd"]) {
 }
 
 test("meters are in sight without opening anything, and read aloud", async () => {
-  const { page, calm } = await open(browser, server.address, "?protocol=abd&nodes=3");
+  const { page, calm } = await open(browser, server.address, "?scenario=quorum/quorums-overlap&at=13");
   const meters = page.locator(".meters");
-  assert.equal(await meters.isVisible(), (await page.evaluate(() => probe.core.meters().length)) > 0);
+  await idle(page);
+  assert.equal(await meters.isVisible(), false, "the figure has tallies of its own");
+  await page.keyboard.press("v");
+  await meters.waitFor();
   await page.evaluate(() => probe.showMeters([{ name: "nodes that agree", value: 2, of: 3 }]));
   const meter = page.getByRole("meter", { name: "nodes that agree" });
   await meter.waitFor();

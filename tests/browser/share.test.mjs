@@ -400,7 +400,9 @@ test("a replay is one file that plays from disk, and every moment of it is a mom
   assert.ok(film.content.length < 700_000, `${film.content.length} bytes`);
 
   const viewer = await context.newPage();
-  await viewer.clock.install();
+  // Only the test moves the clock: a film also has pauses, and a late look would fall into one.
+  await viewer.clock.install({ time: 0 });
+  await viewer.clock.pauseAt(60_000);
   const complaints = [],
     fetched = [];
   viewer.on("console", (message) => complaints.push(message.text()));
@@ -410,7 +412,9 @@ test("a replay is one file that plays from disk, and every moment of it is a mom
   const where = viewer.locator("#where");
   const picture = () => viewer.locator("svg").innerHTML();
   // It plays by itself, smoothly: pictures follow each other within one action.
-  await where.getByText(/step 2 of/).waitFor();
+  for (let ms = 0; ms < 20_000 && !/step 2 of/.test(await where.textContent()); ms += 100)
+    await viewer.clock.runFor(100);
+  assert.match(await where.textContent(), /step 2 of/);
   const pictures = new Set();
   for (let round = 0; round < 12; round++) {
     pictures.add(await picture());

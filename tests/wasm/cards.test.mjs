@@ -1,8 +1,8 @@
 // Cards, and the clients beside them, as they are drawn.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openText } from "../../xtask/picture.mjs";
-import { LAPTOP, PHONE, at, draw, faults } from "./drawn.mjs";
+import { openPlayground, openText } from "../../xtask/picture.mjs";
+import { LAPTOP, PHONE, at, draw, faults, ids } from "./drawn.mjs";
 
 const places = ({ scene }) => scene.layout.nodes.map(({ x, y }) => [x, y]);
 const heightOf = ({ pen }, words) => pen.drawn.find(({ text }) => text === words).attributes.y;
@@ -57,4 +57,15 @@ test("of a message and its answer, the one that goes to the right is on top", ()
   const asked = picture.pen.drawn.filter(({ text }) => text === "x=5").map(({ attributes }) => attributes);
   const answer = picture.pen.drawn.find(({ text }) => text === "has 2").attributes;
   assert.ok(asked.some(({ x, y }) => Math.abs(x - answer.x) < 80 && y < answer.y));
+});
+
+test("no picture of a user-defined protocol has the notation of its source", () => {
+  for (const id of ids.filter((id) => id.startsWith("written/"))) {
+    const playground = openPlayground(id);
+    playground.seek(0, Math.min(40, playground.cursor().length));
+    for (const view of ["figure", "circle", "lanes"])
+      for (const text of draw(playground, LAPTOP, { view }).texts)
+        assert.doesNotMatch(text, /[([{]'|\(\d+[, ·]+\d+[, ·]+\d+[, ·]+\d+\)|\bNone\b/, `${id} as ${view}`);
+    playground.free();
+  }
 });

@@ -36,11 +36,8 @@ export function drawMarks(context, scene, layout, look, places) {
       context.moveTo(mark.x - 2, y + 1.5);
       context.lineTo(mark.x, y + 5);
       context.lineTo(mark.x + 2, y + 1.5);
-      context.fillStyle = colours.mark;
-      context.strokeStyle = colours.ink;
-      context.lineWidth = 1;
+      context.fillStyle = colours.client;
       context.fill();
-      context.stroke();
       places.take(mark.x - 6, 0, 12, layout.rulerY);
     } else {
       context.moveTo(mark.x, y - 7);

@@ -5,6 +5,7 @@ import { fill, h, icon } from "../lib/dom.js";
 import { colourOfPeriod, readColours } from "../lib/theme.js";
 import { CLIENT_BASE } from "../core/types.js";
 import { A, B, CODE, Code, SENT } from "../core/action-rows.js";
+import { createEdge } from "./edge.js";
 import { Rows } from "./rows.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
@@ -72,7 +73,8 @@ class Strip {
     this.button = h("button", { type: "button", class: "plain strip-open", "aria-expanded": "false" });
     this.button.addEventListener("click", () => this.toggle());
     this.strip = h("div", { class: "strip" }, this.slider, this.branches);
-    fill(host, this.strip, this.button);
+    this.edge = createEdge(host, () => this.toggle());
+    fill(host, this.strip, this.button, this.edge);
     new ResizeObserver(() => this.ask()).observe(this.slider);
     this.#listen();
   }
@@ -150,6 +152,11 @@ class Strip {
     button.setAttribute("aria-label", words);
     button.setAttribute("aria-expanded", String(this.#isOpen));
     slider.setAttribute("aria-label", app.t("strip.label"));
+    this.edge.setAttribute("aria-label", app.t("strip.edge"));
+    // The keyboard opens the diagram by its button.
+    this.edge.removeAttribute("tabindex");
+    this.edge.setAttribute("aria-valuenow", String(this.host.offsetHeight));
+    if (this.#isOpen) this.edge.tabIndex = 0;
   }
 
   // ---- input
@@ -348,15 +355,13 @@ class Strip {
   #drawMarks(context, x, bottom, length) {
     const { app, colours } = this;
     const y = bottom + 7;
-    context.strokeStyle = colours.ink;
-    context.fillStyle = colours.panel;
+    context.fillStyle = colours.client;
     context.lineWidth = 1;
     const notes = app.lesson.revealedUntil === Infinity ? app.run.playground.notes() : [];
     for (const { index } of notes) {
       context.beginPath();
-      context.rect(x(index) - 4.5, y - 4, 9, 6);
+      context.arc(x(index), y - 1, 3, 0, 2 * Math.PI);
       context.fill();
-      context.stroke();
     }
     const { violations, complete } = this.rows.eventful(app.run.frame.cursor.branch, length);
     if (!complete) this.ask();

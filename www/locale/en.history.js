@@ -137,7 +137,7 @@ export default {
   "history.inTime": "all {count}, in time",
   "history.guessed": "Read as {format} (guessed).",
   "history.readAs": "Read as {format}.",
-  "history.cards": "Cards show only the operations in the cycle.",
+  "history.cards": "Cards show only the keys in the cycle.",
   "history.marked": "The calls of the operations in the violation are marked.",
   "history.options": "Options",
   "history.lines": "Show lines",

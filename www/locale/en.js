@@ -68,6 +68,7 @@ export default {
 
   "strip.label": "The whole run: the current step",
   "strip.leader": "{node} {role} · {time}",
+  "strip.edge": "Height of the diagram",
   "strip.open": "Diagram",
   "strip.close": "Close",
 

@@ -135,7 +135,7 @@ export default {
   "history.inTime": "全部 {count} 个，按时间",
   "history.guessed": "按{format}读取（自动判断）。",
   "history.readAs": "按{format}读取。",
-  "history.cards": "卡片只显示环中的操作。",
+  "history.cards": "卡片只显示环中的键。",
   "history.marked": "标出的是违反模型的那些操作的调用。",
   "history.options": "选项",
   "history.lines": "显示原文",

@@ -65,6 +65,7 @@ export default {
 
   "strip.label": "整个运行：当前步",
   "strip.leader": "{node} {role} · {time}",
+  "strip.edge": "时空图的高度",
   "strip.open": "时空图",
   "strip.close": "收起",
 

@@ -118,12 +118,13 @@ function freeSpot({ width, height, box }, { w, h }, near, taken) {
   // The nearest rows first, so that most of the stage need not be searched within one frame.
   for (const y of rows.sort((a, b) => away(a) - away(b))) {
     const gapY = Math.max(0, away(y) - (h + near.h) / 2);
-    if (gapY + 0.4 * away(y) - 0.12 * Math.hypot(Math.max(middleX, width - middleX), height) >= least) break;
+    if (gapY + 0.4 * away(y) - 0.02 * width - 0.12 * Math.hypot(Math.max(middleX, width - middleX), height) >= least)
+      break;
     for (let x = 4; x + w <= width - 4; x += GRID) {
       const dx = Math.abs(x + w / 2 - near.x - near.w / 2);
       const gap = Math.hypot(Math.max(0, dx - (w + near.w) / 2), gapY);
-      // Messages fly through the middle.
-      const cost = gap + 0.4 * away(y) + 0.16 * dx - 0.12 * Math.hypot(x - middleX, y - middleY);
+      // Messages fly through the middle. Of two equal spots the right one wins, where a card has its period.
+      const cost = gap + 0.4 * away(y) + 0.16 * dx - 0.02 * x - 0.12 * Math.hypot(x - middleX, y - middleY);
       const other = cost < least && taken.find((other) => touches({ x, y, w, h }, other, 10));
       if (other) x += Math.max(0, Math.floor((other.x + other.w - x) / GRID)) * GRID;
       else if (cost < least) [best, least] = [{ x, y, w, h }, cost];
@@ -133,9 +134,11 @@ function freeSpot({ width, height, box }, { w, h }, near, taken) {
 }
 
 /** @type {import("./layout.js").Draw} */
-export function drawAnnotations(pen, { annotations, layout: { small }, colours }) {
+export function drawAnnotations(pen, { annotations, layout: { small, isRows }, colours }) {
   const within = (/** @type {Rect} */ { x, y, w, h }, /** @type {number[]} */ [px, py]) =>
     /** @type {[number, number]} */ ([Math.max(x, Math.min(x + w, px)), Math.max(y, Math.min(y + h, py))]);
+  // A figure has one loud note at most, and the entries of logs are loud enough.
+  const loud = isRows ? undefined : annotations.find((it) => it.isCallout)?.rect;
   for (const { rect, near, lines, bold, large, colour, isCallout, isCentred } of annotations) {
     if (isCallout) {
       const tip = within(near, [rect.x + rect.w / 2, rect.y + rect.h / 2]);
@@ -145,7 +148,8 @@ export function drawAnnotations(pen, { annotations, layout: { small }, colours }
       paint(pen, null, colours.client, 2);
     }
     roundRect(pen, rect.x, rect.y, rect.w, rect.h, 8);
-    if (!isCentred) paint(pen, isCallout ? colours.mark : colours.bg, isCallout ? colours.client : null, 1);
+    const isLoud = rect === loud;
+    if (!isCentred) paint(pen, isLoud ? colours.mark : colours.bg, isLoud ? colours.client : null, 1);
     let y = rect.y + PAD / 2;
     lines.forEach((line, at) => {
       const size = at < bold ? large : small;

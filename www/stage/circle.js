@@ -38,9 +38,23 @@ export function circleLayout({ figure, count, box, narrow, ems, isSeated, width 
         if (card.h > box.bottom - box.top || !hasRoom(places, card.w, card.h, em, narrow)) continue;
         const nodes = places.map((place, node) => {
           const h = cardHeight(tiles[node], size);
-          return { ...place, ...card, h, ...(isRace && h < card.h && { w: Math.min(card.w, TIMED * em) }) };
+          const w = isRace && h < card.h ? Math.min(card.w, TIMED * em) : card.w;
+          // A card on a side keeps its outer edge when it grows.
+          const off = place.x - places[0].x;
+          return {
+            ...card,
+            y: place.y,
+            x: place.x + (Math.abs(off) > 0.8 * card.w ? (Math.sign(off) * (card.w - w)) / 2 : 0),
+            w,
+            h,
+          };
         });
-        return { nodes, em, lines, hasTop };
+        const arranged = { nodes, em, lines, hasTop };
+        if (!isRace || (count !== 4 && count !== 5) || box.bottom - box.top <= 440) return arranged;
+        // Below the leftmost card, its timer is named.
+        const { x, y, w, h } = nodes[count - 1];
+        const below = { x: x - w / 2, y: y + h / 2 + 4, w: 8 * em, h: 1.3 * em };
+        return w === TIMED * em ? { ...arranged, reserved: [below], timerName: below } : arranged;
       }
     }
   }

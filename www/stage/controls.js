@@ -69,7 +69,8 @@ export class StageControls {
       // Below the client it covers less of the picture than beside it, where there is room.
       const below = anchor.bottom + 10;
       if (below + panel.getBoundingClientRect().height > window.innerHeight - 8) return;
-      panel.style.left = `${this.stage.area.getBoundingClientRect().left + 8}px`;
+      const left = Math.min(anchor.left - 40, window.innerWidth - panel.getBoundingClientRect().width - 8);
+      panel.style.left = `${Math.max(this.stage.area.getBoundingClientRect().left + 8, left)}px`;
       panel.style.top = `${below}px`;
     });
   }

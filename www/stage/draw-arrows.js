@@ -4,10 +4,9 @@
 import { CLIENT_BASE } from "../core/types.js";
 import { meet } from "./cuts.js";
 import { drawTip, pillFont } from "./draw-messages.js";
-import { bowed, crosses, endpointBox, pathBetween, partOf, pointAt, tracePath } from "./paths.js";
+import { crosses, endpointBox, pathBetween, partOf, pointAt, tracePath } from "./paths.js";
 import { drawIcon, paint, roundRect, STEP_SIGNS, textWidth, write } from "./pen.js";
-import { endRects, FAR, NEAR, pillHeight, pillOf, pillWidth, rectOf, spotOn } from "./place.js";
-import { doorOf } from "./seats.js";
+import { endRects, FAR, isRemark, NEAR, pillHeight, pillOf, pillWidth, spotOn } from "./place.js";
 
 /**
  * @typedef {Pick<import("./figure.js").Cell, "at" | "to" | "text" | "colour" | "state">} Arrow `colour` is the kind of
@@ -31,22 +30,6 @@ function dotsAlong(path) {
 }
 
 /**
- * The way from a client below the nodes, for an arrow that needs no room for a label.
- * @param {import("./layout.js").Layout} layout
- * @param {number} from
- * @param {number} to
- */
-function straightUp(layout, from, to) {
-  const client = layout.clients[from - CLIENT_BASE];
-  if (!client || !layout.nodes[to]) return null;
-  const door = doorOf(rectOf(layout, to), client);
-  const path = bowed({ ...door, x: client.x, y: client.y }, door, 0);
-  // A flat one would run through the clients' words.
-  if (client.y - door.y < Math.abs(client.x - door.x)) return null;
-  return { ...path, start: (client.r + 3) / path.length, end: 1 - 17 / path.length };
-}
-
-/**
  * The arrows of a scene, at most one on each way. No trace crosses a message in flight or another trace.
  * @param {import("./scene.js").Scene} scene
  */
@@ -60,8 +43,11 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
         kind === "tally" && note ? cells.map((cell) => ({ ...cell, to: node, text: note, colour: -1 })) : [],
       ),
     ),
-    ...clients.flatMap(({ open, contact }, client) =>
-      open ? { at: CLIENT_BASE + client, to: contact, text: "", colour: -1, state: /** @type {const} */ ("open") } : [],
+    ...clients.flatMap(({ open, last, contact }, client) =>
+      // A client beside its node stays joined to it once it has its answer.
+      open || (last?.outcome && layout.clients[client]?.side)
+        ? { at: CLIENT_BASE + client, to: contact, text: "", colour: -1, state: /** @type {const} */ ("open") }
+        : [],
     ),
   ];
   const lines = placed.flatMap(({ from, to, kind, lost, part, isFaint }) => {
@@ -75,10 +61,12 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     const { at: from, to, colour, state } = arrow;
     const isClient = from >= CLIENT_BASE;
     const kind = isClient ? -1 : colour;
-    const isBelow = isClient && layout.narrow && !layout.drawNodes && (arrow.text === "" || state === "bad");
-    const path = from !== to && (isBelow ? straightUp(layout, from, to) : pathBetween(layout, from, to, kind));
-    // It is a remark on a message in flight, whose label has it.
-    if (!isClient && state === "open") return [];
+    const path = from !== to && pathBetween(layout, from, to, kind);
+    if (isRemark(arrow)) return [];
+    // A detour is worth it only for a client that waits, and has room for one.
+    const isPlain = layout.narrow ? !layout.drawNodes : !clients[from - CLIENT_BASE]?.open;
+    if (isClient && isPlain && path && !path.isStraight && (arrow.text === "" || (layout.narrow && state === "bad")))
+      return [];
     // What a node said before it crashed would look like a sign of life.
     if (!path || (state === "settled" && nodes[from]?.status === "down")) return [];
     // Beside rows, crosses alone stand for what a node does not get.
@@ -131,8 +119,8 @@ export function drawArrows(pen, scene) {
     pen.fillStyle = colour;
     const tip = pointAt(path, end);
     if (isLost) {
-      drawIcon(pen, "cross", tip.x, tip.y, 22, colour, 2.6);
-      taken.push(pillOf({ ...tip, w: 8, h: 8 }));
+      drawIcon(pen, "cross", tip.x, tip.y, layout.narrow ? 22 : 32, colour, 3);
+      taken.push(pillOf({ ...tip, w: 14, h: 14 }));
     } else if (!path.isDrawn) drawTip(pen, path);
     return () => {
       // A client's own words say that it is blocked.

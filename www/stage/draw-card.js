@@ -1,7 +1,7 @@
 // Draws a node's card: its outline, its head with name, period, status and timer, and its parts.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { headHeight, HEIGHTS, isLeader, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
+import { headHeight, HEIGHTS, inkOf, isLeader, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
 import { CLOSEST, circle, drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
@@ -13,7 +13,7 @@ import { CLOSEST, circle, drawIcon, font, paint, roundRect, textWidth, write } f
  */
 
 /** Between a card's edge and what stands on it, in em. */
-const PAD = 0.6;
+const PAD = 0.65;
 export const RADIUS = 10;
 /** The corners of a crown, in tenths of its width. */
 const CROWN = [
@@ -25,7 +25,7 @@ const CROWN = [
   [5, -3],
   [4, 4],
 ];
-/** Between the lines that hatch a crashed node. */
+/** Between the lines of a hatching. */
 const HATCH = 11;
 /** A timer's dial is a polygon, which a saved replay can move; it goes in steps, each of which a replay stores once. */
 const DIAL_POINTS = 12,
@@ -85,18 +85,11 @@ export function drawOutline(pen, { node }, { x, y, w, h }, { frame, colours, loo
   outline();
   paint(pen, isDown ? colours.bg : colours.panel);
   if (isDown) {
-    const [left, top, right, bottom] = [x + 4, y + 4, x + w - 4, y + h - 4];
-    pen.beginPath();
-    for (let sum = left + top + RADIUS; sum < right + bottom - RADIUS; sum += HATCH) {
-      const [ax, bx] = [Math.max(left, sum - bottom), Math.min(right, sum - top)];
-      pen.moveTo(ax, sum - ax);
-      pen.lineTo(bx, sum - bx);
-    }
-    paint(pen, null, colours.line, 2);
+    hatch(pen, { x, y, w, h }, colours.line);
     outline();
   }
   const ink = isBad ? colours.bad : isDown ? colours.soft : colours.ink;
-  paint(pen, null, ink, isBad ? 3.5 : look.touchedNode === node ? 2.6 : 1.4, isDown ? [5, 4] : []);
+  paint(pen, null, ink, isBad ? 3.5 : look.touchedNode === node ? 2.1 : 1.4, isDown ? [5, 4] : []);
 }
 
 /**
@@ -247,12 +240,13 @@ function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colou
   const places = Math.max(size, cells.length);
   const [middle, colour] = [y + h / 2, isEnough(tally) ? colours.ok : colours.control];
   const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
-  const named = Math.max(h, wide("n9", 700) + 5) + 1;
-  // Short of room the empty places shrink, then the count, which then goes; last go the names of the nodes.
+  const named = Math.max(places > 4 ? 0 : h, wide("n9", 700) + 5) + (w > 13 * small ? 3 : 1);
+  // Short of room the count and the empty places shrink, and then the count goes; last go the names of the nodes.
   const [room, empty] = [w - wide(name) - 6 - cells.length * named, places - cells.length];
   const hasNames = room >= empty * 10;
   const counts = [look.words.of(cells.length, size), `${cells.length}/${size}`];
-  const count = hasNames ? (counts.find((text) => wide(text, 700) + 4 + empty * 10 <= room) ?? "") : counts[1];
+  const fitting = (/** @type {number} */ each) => counts.find((text) => wide(text, 700) + 4 + empty * each <= room);
+  const count = hasNames ? (fitting(0.85 * named) ?? fitting(10) ?? "") : counts[1];
   let left = x + write(pen, name, x, middle, { size: small, colour: colours.soft, room: w * 0.6 }) + 6;
   const right = x + w - write(pen, count, x + w, middle, { size: small, weight: 700, colour, align: "right" }) - 4;
   for (let place = 0; place < places; place++) {
@@ -260,8 +254,8 @@ function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colou
     const apart = cell && hasNames ? named : Math.min(hasNames ? named : 16, (right - left) / (places - place));
     if (apart < 6) break;
     const at = (left += apart) - apart / 2;
-    circle(pen, at, middle, apart / 2 - 1);
-    paint(pen, cell ? colour : null, cell ? null : colours.soft, 1.3, [2, 3]);
+    circle(pen, at, middle, apart / 2 - (apart === named && w > 13 * small ? 1.7 : 1));
+    paint(pen, cell ? (colours[inkOf(cells)] ?? colour) : null, cell ? null : colours.soft, 1.3, [2, 3]);
     if (!cell || !hasNames) continue;
     write(pen, frame.nodes[cell.at].name, at, middle, {
       size: small,
@@ -270,4 +264,21 @@ function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colou
       align: "center",
     });
   }
+}
+
+/**
+ * Hatches a rounded box: a crashed node, or the time of a fault.
+ * @param {Context} pen
+ * @param {Rect} box
+ * @param {string} colour
+ */
+export function hatch(pen, { x, y, w, h }, colour) {
+  const [left, top, right, bottom] = [x + 4, y + 4, x + w - 4, y + h - 4];
+  pen.beginPath();
+  for (let sum = left + top + RADIUS; sum < right + bottom - RADIUS; sum += HATCH) {
+    const [ax, bx] = [Math.max(left, sum - bottom), Math.min(right, sum - top)];
+    pen.moveTo(ax, sum - ax);
+    pen.lineTo(bx, sum - bx);
+  }
+  paint(pen, null, colour, 2);
 }

@@ -7,10 +7,14 @@ import { CLOSEST, circle, font, paint, textWidth, write } from "./pen.js";
 const ROOM_LEAST = 24;
 
 /** @type {import("./layout.js").Draw} */
-export function drawClients(pen, { frame, layout, colours, look, moving = layout }) {
+export function drawClients(pen, { frame, layout, colours, look, stage, moving = layout }) {
   const { words } = look;
+  // Once one client has asked, the others need not invite: they wait for the pointer, where there is one.
+  const isBegun = frame.clients.some(({ open, last }) => open || last);
+  const areAllShown = () => !isBegun || layout.narrow || stage?.area.matches(":hover, :focus-within");
   frame.clients.forEach(({ name, open, last }, index) => {
-    if (!moving.clients[index]) return;
+    const isIdle = !open && !last;
+    if (!moving.clients[index] || (isIdle && look.selectedClient !== index && !areAllShown())) return;
     const { x, y, r, w, h } = moving.clients[index];
     // A seat has room for larger letters, unless the words are long.
     const lines = [(open ?? last)?.brief ?? "", open ? "" : `→ ${last?.outcome}`];
@@ -24,10 +28,10 @@ export function drawClients(pen, { frame, layout, colours, look, moving = layout
     const said = frame.figure?.arrows.find(({ at, state }) => at === CLIENT_BASE + index && state === "bad");
     const remark = said?.text;
     circle(pen, x, y, r);
-    const isIdle = !open && !last;
     paint(pen, colours.panel, remark ? colours.bad : isIdle ? colours.line : colours.ink, open || remark ? 2.4 : 1.5);
     write(pen, name, x, y, { size, weight: 700, colour: isIdle ? colours.soft : colours.ink, align: "center" });
 
+    if (isIdle && isBegun) return;
     const isBelow = h > 3 * r;
     const room = isBelow ? w : layout.clients[index].left + w - layout.clients[index].x - r - 5;
     if (room < ROOM_LEAST) return;

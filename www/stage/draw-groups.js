@@ -1,5 +1,6 @@
 // Draws groups of nodes, such as quorums: a coloured hull around each, so that their overlap is seen.
 
+import { inkOf } from "./figure.js";
 import { paint, roundRect } from "./pen.js";
 import { isInside, rectOf } from "./place.js";
 
@@ -11,17 +12,15 @@ import { isInside, rectOf } from "./place.js";
  */
 
 const COLOURS = /** @type {const} */ (["append", "vote", "client"]);
-/** The ink that goes with the colour of each period, from the first. */
-const INKS = /** @type {const} */ (["client", "append", "ok", "vote", "client", "append", "vote"]);
 /** Between a card and the hull of the first group; each further one lies outside it. */
 const MARGIN = 5,
-  MARGIN_STEP = 4;
+  MARGIN_STEP = 3;
 
 /** @param {Figure} figure @param {Layout} layout */
 function groupsOf({ parts, tiles }, layout) {
   const groups = layout.isDots || layout.plot ? [] : parts.filter(({ kind, name }) => kind === "group" && name !== "");
   // A ballot's quorum has the ballot's colour, where that tells the groups apart.
-  const own = groups.map(({ cells }) => INKS[((cells[0]?.colour ?? 0) - 1) % INKS.length]);
+  const own = groups.map(({ cells }) => inkOf(cells));
   const inks = new Set(own.filter(Boolean)).size === groups.length ? own : COLOURS;
   return groups.flatMap((group, place) => {
     const members = group.cells.map(({ at }) => {
@@ -32,6 +31,10 @@ function groupsOf({ parts, tiles }, layout) {
     return members.length > 0 ? [{ group, members, place, colour }] : [];
   });
 }
+
+/** The members of both of two groups. @param {{members: number[]}[]} groups */
+const sharedTiles = ([one, other, third]) =>
+  other && !third ? one.members.filter((tile) => other.members.includes(tile)) : [];
 
 /**
  * The point outside the hull of two neighbours on a circle of nodes that stand at a slant: no message flies there.
@@ -59,12 +62,11 @@ function outside({ arrangement }, { nodes, narrow, em }, members) {
  */
 export function groupLabels(figure, layout, inBoth) {
   const groups = groupsOf(figure, layout);
-  const [one, other] = groups;
-  const shared = groups.length === 2 ? one.members.filter((tile) => other.members.includes(tile)) : [];
+  const shared = sharedTiles(groups);
   /** @type {import("./annotations.js").Label[]} */
   const overlap = [];
   if (shared.length === 1) {
-    const [card, reason] = [rectOf(layout, shared[0]), other.group.cells[0].note];
+    const [card, reason] = [rectOf(layout, shared[0]), groups[1].group.cells[0].note];
     const above = layout.hasTop && shared[0] === 0 ? { x: card.x + card.w / 2, y: 0, w: 0, h: 0 } : undefined;
     const kept = layout.belowTile?.(shared[0]) ?? above;
     const words = `${layout.belowTile ? "▲ " : ""}${reason || inBoth}`;
@@ -88,8 +90,9 @@ export function groupLabels(figure, layout, inBoth) {
 
 /** @type {import("./layout.js").Draw} */
 export function drawGroups(pen, { figure, layout, colours }) {
-  for (const { members, place, colour } of groupsOf(figure, layout)) {
-    const away = (MARGIN + place * MARGIN_STEP) * (layout.narrow || layout.count > 5 ? 1 : 1.7);
+  const groups = groupsOf(figure, layout);
+  for (const { members, place, colour } of groups) {
+    const away = (MARGIN + place * MARGIN_STEP) * (layout.narrow || layout.count > 5 ? 1 : 2);
     const boxes = members.map((tile) => rectOf(layout, tile));
     const outline = hull(boxes.flatMap((box) => corners(box, away)));
     const fill = () => {
@@ -110,6 +113,11 @@ export function drawGroups(pen, { figure, layout, colours }) {
     outline.forEach(({ x, y }, at) => (at === 0 ? pen.moveTo(x, y) : pen.lineTo(x, y)));
     pen.closePath();
     fill();
+  }
+  for (const tile of sharedTiles(groups)) {
+    const { x, y, w, h } = rectOf(layout, tile);
+    roundRect(pen, x, y, w, h, 10);
+    paint(pen, null, colours.ink, 7);
   }
 }
 

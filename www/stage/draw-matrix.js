@@ -43,7 +43,10 @@ export function drawMatrix(pen, box, { figure, layout, colours }) {
     const [x, y] = [room.x + room.w / 2, room.y + room.h / 2];
     const isLarge = remark && room.h >= 4 * small && textWidth(pen, title, font(1.2 * small, weight)) <= style.room;
     write(pen, title, x, y - (remark ? 0.62 * small : 0), { ...style, size: isLarge ? 1.2 * small : small, weight });
-    write(pen, remark, x, y + 0.62 * small, style);
+    const isNews =
+      isInner && cell.colour > 0 && textWidth(pen, remark, font(layout.small, 700)) * 0.88 <= style.room - 8;
+    const below = { size: layout.small, weight: isNews ? 700 : 400, room: isNews ? style.room - 8 : style.room };
+    write(pen, remark, x, y + (isLarge ? 0.8 : 0.62) * small, { ...style, ...below });
   }
   pen.beginPath();
   pen.moveTo(box.x, box.y + box.h - edge + 1);

@@ -19,7 +19,7 @@ import { pillHeight, pillOf, pillWidth, touches } from "./place.js";
 const PATHS_MAX = 60;
 /** Beyond this many, messages are small points. */
 const POINTS_FROM = 300;
-const TIP = { long: 9, half: 4 };
+const TIP = { long: 11, half: 5 };
 const DOT = 6.5;
 
 /**
@@ -78,7 +78,7 @@ export function drawWays(context, placed, layout, colours, focus) {
     if (!path || path.isDrawn) continue;
     context.strokeStyle = context.fillStyle = lost
       ? colours.bad
-      : inFocus || !(dead || message.remark)
+      : inFocus || !(dead || message.isMuted)
         ? colours.ink
         : colours.soft;
     context.lineWidth = inFocus ? 3 : isFaint || (lost && path.way) ? 0.4 : 2;
@@ -123,11 +123,13 @@ export function drawTip(context, path) {
  * @param {boolean} selected
  */
 function drawMessage(context, message, layout, colours, selected) {
-  const { x, y, text, period, dead, lost, isNext } = message;
+  const { x, y, text, period, dead, lost, isNext, isCut } = message;
   // Once it has reached a crashed node, the card says all.
   if (message.isFaint && lost && message.progress >= 0.2)
-    return message.progress < 1 ? drawIcon(context, "cross", x, y, 12, colours.soft, 1.4) : undefined;
-  const isDot = text === "";
+    return message.progress < 1
+      ? drawIcon(context, "cross", x, y, isCut ? 17 : 12, isCut ? colours.bad : colours.soft, isCut ? 2.4 : 1.4)
+      : undefined;
+  const [isDot, ink] = [text === "", dead || message.isMuted ? colours.soft : colours.ink];
   const dot = message.isFaint ? 1.3 * DOT : 2 * DOT;
   const [w, h] = isDot ? [dot, dot] : [message.w, message.h];
   const outline = (/** @type {number} */ away) =>
@@ -146,16 +148,14 @@ function drawMessage(context, message, layout, colours, selected) {
   outline(0);
   context.fillStyle = dead ? colours.bg : colourOfPeriod(colours, period);
   context.fill();
-  context.setLineDash(dead ? [3, 3] : []);
   context.lineWidth = 1.5;
-  context.strokeStyle = lost ? colours.bad : dead ? colours.soft : colours.ink;
+  context.strokeStyle = lost ? colours.bad : ink;
   context.stroke();
-  context.setLineDash([]);
   write(context, text, x, y, {
     size: layout.small,
-    weight: 600,
+    weight: message.isMuted ? 400 : 600,
     paper: colours.bg,
-    colour: dead ? colours.soft : colours.ink,
+    colour: ink,
     align: "center",
   });
   context.globalAlpha = 1;

@@ -27,6 +27,8 @@ const DASHES = { open: [5, 4], conflict: [4, 4], missing: [1.5, 4] };
 export function drawCell(pen, { colour, state }, { x, y, w, h }, colours, isStruck) {
   const isRed = state === "bad" || state === "conflict" || state === "gone";
   roundRect(pen, x, y, w, h, 5);
+  // A pale cell would take on the colour of a group behind it.
+  if (state === "gone") paint(pen, colours.panel);
   if (state !== "missing") {
     pen.globalAlpha = state === "gone" ? 0.4 : 1;
     paint(pen, state === "now" ? colours.ink : colourOfPeriod(colours, colour));
@@ -73,25 +75,30 @@ export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout:
       let left = x + pad;
       if (cell.state === "locked") {
         drawIcon(pen, "lock", left + small / 2, middle, small * 1.3, colour, small / 7);
+        roundRect(pen, left + 0.13 * small, middle - 0.04 * small, 0.74 * small, 0.49 * small, 0);
+        paint(pen, colour);
         left += 1.2 * small + 3;
       }
       const counted = write(pen, more, x + w - pad, middle, { size: small, colour: colours.soft, align: "right" });
       const right = x + w - pad - (counted && counted + 6);
-      // The remark is left out before the text is cut.
-      const note = textWidth(pen, cell.note, font(small, noteWeight));
-      const hasSign = STEP_SIGNS.includes(cell.text[0]);
-      const wide = textWidth(pen, cell.text, font(small, weight)) + (hasSign ? 0.4 * small : 0);
-      const hasNote = note > 0 && wide * CLOSEST + note * CLOSEST + 6 <= right - left;
-      const squeeze = hasNote ? Math.min(1, (right - left - 6) / (wide + note)) : 1;
-      const isCrowded = hasSign && wide > right - left;
-      write(pen, cell.text.slice(isCrowded ? 2 : 0), left, middle, {
+      // The remark is left out before the text is cut. A step's disc cannot be condensed.
+      const sign = STEP_SIGNS.includes(cell.note[0]) ? 1.6 * small : 0;
+      const note = textWidth(pen, cell.note.slice(sign && 2), font(small, noteWeight));
+      const wide = textWidth(pen, cell.text, font(small, weight));
+      const hasNote = note > 0 && wide * CLOSEST + note * CLOSEST + sign + 6 <= right - left;
+      const squeeze = hasNote ? Math.min(1, (right - left - sign - 6) / (wide + note)) : 1;
+      write(pen, cell.text, left, middle, {
         size: small,
         weight,
         colour,
-        paper: colours.bg,
         room: hasNote ? wide * squeeze : right - left,
       });
-      const remark = { size: small, colour: cell.state === "bad" ? colours.bad : colour, room: note * squeeze };
+      const remark = {
+        size: small,
+        paper: colours.bg,
+        colour: cell.state === "bad" ? colours.bad : colour,
+        room: sign + note * squeeze,
+      };
       if (hasNote) write(pen, cell.note, right, middle, { ...remark, weight: noteWeight, align: "right" });
     });
 }

@@ -20,6 +20,11 @@ export function drawRace(pen, { figure, frame, layout, colours, nowMs }) {
     write(pen, text, left + 1.4 * small, y, { size: small, colour, room: room - 1.4 * small });
   drawDial(pen, left + small / 2, box.y + head * 0.74 + 1, 0.45 * small, 0.6, colours.client, false);
   legend(race.note, box.y + head * 0.74, colours.soft);
+  const [named, last] = [layout.timerName, frame.nodes[count - 1]];
+  if (named && last.status !== "down" && last.timers.some(({ dueMs }) => dueMs !== null)) {
+    const style = { size: small, colour: colours.client, room: named.w - em };
+    write(pen, `↑ ${race.note.split(/[:：]/)[0]}`, named.x + 1.2 * em, named.y + named.h / 2, style);
+  }
   const longest = Math.max(1, ...timers.map(({ at, to }) => to - at));
   const start = left + 2.2 * size;
   const scale =
@@ -29,11 +34,11 @@ export function drawRace(pen, { figure, frame, layout, colours, nowMs }) {
   /** @type {(x: number, y: number) => void} */
   const dot = (x, y) => {
     circle(pen, x, y, 8);
-    paint(pen, colours.vote, colours.panel, 1.5);
+    paint(pen, colours.ok, colours.panel, 1.5);
   };
   if (marks.length > 0) {
     dot(left + small / 2, box.y + box.h - foot / 2);
-    legend(marks[0].text, box.y + box.h - foot / 2, colours.vote);
+    legend(marks[0].text, box.y + box.h - foot / 2, colours.ok);
   }
   timers.forEach(({ at, to, text, note, state }, node) => {
     const [y, isFirst] = [box.y + head + (node + 0.5) * apart, state === "now"];

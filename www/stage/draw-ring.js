@@ -99,7 +99,7 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
     paint(pen, colours.ink);
   }
   const { name = "", note = "" } = partOfKind(figure, "keys") ?? {};
-  const large = isRoomy ? 1.8 * em : small;
+  const large = isRoomy ? 1.5 * em : small;
   // The words in the middle give way to the keys. The count then stands beside the arc that it is about.
   const [x, y] = point(0, 0);
   const lines = wrap(pen, note, font(small), Math.max(9 * small, radius * (isRoomy ? 0.95 : 0.8)), 9);

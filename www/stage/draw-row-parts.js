@@ -14,7 +14,7 @@ import { font, paint, roundRect, textWidth, write } from "./pen.js";
  */
 
 /** Between an entry that is gone and the one that has replaced it. */
-const REPLACED = 16;
+const REPLACED = 26;
 
 /**
  * What a log has at one index: an entry, perhaps beside or below the one that it has replaced.
@@ -34,7 +34,12 @@ export function drawColumn(pen, log, column, room, { layout: { small, em }, colo
   const isAbove = gone && present && !isBeside && room.h >= 3 * small;
   const shown = [gone && (!present || isBeside || isAbove) ? gone : [], present ?? []].flat();
   const [w, h] = [isBeside ? (room.w - REPLACED) / 2 : room.w, isAbove ? room.h / 2 - 1 : room.h];
-  if (isBeside) drawTip(pen, room.x + w + REPLACED - 3, room.y + room.h / 2, 0, colours.bad);
+  if (isBeside) {
+    const [from, y] = [room.x + w + 3, room.y + room.h / 2];
+    roundRect(pen, from, y - 1, REPLACED - 10, 2, 0);
+    paint(pen, colours.bad);
+    drawTip(pen, from + REPLACED - 5, y, 0, colours.bad);
+  }
   const fits = (/** @type {string} */ text, size = small, weight = 400) =>
     text !== "" && textWidth(pen, text, font(size, weight)) * (text.length > 2 ? 1 : 0.9) <= w - (size > small ? 6 : 4);
   shown.forEach((cell, place) => {
@@ -63,7 +68,7 @@ export function drawColumn(pen, log, column, room, { layout: { small, em }, colo
       pen.beginPath();
       pen.moveTo(x - half, middle + 0.06 * size);
       pen.lineTo(x + half, middle + 0.06 * size);
-      paint(pen, null, colour, Math.max(1.5, size / 11));
+      paint(pen, null, colour, Math.max(1.2, size / 16));
     }
     below.forEach((note, at) => write(pen, note, x, top + 1.2 * size + (at + 0.5) * line, { ...style, size: small }));
   });

@@ -289,17 +289,28 @@ function drawMarks(pen, { figure, frame, layout, colours }, rows, columns) {
   const marks = figure.parts.filter(({ kind }) => kind === "mark").sort((a, b) => a.size - b.size);
   const [top, h] = [rows.y - 3.3 * em, 1.6 * em];
   let [first, free] = [rows.x + rows.w, rows.free];
-  const crashed = frame.nodes.flatMap(({ status }, node) => {
-    const row = rectOf(layout, node);
-    return status === "down" && node !== rows.apart ? [row.y + 0.5, row.y + row.h] : [];
-  });
+  const edgeAfter = (/** @type {number} */ index) => {
+    const before = columns.find(({ to }) => to >= index);
+    return index === 0 || !before ? columns[0].x : before.x + before.w;
+  };
   for (const { name, size, state } of marks) {
-    const before = columns.find(({ to }) => to >= size);
-    const x = size === 0 || !before ? columns[0].x : before.x + before.w;
+    const x = edgeAfter(size);
     const isSolid = state === "settled" || state === "bad";
     const colour = state === "settled" ? colours.ok : state === "bad" ? colours.bad : colours.soft;
-    // What holds now does not hold at a crashed node, so the line leaves its row out.
-    const ends = [top + h, ...(isSolid ? crashed : []), rows.y + rows.h + 3];
+    // The line leaves out a crashed node. One that does not know yet how far it has come has a short line of its own.
+    const gaps = frame.nodes.flatMap(({ status }, node) => {
+      const row = rectOf(layout, node);
+      const cells = partOfKind(figure.tiles[node], "log")?.cells;
+      const open = state === "settled" && cells?.find((cell) => cell.state === "open" && cell.at <= size);
+      if (!isSolid || !cells || (status !== "down" && !open)) return [];
+      const isAtEdge = open && columns.some(({ at }) => at === open.at);
+      if (isAtEdge && status !== "down") {
+        roundRect(pen, edgeAfter(open.at - 1) - 1.75, row.y + 1, 3.5, row.h - 2, 0);
+        paint(pen, colour);
+      }
+      return [row.y + 0.5, row.y + row.h];
+    });
+    const ends = [top + h, ...gaps, rows.y + rows.h + 3];
     for (let at = 0; at < ends.length; at += 2) {
       if (ends[at + 1] - ends[at] <= 4) continue;
       pen.beginPath();
@@ -317,11 +328,14 @@ function drawMarks(pen, { figure, frame, layout, colours }, rows, columns) {
     [first, free] = [Math.min(first, left), left + w + 4];
   }
   // A mark's note explains the dashed entries, which lie on its right. One in two parts names both sides.
-  const [note, before = ""] = (marks.find((mark) => mark.note !== "")?.note ?? "").split(" · ").reverse();
+  const [whole, before = ""] = (marks.find((mark) => mark.note !== "")?.note ?? "").split(" · ").reverse();
   const isDashed = figure.tiles.some((tile) => partOfKind(tile, "log")?.cells.some(({ state }) => state === "open"));
   const wide = textWidth(pen, before, font(small));
   if (before && marks[0].size > 0 && first - 6 - wide >= rows.free)
     first -= 6 + write(pen, before, first - 6, top + h / 2, { size: small, colour: colours.ok, align: "right" });
+  // What follows a semicolon is left out where there is no room for it.
+  const hasRoom = free + textWidth(pen, whole, font(small)) + 6 <= rows.x + rows.w + rows.margin;
+  const [note] = hasRoom ? [whole] : whole.split(/[;；]/);
   const [long, style] = [textWidth(pen, note, font(small)) + 6, { size: small, colour: colours.soft }];
   if (isDashed && free + long <= rows.x + rows.w + rows.margin) write(pen, note, free + 6, top + h / 2, style);
   // A note that names no side may stand on either.

@@ -108,7 +108,7 @@ export function cardHeight(tile, size) {
     shown.pop();
   }
   const used = tile ? shown.reduce((sum, part) => sum + part.lines, 0) : Math.max(0, lines);
-  return Math.round(headHeight(size) + (used * HEIGHTS.line + (used > 0 ? 0.3 : 0)) * em);
+  return Math.round(headHeight(size) + (used * HEIGHTS.line + (used > 0 ? (size.isFlat ? 0.6 : 0.3) : 0)) * em);
 }
 
 /** Of a role that a node does not play, only a small place is kept. @param {number} width @param {{em: number}} layout */
@@ -116,3 +116,9 @@ export const isPlaceholder = (width, { em }) => width < 4 * em;
 
 /** True if a tile is drawn as the leader's. @param {Tile} tile @param {import("../core/types.js").NodeState} node */
 export const isLeader = ({ leads }, { status, view }) => status !== "down" && (leads ?? view.shape === "double");
+
+/** The ink that goes with the colour of each period, from the first. */
+const INKS = /** @type {const} */ (["client", "append", "ok", "vote", "client", "append", "vote"]);
+
+/** The ink of a tally or a group; undefined if its members have no colour. @param {Cell[]} cells */
+export const inkOf = (cells) => INKS[((cells[0]?.colour ?? 0) - 1) % INKS.length];

@@ -11,6 +11,7 @@ const LONG_PRESS_MS = 500;
 const DRAG_FROM_PX = 10;
 /** A node that is dragged so far outwards is cut off. */
 const OUTSIDE_PX = 24;
+const ON_MESSAGE_PX = 10;
 const TOLERANCE_MOUSE = 13;
 const TOLERANCE_TOUCH = 22;
 
@@ -34,6 +35,8 @@ export class Gestures {
     area.addEventListener("pointerup", (event) => this.#up(event));
     area.addEventListener("pointercancel", () => this.#end());
     area.addEventListener("pointerleave", () => this.#hover(null));
+    for (const type of ["pointerenter", "pointerleave", "focusin", "focusout"])
+      area.addEventListener(type, () => this.stage.page.invalidate());
     area.addEventListener("click", (event) => this.#click(event));
     area.addEventListener("contextmenu", (event) => this.#contextMenu(event));
   }
@@ -59,7 +62,10 @@ export class Gestures {
    */
   #endpoint(event) {
     const button = event.target instanceof Element ? event.target.closest("[data-endpoint]") : null;
-    if (button instanceof HTMLElement) return Number(button.dataset.endpoint);
+    const endpoint = button instanceof HTMLElement ? Number(button.dataset.endpoint) : -1;
+    // A client's button is as wide as its words, and its messages pass over it.
+    if (endpoint >= CLIENT_BASE && this.stage.messageAt(this.#point(event), ON_MESSAGE_PX)) return -1;
+    if (endpoint >= 0) return endpoint;
     const tile = this.stage.tileAt(this.#point(event), 0);
     return tile < this.stage.layout.count ? -1 : this.stage.nodeOfTile(tile);
   }

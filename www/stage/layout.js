@@ -9,9 +9,9 @@ import { STEP_SIGNS } from "./pen.js";
 /**
  * @typedef {{x: number, y: number, w: number, h: number}} Place `x` and `y` are its middle
  * @typedef {Place & {nameX?: number, nameY?: number, isNamed?: boolean, isFlat?: boolean}} NodePlace
- * @typedef {{x: number, y: number, r: number, left: number, top: number, w: number, h: number, side?: number,
- *   door?: import("./paths.js").Outline & {tile: number}}} ClientPlace `x`, `y` and `r` are its circle's; the box holds
- *   its words, too; `side` is -1 if its ways begin on its left; `door` is where a straight way meets its node's card
+ * @typedef {{x: number, y: number, r: number, left: number, top: number, w: number, h: number, side?: number}} ClientPlace
+ *   `x`, `y` and `r` are its circle's; the box holds its words, too; one beside its node has a `side`, which is -1 if its
+ *   ways begin on its left
  * @typedef {{left: number, right: number, top: number, bottom: number}} Box
  * @typedef {import("./place.js").Rect} Rect
  *
@@ -31,6 +31,8 @@ import { STEP_SIGNS } from "./pen.js";
  * @property {number} em the font size, in which sizes on cards are counted
  * @property {number} lines the lines of parts that a card has room for
  * @property {boolean} [isDots]
+ * @property {Rect} [timerName] the room for the name of the last node's timer
+ * @property {number} [seatsEnd] clients stand to the left of this
  * @property {boolean} [hasTop] true if a line of words has room above the first card
  * @property {Rect[]} [reserved] what labels keep out of, beside nodes and clients
  * @property {(layout: Layout, from: number, to: number) => import("./paths.js").Path | undefined} [route] in place of

@@ -38,7 +38,7 @@ export function labelLostLast(placed, input) {
       : own
         ? (own.start + own.end) / 2
         : cross.part;
-    Object.assign(cross, { isFaint: !wanted.has(cross.id), progress: end || 0.5 });
+    Object.assign(cross, { isFaint: !wanted.has(cross.id), progress: end || 0.5, isCut: Boolean(stop) });
     for (const step of STEPS) {
       const part = best + ((end ? -STEPS.indexOf(step) : step) * APART) / path.length;
       const point = pointAt(path, part);

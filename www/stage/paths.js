@@ -8,7 +8,7 @@ import { isPlaceholder } from "./figure.js";
  * A quadratic curve, and the part of it that lies outside both ends' outlines.
  * @typedef {{ax: number, ay: number, qx: number, qy: number, bx: number, by: number,
  *   start: number, end: number, length: number, spans: Map<number, {start: number, end: number} | null>,
- *   ends?: Outline[], way?: Way, isDrawn?: boolean}} Path `ends` stand for the outlines, where those are not the ends'
+ *   ends?: Outline[], way?: Way, isDrawn?: boolean, isStraight?: boolean}} Path `ends` stand for the outlines, where those are not the ends'
  *   own; `isDrawn` says that the arrangement has drawn an arrow along it
  * @typedef {{at: (part: number) => {x: number, y: number}, trace: (pen: CanvasRenderingContext2D, from: number, to: number) => void,
  *   span: (w: number, h: number) => {start: number, end: number} | null}} Way another shape in place of the curve
@@ -19,7 +19,9 @@ const PATH_KEY = 4096;
 const BEND = 0.1;
 const BEND_MAX = 34;
 /** How far beside the middle of a card a path begins, in parts of the way to its edge. */
-const APART = 0.27;
+const APART = 0.2;
+/** The same for how far it is moved towards the other card. */
+const FAN = 0.6;
 /** Wider bows that are tried, in this order, where a card stands in the way or a label has no room. */
 const DETOURS = [-1, 1, -2, 2, -3, 3, -4.2, 4.2, -5.5, 5.5, -7, 7, -9, 9];
 /** The fallback if none of them is free: how finely a point is searched that the path can be bent towards. */
@@ -30,6 +32,10 @@ const BEND_LEAST = 12;
 export const AIR = 7;
 /** Between a path's ends and the cards. */
 const MARGIN = 9;
+/** A straight way ends so far inside a card, clear of its round corners. */
+const INSET = 9;
+/** The width of a client with its words beside it, in em. */
+const CLIENT_WIDTH = 9;
 /** Half the size of a usual label, in em. */
 const LABEL = { w: 2.6, h: 0.85 };
 
@@ -63,23 +69,52 @@ export function pathBetween(layout, from, to, kind = -1) {
   if (known) return known;
   const [a, b] = [from, to].map((end) => {
     const [box, client] = [endpointBox(layout, end), layout.clients[end - CLIENT_BASE]];
+    // In a row of its own, a client has more room than its words take.
+    if (box && client?.w > CLIENT_WIDTH * layout.em && layout.narrow && !layout.isDots) {
+      box.halfW = (CLIENT_WIDTH * layout.em) / 2;
+      box.x = client.left + box.halfW;
+    }
     // Where a client's words stand below its circle, its ways begin above them.
     return box && client?.h > 3 * client?.r
       ? { x: box.x + (client.side ?? 1) * 0.15 * box.halfW, y: client.y, halfW: 0.15 * box.halfW, halfH: client.r }
       : box;
   });
   if (!a || !b) return null;
-  const door = layout.clients[Math.max(from, to) - CLIENT_BASE]?.door;
   const path =
-    (door?.tile === from ? bowed(door, b, 0) : door?.tile === to ? bowed(a, door, 0) : null) ??
+    (Math.max(from, to) >= CLIENT_BASE && Math.min(from, to) < CLIENT_BASE ? straight(layout, from, to) : null) ??
     layout.route?.(layout, from, to) ??
     (from === to ? loop(a) : layout.isDots ? bowed(a, b, 0) : freePath(layout, a, b, from, to));
-  const margin = layout.isDots || layout.route ? 3 : MARGIN;
+  const margin = path.isStraight ? 6 : layout.isDots || layout.route ? 3 : MARGIN;
   path.ends ??= [a, b];
   path.start = leaves(path, path.ends[0], margin, margin, 0, 0.5);
   path.end = leaves(path, path.ends[1], margin, margin, 1, 0.5);
   layout.paths.set(key, path);
   return path;
+}
+
+/**
+ * The straight way between a client's disc and the nearest point of a card, for a client beside or below the cards.
+ * @param {import("./layout.js").Layout} layout
+ * @param {number} from
+ * @param {number} to
+ * @returns {Path | null} null if a card or the client's own words are in the way
+ */
+function straight(layout, from, to) {
+  const [client, tile] = [layout.clients[Math.max(from, to) - CLIENT_BASE], Math.min(from, to)];
+  if (layout.drawNodes || layout.isDots || !(layout.narrow || client.side)) return null;
+  const card = /** @type {Outline} */ (endpointBox(layout, tile));
+  const within = (/** @type {number} */ at, /** @type {number} */ middle, /** @type {number} */ half) =>
+    Math.max(middle - half + INSET, Math.min(middle + half - INSET, at));
+  const disc = { x: client.x, y: client.y, halfW: client.r - 5, halfH: client.r - 5 };
+  const door = { ...card, x: within(disc.x, card.x, card.halfW), y: within(disc.y, card.y, card.halfH) };
+  const path = { ...(from > to ? bowed(disc, door, 0) : bowed(door, disc, 0)), isStraight: true };
+  const slope = (door.y - disc.y) / Math.abs(door.x - disc.x);
+  const isBlocked = outlines(layout).some(
+    (other, place) => place !== tile && place !== placeOf(layout, Math.max(from, to)) && crosses(path, other, 4),
+  );
+  return isBlocked || slope > (layout.narrow ? -1 : 0.3)
+    ? null
+    : { ...path, ends: from > to ? [disc, card] : [card, disc] };
 }
 
 /**
@@ -129,11 +164,14 @@ function freePath(layout, a, b, from, to) {
   };
   // The two directions begin side by side, so that it is plain which label is whose. That to the right is on top.
   const angle = Math.atan2(b.y - a.y, b.x - a.x);
-  const aside = (/** @type {Outline} */ box) => ({
-    ...box,
-    x: box.x + APART * Math.min(box.halfW, layout.width / 8) * Math.sin(angle),
-    y: box.y - APART * box.halfH * Math.cos(angle),
-  });
+  // Above or below each other they begin near the edges that face, and those of several cards fan out there.
+  const isUpright = Math.abs(a.y - b.y) > 1.2 * (a.halfH + b.halfH);
+  const aside = (/** @type {Outline} */ box) => {
+    const way = isUpright ? (box === a ? 1 : -1) : 0;
+    const across = (APART * Math.sin(angle) + way * FAN * Math.cos(angle)) * Math.min(box.halfW, layout.width / 8);
+    const down = isUpright ? way * Math.sign(b.y - a.y) * FAN : 0;
+    return { ...box, x: box.x + across, y: box.y + (down - 1.35 * APART * Math.cos(angle)) * box.halfH };
+  };
   /** There may be a thousand to try, within one frame. @param {Path[]} some */
   const firstTwo = (some) => {
     const found = [];
@@ -285,7 +323,8 @@ export function spanFor(path, w, h) {
     ? null
     : {
         start: Math.max(path.start, leaves(path, a, marginX, marginY, 0, 0.5)),
-        end: Math.min(path.end, leaves(path, b, marginX, marginY, 1, 0.5)),
+        // The arrow's tip stays in sight.
+        end: Math.min(path.end, leaves(path, b, marginX + 12, marginY + 12, 1, 0.5)),
       };
   path.spans.set(w, span);
   return span;

@@ -85,11 +85,15 @@ export function write(context, text, x, y, { size, colour, weight, align = "left
   if (step > 0) {
     // The signs of fonts are too small to be read.
     const [rest, sign] = [text.slice(2), 1.6 * size];
-    const left = x - (align === "center" ? Math.min(room, sign + textWidth(context, rest, style)) / 2 + 1 : 0);
+    const wide = Math.min(room, sign + textWidth(context, rest, style));
+    const left = x - (align === "center" ? wide / 2 + 1 : align === "right" ? wide : 0);
     circle(context, left + 0.6 * size, y, 0.64 * size);
     paint(context, paper ? colour : null, colour, 1);
     write(context, String(step), left + 0.6 * size, y, { size, colour: paper ?? colour, weight: 700, align: "center" });
-    return sign + write(context, rest, left + sign, y, { size, colour, weight, room: room - sign + 6 });
+    return (
+      sign +
+      write(context, rest, left + sign, y, { size, colour, weight, room: room - sign + (align === "right" ? 0 : 6) })
+    );
   }
   const shown = fitText(context, text, style, room / CLOSEST + 0.01);
   const width = Math.min(room, textWidth(context, shown, style));

@@ -8,9 +8,9 @@ import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
 /**
  * @typedef {{id: number, from: number, to: number, kind: number, period: number, x: number, y: number, part: number,
  *   progress: number, lost: boolean, dead: boolean, isNext: boolean, text: string, count: number, w: number, h: number,
- *   alpha: number, isFaint?: boolean, remark?: string}} Placed `part` is how far along its path it stands; `text` is empty for a dot,
+ *   alpha: number, isFaint?: boolean, remark?: string, isMuted?: boolean, isCut?: boolean}} Placed `part` is how far along its path it stands; `text` is empty for a dot,
  *   and `count` how many messages share it; a faint one is beside the point, and has no label; `remark` is the
- *   figure's label in place of its own
+ *   figure's label in place of its own, which a muted message has in grey; a cut one is lost at a partition
  * @typedef {{x: number, y: number, w: number, h: number}} Rect
  * @typedef {{short: string, period: number}} Label
  */
@@ -81,19 +81,20 @@ export function placeMessages(input) {
     // The card says why a crashed node gets nothing. Rows have their own rule for lost messages.
     const isUnheard = lost && !layout.label && frame.nodes[to]?.status === "down";
     const stop = lost ? cuts.find((cut) => cut.kind === "line")?.stop(path) : 1;
-    done = isUnheard ? Math.min(progress ? 16 * done : done, stop ?? 1) : Math.min(done, stop ?? LOST_REACH);
+    done = isUnheard ? Math.min(progress ? 20 * done : done, stop ?? 1) : Math.min(done, stop ?? LOST_REACH);
     const id = messages[at + MESSAGE.id];
     const part = partOf(path, done);
     const remark = frame.figure?.arrows.find(
-      (arrow) => arrow.state === "open" && arrow.at === from && arrow.to === to && arrow.colour === kind,
-    )?.text;
+      (arrow) => isRemark(arrow) && arrow.at === from && arrow.to === to && arrow.colour === kind,
+    );
     placed.push({
-      remark,
+      remark: remark?.text,
+      isMuted: remark?.state === "missing",
       id,
       from,
       to,
       kind,
-      period: isCrowd || remark ? 0 : labelOf(id).period,
+      period: isCrowd || remark?.state === "missing" ? 0 : labelOf(id).period,
       ...pointAt(path, part),
       part,
       progress: done,
@@ -110,6 +111,9 @@ export function placeMessages(input) {
   }
   return { placed, moved: (layout.label ?? giveLabels)(placed, input) };
 }
+
+/** True if a figure's arrow is the label of a message in flight. @param {Pick<import("./figure.js").Cell, "at" | "state">} arrow */
+export const isRemark = ({ at, state }) => at < CLIENT_BASE && (state === "open" || state === "missing");
 
 /** @param {import("./layout.js").Layout} layout */
 export const pillHeight = (layout) => Math.round(Math.max(20, layout.small * 1.7));

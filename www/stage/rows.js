@@ -58,7 +58,8 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
   const panel = hasPanel
     ? panelIn({ x: box.right - PANEL.w, y: box.top, w: PANEL.w, h: high }, count, clients)
     : undefined;
-  const below = hasMargin || hasResults || high < 400 ? 0 : narrow && !apart && !isMany ? BELOW.narrow : BELOW.wide;
+  const isLow = high < (listed.length > 5 || apart ? 400 : 340);
+  const below = hasMargin || hasResults || isLow ? 0 : narrow && !apart && !isMany ? BELOW.narrow : BELOW.wide;
   const isNamed = listed.some((tile) => partOfKind(tile, "log")?.name);
 
   const sized = (/** @type {number} */ em, /** @type {number} */ lines) => {

@@ -100,8 +100,8 @@ export function stageWords(t, sheet, isOpen = false) {
     down: t("node.down"),
     paused: t("node.paused"),
     noAnswer: t("client.noAnswer"),
-    /** The longer one first. */
-    ask: isOpen && sheet.operations.length > 0 ? [t("stage.ask"), t("bar.ask")] : [""],
+    /** The second is for a client without room. */
+    ask: isOpen && sheet.operations.length > 0 ? [t("stage.ask"), ""] : [""],
     client: t("stage.client"),
     waits: t("client.open"),
     nothing: t("stage.nothing"),

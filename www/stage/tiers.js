@@ -19,6 +19,8 @@ const BETWEEN = { least: 3.4, most: 10, mostNarrow: 15 };
 const EMS_CROWDED = [13, 12];
 const NAME = { beside: 8, above: 1.5, below: 3.5 };
 const EDGE = 16;
+/** How far a tier's name stands higher, clear of the outlines of groups. */
+const GROUP_EDGE = 9;
 
 /** @param {Room} room */
 function arrange(room) {
@@ -83,7 +85,8 @@ function inColumns({ figure, box, isSeated }, tiers, em) {
       top += heights[row] + gap;
     });
   }
-  return { nodes, em, lines: size.lines };
+  // Clients keep out of the steps between the columns.
+  return { nodes, em, lines: size.lines, seatsEnd: box.right - w - (tiers.length - 1) * (w + between) };
 }
 
 /**
@@ -145,7 +148,13 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
   const reserved = named.map((band) => {
     // The clients' arrows come from the middle of the left side.
     const isLow = isBeside && edge === box.left && band.top > (box.top + box.bottom) / 2;
-    return { x: edge, y: band.top + (isLow ? band.high - 1.3 * em : 0), w: (NAME.beside - 0.5) * em, h: 1.3 * em };
+    const lift = !isBeside && band !== bands[0] && partOfKind(figure, "group") ? GROUP_EDGE : 0;
+    return {
+      x: edge,
+      y: band.top - lift + (isLow ? band.high - 1.3 * em : 0),
+      w: (NAME.beside - 0.5) * em,
+      h: 1.3 * em,
+    };
   });
   /** @type {import("./layout.js").Draw} */
   const drawBehind = (pen, { layout, colours }) => {

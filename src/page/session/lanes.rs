@@ -167,7 +167,7 @@ fn span(kind: LaneMarkKind, id: NodeId, text: String, colour: u64) -> LaneMark {
 /// The marks of a protocol that has none of its own: a node's role in its period, and what it has newly
 /// stored or else what it does now.
 fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Vec<LaneMark>) {
-    let seen = |world: &World| (fault(world, id).is_empty(), world.node_view(id));
+    let seen = |world: &World| (fault(world, id).is_empty(), world.node_in_words(id));
     let ((is_sound, now), earlier) = (seen(world), before.map(seen));
     let stamp = |text, colour| {
         LaneMark::new(LaneMarkKind::Stamp, id.0, 0, Cell::new(text, colour, CellState::Settled))
@@ -197,7 +197,10 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
     } else if let Some((_, text, colour)) =
         newest(&now).filter(|it| Some(it) != newest(&earlier).as_ref())
     {
-        marks.push(stamp(text, colour));
+        // A source's card has the entry without the request that it came with.
+        let brief = world.config().source().and_then(|_| world.node_card(id).cells.pop());
+        let brief = brief.map(|cell| cell.text).filter(|text| !text.is_empty());
+        marks.push(stamp(brief.unwrap_or(text), colour));
     } else if let Some(before) = before.filter(|_| present.is_none()) {
         let [was, is] = [before, world].map(|it| it.node_card(id).activity);
         if was != is && !is.is_empty() {

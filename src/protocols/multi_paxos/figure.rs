@@ -72,7 +72,7 @@ fn cell(seen: &Seen<'_>, id: NodeId, slot: u64) -> Cell {
     let state = match (decided, is_other) {
         (Some(_), true) => CellState::Bad,
         (Some(_), false) => CellState::Settled,
-        (None, true) => CellState::Gone,
+        (None, true) => CellState::Conflict,
         (None, false) => CellState::Open,
     };
     let text = match &**command {
@@ -80,7 +80,7 @@ fn cell(seen: &Seen<'_>, id: NodeId, slot: u64) -> Cell {
         Command::NoOp => command.to_string(),
     };
     match accepted.filter(|own| own.command == *command) {
-        Some(own) if state == CellState::Gone => {
+        Some(own) if state == CellState::Conflict => {
             let cell = Cell::entry(slot, text, own.ballot.number(), state);
             Cell { note: "superseded".to_owned(), ..cell }
         }

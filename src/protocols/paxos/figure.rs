@@ -58,14 +58,16 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     if ballot != Ballot::NONE {
         (tile.chip, tile.colour) = (Some(worded!("ballot {0}", ballot)), ballot.number());
     }
+    let tally =
+        |name, needed, nodes| parts::coloured(parts::tally(name, needed, nodes), ballot.number());
     if node.is_none_or(|node| node.ballot().is_some() || node.learned.is_some()) {
         if let Some(nodes) = promises(seen, id, ballot) {
-            tile.parts[0] = parts::tally("promises", sizes.phase_1, nodes);
+            tile.parts[0] = tally("promises", sizes.phase_1, nodes);
         }
         let is_preparing =
             node.is_some_and(|node| matches!(node.attempt, Attempt::Preparing { .. }));
         if let Some(nodes) = acceptances(seen, id, ballot).filter(|_| !is_preparing) {
-            tile.parts[1] = parts::tally("accepted", sizes.phase_2, nodes);
+            tile.parts[1] = tally("accepted", sizes.phase_2, nodes);
         }
         // Of a crashed proposer, only the phase in which it stopped matters.
         if node.is_none() && tile.parts[1].size > 0 {
@@ -125,17 +127,13 @@ fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
 fn add_quorums(figure: &mut Figure, seen: &Seen<'_>, sizes: Sizes) {
     let (chosen, accepted) = (seen.ghost().chosen(), seen.ghost().accepted());
     let group = |name: &str, ballot: Ballot, nodes, needed, note| -> Part {
-        let mut group = parts::quorum(name, ACCEPTORS.into(), nodes, needed, note);
-        for member in &mut group.cells {
-            member.colour = ballot.number();
-        }
-        group
+        parts::coloured(parts::quorum(name, ACCEPTORS.into(), nodes, needed, note), ballot.number())
     };
     let mut shown = Ballot::NONE;
     figure.summary.push_str("No value is chosen yet.");
     for (Proposal { ballot, value }, nodes) in accepted {
         if chosen.get(value) == Some(ballot) && figure.parts.len() < 2 {
-            let name = worded!("“{0}” is chosen in {1}", value, ballot);
+            let name = worded!("ballot {1} chose “{0}”", value, ballot);
             figure.parts.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
             figure.summary = worded!("“{0}” is chosen in ballot {1}.", value, ballot);
             shown = *ballot;

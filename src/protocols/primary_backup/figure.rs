@@ -18,7 +18,7 @@ const STEPS: [(&str, &str); 5] = [
     ("❷ detect", "is it a change?"),
     ("❸ update", "the primary executes"),
     ("❹ notify", "it sends the update"),
-    ("❺ acknowledge", "backups confirm"),
+    ("❺ acknowledge", "all confirm, then it replies"),
 ];
 /// The number of the step of each kind of message.
 const NUMBERS: [u16; 7] = [0, 0, 1, 4, 5, 0, 0];
@@ -28,7 +28,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let primaries =
         seen.ids().filter(|id| *id != VIEW_SERVICE && seen.disk(*id).view.primary == Some(*id));
     let latest = primaries.max_by_key(|id| seen.disk(*id).view.number);
-    figure.tiles.push(service(seen.disk(VIEW_SERVICE)));
+    figure.tiles.push(service(seen));
     figure.tiles.extend(seen.ids().skip(1).map(|id| server(seen, id, latest)));
     let steps = steps(seen, latest.and_then(|id| seen.node(id)));
     for number in NUMBERS {
@@ -72,21 +72,23 @@ fn tile(id: NodeId, disk: &Disk, tier: u16, status: &str, parts: Vec<Part>) -> T
     tile
 }
 
-fn service(disk: &Disk) -> Tile {
+/// The view service. It spells its view out until every server in it knows it.
+fn service(seen: &Seen<'_>) -> Tile {
+    let disk = seen.disk(VIEW_SERVICE);
     let state = if disk.is_acknowledged() { CellState::Settled } else { CellState::Open };
     let named = |role, names: Option<String>| match names {
         Some(names) => row(role, &names, 0, state),
         None => row(role, "nobody", 0, CellState::Missing),
     };
     let backups = disk.view.backups;
+    let mut members = backups.iter().chain(disk.view.primary);
+    let is_known = disk.view.primary.is_some() && members.all(|id| seen.disk(id).view == disk.view);
     let rows = vec![
         named("primary", disk.view.primary.map(|id| id.to_string())),
         named("backups", (!backups.is_empty()).then(|| backups.to_string())),
     ];
-    Tile {
-        leads: Some(false),
-        ..tile(VIEW_SERVICE, disk, 0, "view service", vec![parts::table(2, rows)])
-    }
+    let table = if is_known { Vec::new() } else { vec![parts::fields(rows)] };
+    Tile { leads: Some(false), ..tile(VIEW_SERVICE, disk, 0, "view service", table) }
 }
 
 fn server(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Tile {
@@ -123,26 +125,24 @@ fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Cell> {
     let waiting =
         latest.and_then(|id| primary_of(seen.node(id)?)).map_or(&[][..], |it| &it.waiting);
     let cell = |place: u64| {
-        let index = worded!("index {0}", place);
+        let version = format!("v{place}");
         let Some(update) = history.after(place - 1, 1).pop() else {
-            return row(&index, "not here yet", 0, CellState::Missing);
+            return row(&version, "not here yet", 0, CellState::Missing);
         };
         let is_awaited =
             waiting.iter().any(|it| it.place == place && !it.request.operation.is_read());
-        let (note, state) = if history.chain_at(place) != theirs.history.chain_at(place) {
-            ("diverged", CellState::Bad)
-        } else {
-            (&*index, if is_awaited { CellState::Open } else { CellState::Settled })
-        };
+        let is_diverged = history.chain_at(place) != theirs.history.chain_at(place);
         let is_transferred = update.view < theirs.view.number
             && theirs.view.backups.contains(id)
             && seen.disk(id).acknowledged == theirs.view.number;
-        let step = match state {
-            CellState::Open if latest == Some(id) => "❸ ",
-            CellState::Settled if is_transferred => "❶ ",
-            _ => "",
+        let (note, state) = match (is_diverged, is_awaited) {
+            (true, _) => ("diverged", CellState::Bad),
+            (_, true) if latest == Some(id) => ("❸ executed", CellState::Open),
+            (_, true) => ("❹ applied", CellState::Open),
+            _ if is_transferred => ("❶ copied", CellState::Settled),
+            _ => ("", CellState::Settled),
         };
-        row(&format!("{step}{}", update.change.brief()), note, update.view, state)
+        row(&format!("{version}: {}", update.change.brief()), note, update.view, state)
     };
     (last.saturating_sub(UPDATES) + 1..=last).map(cell).collect()
 }
@@ -154,7 +154,8 @@ fn acks(seen: &Seen<'_>, id: NodeId) -> Option<Part> {
     let (place, round) = awaited.unwrap_or((disk.history.last(), Round::default()));
     let needed = rules::needed(seen.settings(), disk.view.backups.len(), primary.is_alone.0);
     let holders = primary.holders(disk.view.backups, place, round);
-    (needed > 0 && primary.detected.is_some()).then(|| parts::tally("acks", needed, holders))
+    (needed > 0 && primary.detected.is_some())
+        .then(|| parts::coloured(parts::tally("acks", needed, holders), disk.view.number))
 }
 
 /// The step that the latest primary is at.

@@ -16,6 +16,8 @@ type Seen<'a> = Observation<'a, Quorum>;
 
 /// The kind of `Message::Read`.
 const READ: u16 = 0;
+/// The kind of `Message::ReadReply`.
+const READ_REPLY: u8 = 1;
 /// The kind of `Message::Write`.
 const WRITE: u8 = 2;
 
@@ -41,7 +43,10 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     }
     copies::add_quorums(&mut figure, &rounds, sizes.n);
     if let Some(read) = rounds.first().filter(|round| round.is_open && round.reads) {
-        add_replier(&mut figure, seen, read);
+        add_replier(&mut figure, seen, read, sizes.n);
+    } else if !rounds.iter().any(|round| round.is_open && round.reads) {
+        // Nobody waits for their answers any more.
+        figure.background.push(READ);
     }
     // The member that the two quorums share is told why there must be one.
     if let [_, read] = &mut figure.parts[..]
@@ -63,7 +68,12 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         figure.arrows.retain(|it| {
             !(it.state == CellState::Settled
                 && has(it.to)
-                && (has(it.at) || it.colour != READ.into()))
+                && (has(it.at) || it.colour != u64::from(READ)))
+        });
+        // Nor does a question that was lost matter, once enough answers are on their way.
+        let is_answered = figure.background.contains(&READ);
+        figure.arrows.retain(|it| {
+            !(is_answered && it.state == CellState::Gone && it.colour == u64::from(READ))
         });
         add_late_writes(&mut figure, seen, &rounds);
     }
@@ -82,14 +92,19 @@ fn add_late_writes(figure: &mut Figure, seen: &Seen<'_>, rounds: &[Round<'_>]) -
     }
     let text = worded!("{0}, late", format!("{key}={value}"));
     for id in seen.ids().filter(|id| !write.answered_by.contains(*id)) {
-        figure.arrows.push(arrows::trace(write.coordinator, id, WRITE, &text, CellState::Open));
+        figure.arrows.push(arrows::trace(write.coordinator, id, WRITE, &text, CellState::Missing));
     }
     Some(())
 }
 
 /// Widens the group of an open read by the replica whose reply would complete its quorum: the quorums meet
 /// when that replica answers, not when the answer arrives. Further questions no longer matter.
-fn add_replier(figure: &mut Figure, seen: &Seen<'_>, read: &Round<'_>) -> Option<()> {
+fn add_replier<'a>(
+    figure: &mut Figure,
+    seen: &Seen<'a>,
+    read: &Round<'_>,
+    replicas: u32,
+) -> Option<()> {
     let group = figure.parts.iter_mut().find(|part| part.name == "read quorum")?;
     let operations = &seen.node(read.coordinator)?.operations;
     let asking = operations
@@ -112,9 +127,29 @@ fn add_replier(figure: &mut Figure, seen: &Seen<'_>, read: &Round<'_>) -> Option
     let replier = first.filter(|_| read.answered_by.len() + 1 == read.needed)?;
     let mut members = read.answered_by;
     members.insert(replier);
-    group.cells = Part::of_nodes(group.kind, "", 0, members).cells;
-    group.note = worded!("R = {0} with {1}’s reply", read.needed, replier);
+    group.cells =
+        parts::coloured(Part::of_nodes(group.kind, "", 0, members), copies::READ_COLOUR).cells;
+    group.note = worded!("{0} = {1} of N = {2}", 'R', read.needed, replicas);
     figure.background.push(READ);
+    // The reply is labelled with its version, which the coordinator will compare.
+    let key = read.operation.key();
+    let copy = |step: &Seen<'a>| step.disk(replier).data.get(key);
+    let asked = seen.backwards().find(|step| {
+        step.received(replier)
+            .is_some_and(|it| it.0 == read.coordinator && it.1.kind() == READ as u8)
+    })?;
+    if let Some(own) = copy(&asked).filter(|own| own.len() == 1 && own[0].value.is_some())
+        && operations.len() == 1
+    {
+        let text = format!("{key} = {} {}", values(own), stamps(own));
+        figure.arrows.push(arrows::trace(
+            replier,
+            read.coordinator,
+            READ_REPLY,
+            &text,
+            CellState::Open,
+        ));
+    }
     Some(())
 }
 

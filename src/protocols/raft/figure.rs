@@ -47,7 +47,12 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     figure.arrangement = Arrangement::Rows;
     let mark = worded!("commit index {0}", commit);
     let mut mark = Part::new(PartKind::Mark, &mark, commit, Vec::new());
-    mark.note.push_str("dashed: not known to be committed");
+    let mut cells = figure.tiles.iter().flat_map(|tile| &tile.parts[1].cells);
+    mark.note.push_str(if cells.any(|cell| cell.state == CellState::Conflict) {
+        "dashed: not known to be committed; red: unlike the leader’s"
+    } else {
+        "dashed: not known to be committed"
+    });
     figure.parts.push(mark);
     if let Some(leader) = leading {
         match former_majority(seen, leader) {

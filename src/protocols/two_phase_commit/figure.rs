@@ -5,7 +5,7 @@ use super::{Message, TwoPhaseCommit};
 use crate::model::figure::CellState::{Bad, Missing, Now, Settled};
 use crate::model::figure::{Figure, Tile};
 use crate::model::ids::NodeId;
-use crate::model::operation::Outcome;
+use crate::model::operation::{Operation, Outcome};
 use crate::protocol::observation::Observation;
 use crate::protocols::bank::{COORDINATOR, Shard, State, figure as bank};
 use crate::protocols::parts::{self, row};
@@ -34,6 +34,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let mut steps = [("votes", Missing), ("decision", Missing), ("acks", Missing)];
     let (mut status, mut votes) = ("idle".to_owned(), parts::no_tally());
     let found = seen.latest(|past| past.node(COORDINATOR)?.voting.get(&tx?));
+    let asked = found.as_ref().map(|(voting, _)| &voting.request.operation);
     if let Some((tx, (voting, after))) = tx.zip(found) {
         let mut yes = voting.yes;
         match after {
@@ -72,6 +73,13 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
             None => [("votes", Settled), ("commit logged", Now), ("acks", Missing)],
         };
         record = row("log", &worded!("commit {0}", tx), tx.0.into(), Settled);
+        // A crashed coordinator's track tells of its log, and its status no longer of the transaction.
+        if let (None, Some(Operation::Transfer { payer, payee, amount })) =
+            (seen.node(COORDINATOR), asked)
+        {
+            let purpose = worded!("move {0} from {1} to {2}", amount, payer, payee);
+            record = row(&tx.to_string(), &purpose, tx.0.into(), Settled);
+        }
     } else if let Some(other) = commits.keys().next() {
         record = row("log", &worded!("commit {0}", other), other.0.into(), Settled);
     }

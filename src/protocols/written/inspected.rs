@@ -84,7 +84,7 @@ impl Wording {
     /// With `is_nodes`, numbers are nodes; in a dictionary, its keys.
     fn words(&mut self, datum: &Datum, is_nodes: bool, depth: u8) -> String {
         self.left = self.left.saturating_sub(1);
-        if let Some(request) = self.request(datum) {
+        if let Some(request) = self.request(datum, depth) {
             return request;
         }
         match &datum.value {
@@ -110,7 +110,7 @@ impl Wording {
             let mut words = self.words(&value, is_node, depth + 1);
             // Without brackets, the members of two collections would run together.
             let is_alike = datum.is_tuple() || !value.is_tuple();
-            if value.len() > 1 && is_alike && self.request(&value).is_none() {
+            if value.len() > 1 && is_alike && self.request(&value, depth + 1).is_none() {
                 words = format!("({words})");
             }
             if datum.is_dictionary() {
@@ -123,9 +123,9 @@ impl Wording {
     }
 
     /// `A #2` for the four numbers by which handlers know the second request of client A. Among four nodes,
-    /// four numbers may as well be one for each.
-    fn request(&self, datum: &Datum) -> Option<String> {
-        if !(self.has_clients && self.nodes != 4 && datum.is_client()) {
+    /// a field of four numbers may as well have one for each.
+    fn request(&self, datum: &Datum, depth: u8) -> Option<String> {
+        if !(self.has_clients && (self.nodes != 4 || depth > 0) && datum.is_client()) {
             return None;
         }
         let number = |place| datum.pair(place)?.1.number();

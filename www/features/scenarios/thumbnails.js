@@ -11,10 +11,13 @@ const box = (x, y, width, height, fill) =>
 
 /** The signs of the tiles that are no subject. @type {Record<string, string>} */
 const SIGNS = {
-  // Three rows of copies, which take a new value at once, late, and later.
-  consistency: [36, 66, 96]
-    .map((late, row) => box(0, row * 22, late - 2, 16, "t1") + box(late, row * 22, 130 - late, 16, "t2"))
-    .join(""),
+  // Three rows of copies, which take a new value at once, only in part, and late.
+  consistency:
+    [36, 36, 96]
+      .map(
+        (late, row) => box(0, row * 22, late - 2, 16, "t1") + box(late, row * 22, 130 - late, row === 1 ? 7 : 16, "t2"),
+      )
+      .join("") + box(36, 31, 94, 7, "t1"),
   course:
     '<path d="M12 54H50V32H88V10H120" fill="none" stroke="var(--ink)" stroke-width="1.5"/>' +
     ["t3", "t3", "t1"].map((fill, step) => box(step * 46, 44 - step * 22, 34, 20, fill)).join(""),

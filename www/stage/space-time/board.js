@@ -29,6 +29,7 @@ import { endRects, touches } from "../place.js";
  * @property {number} [width]
  * @property {number[]} [dash]
  * @property {number} [alpha]
+ * @property {boolean} [isHatched]
  * @property {Text[]} [texts]
  * @property {string} [icon] in the colour of the stroke
  * @property {boolean} [yields] true if the label of a message in flight may take its place

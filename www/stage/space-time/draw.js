@@ -1,7 +1,7 @@
 // Draws a space-time figure: the shapes that were composed, and the ways of the messages in flight.
 
 import { colourOfPeriod } from "../../lib/theme.js";
-import { drawCard } from "../draw-card.js";
+import { drawCard, hatch } from "../draw-card.js";
 import { traceTip } from "../draw-tip.js";
 import { drawIcon, paint, roundRect, write } from "../pen.js";
 import { pillOf, touches } from "../place.js";
@@ -42,6 +42,11 @@ function drawShape(pen, shape, colours) {
     const { x, y, w, h } = shape.rect;
     roundRect(pen, x, y, w, h, shape.radius ?? 0);
     paint(pen, fill, stroke, shape.width, shape.dash);
+    if (shape.isHatched && Math.min(w, h) > 12) {
+      pen.globalAlpha *= 0.16;
+      hatch(pen, shape.rect, stroke ?? colours.soft);
+      pen.globalAlpha = shape.alpha ?? 1;
+    }
     for (const { text, x: at, y: line, colour, ...style } of shape.texts ?? [])
       write(pen, text, at, line, { align: "center", ...style, colour: inkOf(colours, colour) ?? colours.ink });
   }

@@ -230,7 +230,7 @@ export function bar(board, { kind, node, cell }, us, isAside) {
   const { ink: _, ...look } = lookOf(cell);
   const isFault = kind === "fault" || cell.state === "bad";
   const own = isFault
-    ? { fill: /** @type {const} */ ("bg"), width: 1.6, dash: [5, 3] }
+    ? { fill: /** @type {const} */ ("bg"), width: 1.6, dash: [5, 3], isHatched: true }
     : { fill: cell.colour || /** @type {const} */ ("t5") };
   board.layers.bars.push({ rect, radius: 5, ...look, ...own, ...(kind === "fault" && { stroke: "soft" }) });
   return rect;

@@ -159,7 +159,7 @@ fn of_two_candidates_in_one_term_the_first_has_won_the_race() {
     let later = race(figure_at(&mut session, 8));
     let candidates = session.nodes().iter().filter(|it| it.view.role == "candidate").count();
     assert!(candidates > 1, "{candidates} candidates");
-    assert_eq!(later, first);
+    assert_eq!((later.name, &later.cells[..9]), (first.name, &first.cells[..]));
 }
 
 #[test]
@@ -185,9 +185,9 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         "paxos/chosen-but-nobody-knows",
         11,
         &[
-            "n1 | ballot 11 | crashed | promises[n1, n2] of 2 | accepted[n1] of 2",
-            "n2 | acceptor | [promised 13, accepted 11: tea]",
-            "“tea” is chosen in 11 quorum of phase 2[n1, n2]",
+            "n1 | ballot 11 | crashed | accepted[n1] of 2",
+            "n2 | acceptor |  (Now)[promised 13, accepted 11: tea]",
+            "ballot 11 chose “tea” quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
         ],
     );
@@ -206,7 +206,7 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         18,
         &[
             "n1 | T1 | transfer a b 30 | yes votes[n2, n3] of 2 | [votes, commit logged (Now), \
-             acks (Missing)] | [log commit T1]",
+             acks (Missing)] | [T1 move 30 from a to b]",
             "n2 | T1 | a read is blocked | [voted yes, in doubt (Bad), outcome (Missing)] | [a = \
              100 locked by T1 (Locked)]",
         ],
@@ -278,17 +278,17 @@ fn the_primary_waits_for_a_backup_that_lacks_the_update() {
         "primary_backup/five-steps",
         32,
         &[
-            "n1 | view 2 | view service | [primary n2, backups n3 n4]",
-            "n2 | view 2 | primary | [x=1 index 1, ❸ x=5 index 2 (Open)] | acks[n3] of 2",
-            "n4 | view 2 | backup | [❶ x=1 index 1, index 2 not here yet (Missing)]",
+            "n1 | view 2 | view service",
+            "n2 | view 2 | primary | [v1: x=1, v2: x=5 ❸ executed (Open)] | acks[n3] of 2",
+            "n4 | view 2 | backup | [v1: x=1 ❶ copied, v2 not here yet (Missing)]",
             "[❶ initialise backups get the state, ❷ detect is it a change?, ❸ update the primary \
-             executes, ❹ notify it sends the update, ❺ acknowledge backups confirm (Now)]",
+             executes, ❹ notify it sends the update, ❺ acknowledge all confirm, then it replies (Now)]",
         ],
     );
     shows(
         "primary_backup/old-primary-returns",
         16,
-        &["n2 | view 1 | deposed primary | [x=old index 1, y=lost diverged (Bad)]"],
+        &["n2 | view 1 | deposed primary | [v1: x=old, v2: y=lost diverged (Bad)]"],
     );
 }
 

@@ -78,7 +78,7 @@ def candidacy():
     return ("asks higher ids", "", "open", 1) if my.role == "candidate" else None
 
 def withdrawal(message):
-    return ("gives up", "", "", 3) if message["kind"] == "Wait" and my.role == "candidate" else None
+    return ("gives up", "", "", 0) if message["kind"] == "Wait" and my.role == "candidate" else None
 
 def office():
     """The winner announces itself one heartbeat before it takes the role."""

@@ -135,7 +135,7 @@ def log_label(view, log, committed):
 
 show(arrange = "rows", role = "duty", log = "log", name = "op")
 show(mark = "committed", name = "commit number")
-show(group = "reporters", name = "logs collected: a majority is needed")
+show(group = "reporters", name = "logs collected so far")
 show(track = "turns")
 
 def duty():

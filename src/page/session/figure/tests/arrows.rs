@@ -63,7 +63,7 @@ fn gossip_shows_who_told_whom() {
 
 #[test]
 fn a_read_quorum_takes_in_the_replica_whose_reply_is_on_its_way() {
-    shows("quorum/read-after-write", 10, &["read quorum R = 2 with n2’s reply (Open)[n2, n3]"]);
+    shows("quorum/read-after-write", 10, &["read quorum R = 2 of N = 3 (Open)[n2, n3]"]);
     let text = "protocol quorum\npace by-hand\ninvoke A get x to n3\ndeliver A->n3 Request\n\
                 deliver n3->n2 Read\ndrop n2->n3\n";
     let lines = lines(figure_at(&mut Session::from_text(text).unwrap(), 4));
