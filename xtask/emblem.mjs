@@ -22,7 +22,7 @@ const SIZE = { width: 900, height: 460 };
 /** The widths of outlines, and of lines that mean something. */
 const [THIN, THICK] = [5, 9];
 /** So many lines on lanes are a crowd, and have this width. */
-const [CROWD, FINE] = [20, 4];
+const [CROWD, FINE] = [20, 6];
 /** A node's patch, and the tip of an arrow. */
 const [PATCH, TIP] = [{ w: 132, h: 92 }, 36];
 /** The least height of a bar or a box on a lane. */

@@ -142,3 +142,36 @@ test("the button of the rules counts what the user switched off or an invariant 
   await heading.getByText(/^1 off · the scenario leaves out 1 /).waitFor();
   await page.close();
 });
+
+test("the pencil leaves the lines of a phone's sentence evenly spaced", async () => {
+  const options = { ...PHONE, reducedMotion: "reduce" };
+  const { page } = await open(browser, server.address, "?lang=en&scenario=paxos/chosen-but-nobody-knows&at=1", options);
+  const [taken, line] = await page.locator(".pen").evaluate((pen) => {
+    const { marginTop, marginBottom } = getComputedStyle(pen);
+    const margins = parseFloat(marginTop) + parseFloat(marginBottom);
+    return [pen.offsetHeight + margins, parseFloat(getComputedStyle(pen.parentNode).lineHeight)];
+  });
+  assert.ok(taken <= line + 4, `${taken} px on a line of ${line}`);
+  await page.close();
+});
+
+test("a client that has asked nothing shows only while the pointer is on the stage", async () => {
+  const options = { ...LAPTOP, reducedMotion: "reduce" };
+  const { page } = await open(browser, server.address, "?scenario=primary_backup/five-steps&at=32", options);
+  await idle(page);
+  await page.evaluate(() => {
+    const pen = document.querySelector("canvas.stage-canvas").getContext("2d");
+    const { fillText } = pen;
+    globalThis.written = [];
+    pen.fillText = (...given) => (written.push(given[0]), fillText.apply(pen, given));
+  });
+  const clientsAfter = async (x, y) => {
+    await page.evaluate(() => (written.length = 0));
+    await page.mouse.move(x, y);
+    await page.waitForFunction(() => written.includes("A"));
+    return page.evaluate(() => ["A", "B"].filter((name) => written.slice(written.lastIndexOf("A")).includes(name)));
+  };
+  assert.deepEqual(await clientsAfter(640, 230), ["A", "B"]);
+  assert.deepEqual(await clientsAfter(640, 20), ["A"]);
+  await page.close();
+});

@@ -259,7 +259,7 @@ test("meters are in sight without opening anything, and read aloud", async () =>
   const goals = ["All agree.", "A node leads."].map((name, value) => ({ name, value, of: 1 }));
   await page.evaluate((all) => probe.showMeters(all), goals);
   await page.getByRole("meter", { name: "All agree." }).waitFor();
-  assert.equal(await meters.innerText(), "Goal, not met now: All agree.", "a goal shows only while it is false");
+  assert.equal(await meters.innerText(), "Goal not met now: “All agree.”", "a goal shows only while it is false");
   calm();
   await page.close();
 });

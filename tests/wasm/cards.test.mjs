@@ -1,6 +1,8 @@
 // Cards, and the clients beside them, as they are drawn.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { CLIENT_BASE } from "../../www/core/types.js";
+import { pathBetween, pointAt } from "../../www/stage/paths.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, at, draw, faults, ids } from "./drawn.mjs";
 
@@ -68,4 +70,10 @@ test("no picture of a user-defined protocol has the notation of its source", () 
         assert.doesNotMatch(text, /[([{]'|\(\d+[, ·]+\d+[, ·]+\d+[, ·]+\d+\)|\bNone\b/, `${id} as ${view}`);
     playground.free();
   }
+});
+
+test("on a phone, the way of a lone client begins at its words", () => {
+  const { layout } = at("primary_backup/duplicate-after-takeover", 26, PHONE).scene;
+  const path = pathBetween(layout, CLIENT_BASE, 2);
+  assert.ok(pointAt(path, path.start).x < layout.width / 3);
 });

@@ -416,7 +416,7 @@ test("Paxos's acceptors stay where they are while proposers come and go", () => 
   assert.equal(new Set(places).size, 1);
 });
 
-test("where a partition is several lines between rows, the smaller side is marked", () => {
+test("the rows on the smaller side of a partition are marked, whether it is one line or several", () => {
   const bars = (side) => {
     const playground = openPlayground("raft/figure-8");
     playground.seek(0, 4);
@@ -424,7 +424,8 @@ test("where a partition is several lines between rows, the smaller side is marke
     const { pen } = draw(playground, LAPTOP);
     return pen.drawn.filter(({ attributes }) => attributes.fill === colours.bad && !attributes["font-size"]).length;
   };
-  assert.equal(bars([1, 3]) - bars([0, 1]), 2);
+  assert.equal(bars([1, 3]), bars([0, 1]));
+  assert.equal(bars([0, 1]) - bars([0]), 1);
 });
 
 test("in lanes a partition runs between the lanes to their end", () => {

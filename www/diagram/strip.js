@@ -255,7 +255,7 @@ class Strip {
     this.#drawLeaders(context, x, index, length);
     this.#drawMarks(context, x, bottom, length);
     context.fillStyle = this.colours.ink;
-    context.fillRect(now - 1.25, 0, 2.5, bottom + BOTTOM);
+    context.fillRect(now - 1.25, TOP, 2.5, height - TOP);
     context.beginPath();
     context.arc(now, TOP + 1, 5, 0, 2 * Math.PI);
     context.fill();
@@ -328,6 +328,8 @@ class Strip {
     for (const { node, role, period, from, to } of leaders.spans) {
       const left = x(from);
       const width = Math.max(3, x(to) - left);
+      // Without a colour and without room for words, a bar says nothing.
+      if (period === 0 && width < 80) continue;
       context.globalAlpha = from > present ? 0.55 : 1;
       context.beginPath();
       context.roundRect(left, BAR.y, width, BAR.height, 4);

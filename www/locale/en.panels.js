@@ -26,7 +26,7 @@ export default {
   "action.restart": "Restart",
 
   "meters.label": "Measured over the whole cluster",
-  "meters.unmet": "Goal, not met now: {name}",
+  "meters.unmet": "Goal not met now: “{name}”",
   "meters.of": "{value} of {of}",
 
   "share.copied": "Copied.",

@@ -87,8 +87,8 @@ function allBlockedBetween(blocked, side) {
 /** @type {import("./layout.js").Draw} */
 export function drawCuts(context, { cuts: shapes, layout, colours, hoveredCut: hovered }) {
   const lines = shapes.filter((shape) => shape.kind === "line");
-  // Several straight lines do not tell who is on which side: all but the largest side get a bar.
-  if (layout.isRows && lines.length > 1) {
+  // Straight lines do not tell who is cut off: all but the largest side get a bar.
+  if (layout.isRows && lines.length > 0) {
     const [, ...smaller] = [...lines[0].sides].sort((a, b) => b.length - a.length);
     for (const { x, y, w, h } of smaller.flat().map((node) => layout.nodes[node])) {
       roundRect(context, x - w / 2 - 3, y - h / 2, 7, h, 3);

@@ -71,9 +71,9 @@ export function drawWays(context, placed, layout, colours, focus) {
   const few = placed.length <= PATHS_MAX;
   context.lineCap = "round";
   for (const message of placed) {
-    const { id, from, to, kind, part, lost, dead, isFaint } = message;
+    const { id, from, to, kind, part, lost, dead, isFaint, isCut } = message;
     const inFocus = id === focus.hovered || id === focus.selected || from === focus.node || to === focus.node;
-    if ((!few || (isFaint && (lost || message.progress < 0.1))) && !inFocus) continue;
+    if ((!few || (isFaint && !isCut && (lost || message.progress < 0.1))) && !inFocus) continue;
     const path = pathBetween(layout, from, to, kind);
     if (!path || path.isDrawn) continue;
     context.strokeStyle = context.fillStyle = lost
@@ -81,7 +81,7 @@ export function drawWays(context, placed, layout, colours, focus) {
       : inFocus || !(dead || message.isMuted)
         ? colours.ink
         : colours.soft;
-    context.lineWidth = inFocus ? 3 : isFaint || (lost && path.way) ? 0.4 : 2;
+    context.lineWidth = inFocus ? 3 : isCut ? 1 : isFaint || (lost && path.way) ? 0.4 : 2;
     context.beginPath();
     tracePath(context, path, path.start, Math.max(path.start, isFaint && !inFocus ? path.end : part));
     context.stroke();

@@ -12,6 +12,8 @@ import { CLOSEST, drawIcon, font, paint, roundRect, STEP_SIGNS, textWidth, write
  */
 
 const GAP = 3;
+/** In these states a row's remark says most: "dirty", "locked by T1". */
+const STRESSED = ["open", "locked"];
 /** @type {Partial<Record<Cell["state"], number[]>>} */
 const DASHES = { open: [5, 4], conflict: [4, 4], missing: [1.5, 4] };
 
@@ -69,7 +71,7 @@ export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout:
       const box = { x, y: y + row * apart, w, h: apart - GAP };
       const colour = drawCell(pen, cell, box, colours);
       const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" || state === "now" ? 400 : 700];
-      const noteWeight = state === "now" && cell.state !== "missing" ? 700 : 400;
+      const noteWeight = (state === "now" && cell.state !== "missing") || STRESSED.includes(cell.state) ? 700 : 400;
       const pad = w < 10 * small ? 4 : 7;
       const more = row === rows - 1 && cells.length > rows ? `+${cells.length - rows}` : "";
       let left = x + pad;

@@ -49,7 +49,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let mut mark = Part::new(PartKind::Mark, &mark, commit, Vec::new());
     let mut cells = figure.tiles.iter().flat_map(|tile| &tile.parts[1].cells);
     mark.note.push_str(if cells.any(|cell| cell.state == CellState::Conflict) {
-        "dashed: not known to be committed; red: unlike the leader’s"
+        "dashed: not known to be committed; red: conflicts with the leader"
     } else {
         "dashed: not known to be committed"
     });

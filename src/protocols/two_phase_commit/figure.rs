@@ -31,7 +31,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let tx = first_voting(seen)
         .or_else(|| commits.keys().next().copied())
         .or_else(|| Some(seen.latest(first_voting)?.0));
-    let mut steps = [("votes", Missing), ("decision", Missing), ("acks", Missing)];
+    let mut steps = [("prepare", Missing), ("decision", Missing), ("acks", Missing)];
     let (mut status, mut votes) = ("idle".to_owned(), parts::no_tally());
     let found = seen.latest(|past| past.node(COORDINATOR)?.voting.get(&tx?));
     let asked = found.as_ref().map(|(voting, _)| &voting.request.operation);
@@ -69,8 +69,8 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
         row("log", if is_acknowledged { "erased after all acks" } else { "no record" }, 0, Missing);
     if let Some(tx) = tx.filter(|tx| commits.contains_key(tx)) {
         steps = match seen.node(COORDINATOR) {
-            Some(_) => [("votes", Settled), ("commit", Settled), ("acks", Now)],
-            None => [("votes", Settled), ("commit logged", Now), ("acks", Missing)],
+            Some(_) => [("prepare", Settled), ("commit", Settled), ("acks", Now)],
+            None => [("prepare", Settled), ("commit logged", Now), ("acks", Missing)],
         };
         record = row("log", &worded!("commit {0}", tx), tx.0.into(), Settled);
         // A crashed coordinator's track tells of its log, and its status no longer of the transaction.

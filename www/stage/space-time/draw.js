@@ -108,7 +108,7 @@ function trace(pen, points) {
  */
 function flightOf(way, { part, lost, isFaint }, inFocus, width) {
   const isQuiet = !inFocus && (isFaint || way.isFaint || way.arrow.isMain === false);
-  const alpha = (isQuiet ? 0.25 : 1) * (1 - (way.unseen ?? 0));
+  const alpha = (isQuiet ? 0.4 : 1) * (1 - (way.unseen ?? 0));
   const look = {
     stroke: way.arrow.isForged ? /** @type {const} */ ("bad") : way.colour,
     width: inFocus ? width + 1 : isQuiet ? 1.2 : width,

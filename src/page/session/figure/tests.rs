@@ -205,7 +205,7 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/coordinator-crash-blocks",
         18,
         &[
-            "n1 | T1 | transfer a b 30 | yes votes[n2, n3] of 2 | [votes, commit logged (Now), \
+            "n1 | T1 | transfer a b 30 | yes votes[n2, n3] of 2 | [prepare, commit logged (Now), \
              acks (Missing)] | [T1 move 30 from a to b]",
             "n2 | T1 | a read is blocked | [voted yes, in doubt (Bad), outcome (Missing)] | [a = \
              100 locked by T1 (Locked)]",
@@ -215,7 +215,7 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/one-no-aborts",
         6,
         &[
-            "n1 | T1 | transfer a b 300 | yes votes[n3] of 2 | [votes, abort, acks (Missing)] | \
+            "n1 | T1 | transfer a b 300 | yes votes[n3] of 2 | [prepare, abort, acks (Missing)] | \
              [log no record (Missing)]",
             "n2 | T1 | participant | [voted no, prepared (Missing), aborted] | [a = 100]",
         ],

@@ -90,7 +90,7 @@ def request_label(value):
     return "get {key}" if value == None else "put {key} {value}"
 
 def log_label(log):
-    return ("write {}={}", log[-1][0], log[-1][1])
+    return ("{} = {}", log[-1][0], log[-1][1])
 
 # The figure.
 

@@ -62,7 +62,7 @@ show(message = "Ask", label = "version?")
 show(message = "Count", label = "version {count}")
 
 def log_label(log):
-    return ("write {}={}", log[-1][1], log[-1][2])
+    return ("{} = {}", log[-1][1], log[-1][2])
 
 # The figure.
 
