@@ -10,7 +10,7 @@ useBrowser();
 test("a run is chosen by its subject, and a person makes a node lie", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=written/counter");
   await page.locator(".chooser").click();
-  assert.equal(await page.locator(".tile[aria-current]").innerText(), "Counter (CRDT)");
+  assert.equal(await page.locator(".tile[aria-current] span").innerText(), "Counter (CRDT)");
   await page.getByRole("button", { name: "Generals" }).click();
   await page.getByRole("button", { name: /^Byzantine generals: four/ }).click();
   await page.waitForFunction(() => probe.scenarioId === "written/four-generals");

@@ -24,15 +24,16 @@ test("all that the table names is there, and every run and built-in source has a
   for (const { name, about } of subjects) assert.ok(name.en.length <= 18 && /\p{Script=Han}/u.test(about.zh), name.en);
 });
 
-test("every subject's thumbnail is a step of one of its runs, without text and in the theme's colours", () => {
+test("every subject's thumbnail is a step of one of its runs, without words and in the theme's colours", () => {
   const thumbnails = read("pkg/thumbnails.json");
-  assert.ok(JSON.stringify(thumbnails).length < 250_000);
+  assert.ok(JSON.stringify(thumbnails).length < 100_000);
   for (const { id, picture } of subjects) {
     assert.ok(runsOf(id).includes(picture.scenario), id);
     assert.ok(picture.at <= openPlayground(picture.scenario).cursor().length, id);
     assert.match(thumbnails[id], /var\(--/, id);
-    assert.doesNotMatch(thumbnails[id], /<text|="#|undefined|NaN/, id);
+    assert.doesNotMatch(thumbnails[id], />[^<]{3}|="#|undefined|NaN|Infinity/, id);
   }
+  assert.equal(new Set(Object.values(thumbnails)).size, subjects.length, "no two are alike");
 });
 
 test("a description says what happens, not only which rule is off", () => {

@@ -2,37 +2,43 @@
 
 import { jsonOf } from "../../core/search-terms.js";
 
-/** The margin around a picture, as a part of its width. */
-const MARGIN = 0.025;
+/** The size in which every picture is drawn, so that all have lines of one width. */
+export const EMBLEM = { width: 144, height: 70 };
 
 /** @type {(x: number, y: number, width: number, height: number, fill: string) => string} */
 const box = (x, y, width, height, fill) =>
-  `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4" fill="var(--${fill})"/>`;
+  `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="3.5" fill="var(--${fill})" stroke="var(--ink)" stroke-width="1.5"/>`;
 
-/** The signs of the tiles that are no subject. @type {Record<string, string>} */
+/** @type {(path: string, ink: string, width: number) => string} */
+const line = (path, ink, width) =>
+  `<path d="${path}" fill="none" stroke="var(--${ink})" stroke-width="${width}" stroke-linecap="round" stroke-linejoin="round"/>`;
+
+/** The signs of the tiles that are no subject, in the manner of the others. @type {Record<string, string>} */
 const SIGNS = {
   // Three rows of copies, which take a new value at once, only in part, and late.
-  consistency:
-    [36, 36, 96]
-      .map(
-        (late, row) => box(0, row * 22, late - 2, 16, "t1") + box(late, row * 22, 130 - late, row === 1 ? 7 : 16, "t2"),
-      )
-      .join("") + box(36, 31, 94, 7, "t1"),
+  consistency: ["12222", "12121", "11112"]
+    .flatMap((row, y) => [...row].map((value, x) => box(9 + x * 26, 7 + y * 20.5, 22, 15, `t${value}`)))
+    .join(""),
+  // Steps, of which two are done.
   course:
-    '<path d="M12 54H50V32H88V10H120" fill="none" stroke="var(--ink)" stroke-width="1.5"/>' +
-    ["t3", "t3", "t1"].map((fill, step) => box(step * 46, 44 - step * 22, 34, 20, fill)).join(""),
+    line("M40 53H72V44M72 35V17H104", "ink", 2) +
+    ["t3", "t3", "t1"].map((fill, step) => box(10 + step * 46, 43 - step * 18, 32, 20, fill)).join("") +
+    line("M20 53l4 4 8-8M66 35l4 4 8-8", "ink", 2.5) +
+    line("M115 13l7 4-7 4z", "ink", 2.5),
+  // Lines of code, of which one is running.
   own:
-    box(-8, 20, 138, 18, "mark") +
-    [0, 14, 28, 14, 0]
-      .map((left, row) => box(left, row * 13, 70 + ((row * 17) % 30), 6, row ? "soft" : "append"))
-      .join(""),
+    box(8, 27, 128, 16, "t1") +
+    line("M16 9H66", "append", 5) +
+    line("M28 20H102M40 50H116M28 61H78", "soft", 5) +
+    line("M40 35H98", "ink", 5) +
+    line("M17 32l5 3-5 3z", "ink", 2.5),
 };
 
 /** @type {Promise<Record<string, string>> | null} */
 let coming = null;
 
 /**
- * Fills the empty `<svg data-picture>` elements below a host that is shown, and crops each to what is drawn in it.
+ * Fills the empty `<svg data-picture>` elements below a host.
  * Without the file the tiles keep their names, and the next call asks again.
  * @param {HTMLElement} host
  */
@@ -42,12 +48,10 @@ export async function showThumbnails(host) {
   /** @type {Record<string, string>} */
   const pictures = { ...drawn, ...SIGNS };
   const empty = [...host.querySelectorAll("svg")].filter((svg) => svg.dataset.picture && !svg.firstChild);
-  for (const svg of empty) svg.innerHTML = pictures[svg.dataset.picture ?? ""] ?? "";
-  // All are measured before any is changed, which takes one layout.
-  const boxes = empty.map((svg) => svg.getBBox());
-  boxes.forEach(({ x, y, width, height }, place) => {
-    const margin = width * MARGIN;
-    if (width > 0)
-      empty[place].setAttribute("viewBox", [x - margin, y - margin, width + 2 * margin, height + 2 * margin].join(" "));
-  });
+  for (const svg of empty) {
+    const picture = pictures[svg.dataset.picture ?? ""];
+    if (!picture) continue;
+    svg.setAttribute("viewBox", `0 0 ${EMBLEM.width} ${EMBLEM.height}`);
+    svg.innerHTML = picture;
+  }
 }
