@@ -50,6 +50,8 @@ class Strip {
   /** The end of the strip, in actions. */
   #extent = 1;
   #recorded = 0;
+  /** Kept, because to ask for it in a frame would lay the page out. */
+  #size = [0, 0];
   /** @type {{past: HTMLCanvasElement, future: HTMLCanvasElement}} the lines in both their strengths */
   #lines = { past: h("canvas"), future: h("canvas") };
   #waysKey = "";
@@ -75,7 +77,10 @@ class Strip {
     this.strip = h("div", { class: "strip" }, this.slider, this.branches);
     this.edge = createEdge(host, () => this.toggle());
     fill(host, this.strip, this.button, this.edge);
-    new ResizeObserver(() => this.ask()).observe(this.slider);
+    new ResizeObserver(() => {
+      this.#size = [this.slider.clientWidth, this.slider.clientHeight];
+      this.ask();
+    }).observe(this.slider);
     this.#listen();
   }
 
@@ -112,8 +117,9 @@ class Strip {
     });
   }
 
+  /** Only the diagram moves between two steps. */
   follow() {
-    if (this.app.playback.playing) this.ask();
+    if (this.app.playback.playing) this.#diagram?.update();
   }
 
   /** Opens the diagram where a panel draws in it, and closes it after that. @param {boolean} isDrawnIn */
@@ -226,19 +232,18 @@ class Strip {
   // ---- drawing
 
   #draw() {
-    const { app, canvas, slider } = this;
+    const { app, canvas } = this;
     if (!app.run.frame) return;
     const { branch, index } = app.run.frame.cursor;
     const length = this.#length();
-    const width = slider.clientWidth;
-    const height = slider.clientHeight;
+    const [width, height] = this.#size;
     if (width < 2 * PAD || height < TOP + BOTTOM) return;
     if (length <= this.#recorded) this.#extent = Math.max(1, this.#recorded);
     while (length > this.#extent) this.#extent = Math.ceil(this.#extent * GROWTH + 20);
     const x = (/** @type {number} */ at) => PAD + (at / this.#extent) * (width - 2 * PAD);
     const bottom = height - BOTTOM;
     const ratio = Math.min(3, devicePixelRatio || 1);
-    const key = [branch, length, this.#extent, width, height, ratio].join();
+    const key = [branch, length, this.#extent, width, height, ratio, index < length].join();
     if (key !== this.#key) {
       this.#key = key;
       this.#drawLines(width, height, ratio, x, bottom, length);
@@ -304,7 +309,8 @@ class Strip {
       context.lineWidth = 0.9;
       context.globalAlpha = strength;
       context.strokeStyle = colour;
-      context.stroke(path);
+      // At the end of a run, no line lies in the future.
+      if (canvas === this.#lines.past || app.run.frame.cursor.index < length) context.stroke(path);
     }
   }
 
