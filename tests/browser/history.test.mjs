@@ -196,6 +196,11 @@ test("a cycle is seen whole, and no text of it is small, covered or cut, whateve
     await headline(page, `${count} transactions form`);
     for (const width of [1280, 1070, 390]) {
       await page.setViewportSize({ width, height: width === 390 ? 844 : 720 });
+      // The ring is placed in the frame after its room was reported.
+      for (let frame = 0; frame < 3; frame++) await page.evaluate(() => new Promise(requestAnimationFrame));
+      const lines = await page.locator(".cycle polyline").count();
+      if (width === 390) assert.equal(lines, 0, "a phone keeps the columns");
+      if (width === 1280 && count <= 6) assert.equal(lines, count, `${count} transactions are a ring`);
       const faults = await page.evaluate(() => {
         const parts = [...document.querySelectorAll(".cycle :is(.card, .sign, .arrow > p, .name > *)")];
         const boxes = parts.map((part) => part.getBoundingClientRect());
