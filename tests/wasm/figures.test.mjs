@@ -7,7 +7,7 @@ import { arrowsOf } from "../../www/stage/draw-arrows.js";
 import { crosses, pathBetween, pointAt } from "../../www/stage/paths.js";
 import { rectOf, touches } from "../../www/stage/place.js";
 import { glideTo, settled } from "../../www/stage/space-time/glide.js";
-import { pictureOf } from "../../www/stage/space-time/picture.js";
+import { compose, isBehind, pictureOf } from "../../www/stage/space-time/picture.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, folder, colours, draw, faults, at } from "./drawn.mjs";
 
@@ -25,8 +25,8 @@ test("the figures in lanes have the words of their idea, and none of a later ste
     ["pbft-three-phases", 18, [], ["commit tea", "view 0"]],
     ["one-liar-of-four", 31, [], ["send: attack", "echo: retreat"]],
     ["late-holder", 15, ["✓ written with token 2"], ["write"]],
-    ["pbft-three-phases", 18, ["pre-prepare", "✓ prepared", "2 of 3", "prepare milk", "Byzantine"], []],
-    ["pbft-three-phases", 4, ["prepare"], ["✓ prepared", "prepare milk", "tea"]],
+    ["pbft-three-phases", 18, ["pre-prepare", "✓ prepared", "2 of 3", "milk", "Byzantine"], ["prepare milk"]],
+    ["pbft-three-phases", 4, ["prepare"], ["✓ prepared", "milk", "tea"]],
     ["late-holder", 15, ["paused for 400 ms", "lease 1 expires", "refused: 1 < 2"], []],
     ["late-holder", 5, ["token 1"], ["paused for 400 ms", "lease 1 expires", "refused: 1 < 2"]],
   ]) {
@@ -127,6 +127,20 @@ test("in lanes a new arrow grows and an old one glides, unless motion is to be r
     else assert.ok((first - old) * (was - first) > 0 && second < fresh - 20, `${[was, first, old, second, fresh]}`);
     assert.deepEqual(shown(after, 2000), settled(after));
   }
+});
+
+test("a long run's picture follows its step by a frame or two, but a saved picture never waits", () => {
+  const playground = openText("protocol raft\nnodes 5");
+  while (playground.cursor().length < 100) playground.forward();
+  const { pen, scene } = draw(playground, LAPTOP, { view: "lanes" });
+  const lagOf = (wallMs) => {
+    const source = { playground, frame: frameOf(playground), sheet: playground.sheet(), view: "lanes" };
+    const { now } = compose(scene.layout, { source, pen, t: String, language: "en", node: -1, wallMs }, [], false);
+    assert.equal(isBehind(scene.layout), now < source.frame.cursor.index);
+    return source.frame.cursor.index - now;
+  };
+  const step = (wallMs) => (playground.forward(), lagOf(wallMs));
+  assert.deepEqual([step(0), lagOf(0), step(0), step(0), step(0), step(undefined)], [1, 0, 1, 2, 0, 0]);
 });
 
 test("a count on a label stands for messages to one receiver", () => {

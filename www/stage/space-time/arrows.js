@@ -1,6 +1,6 @@
 // The messages of a space-time figure that have arrived or were lost: arrows, with a label where there is room.
 
-import { between } from "./board.js";
+import { between, distance } from "./board.js";
 
 /**
  * @typedef {import("./board.js").Board} Board
@@ -12,6 +12,8 @@ import { between } from "./board.js";
  * @property {Point} [bend] the control point of a way that goes round a box
  * @property {import("./board.js").Ink} colour
  * @property {boolean} [isNamed] true if its phase's title says what it is
+ * @property {string} [label] its words without those of its phase's title
+ * @property {{from: number, to: number}} [column] that of its phase
  * @property {boolean} [opens] true if it belongs to the first phase
  * @property {boolean} [isFaint]
  * @property {boolean} [isLate] true if the round that it belongs to has ended without it
@@ -59,7 +61,7 @@ const ZIGZAG = { along: 7, aside: 3.5 };
  * @returns {Point}
  */
 export function toEdge(from, to, rect) {
-  if (!rect) return between(to, from, 5 / Math.max(10, Math.hypot(to.x - from.x, to.y - from.y)));
+  if (!rect) return between(to, from, 5 / Math.max(10, distance(from, to)));
   const leaves = (
     /** @type {number} */ at,
     /** @type {number} */ by,
@@ -76,8 +78,14 @@ export const pointOn = ({ from, to, bend }, part) =>
 
 /** A piece of a way, as a line. @param {Way} way @param {number} from @param {number} to */
 export function pieceOf(way, from, to) {
-  const count = way.bend ? CURVE_PIECES : 1;
-  return Array.from({ length: count + 1 }, (_, place) => pointOn(way, from + ((to - from) * place) / count));
+  if (!way.bend) return [pointOn(way, from), pointOn(way, to)];
+  return Array.from({ length: CURVE_PIECES + 1 }, (_, at) => pointOn(way, from + ((to - from) * at) / CURVE_PIECES));
+}
+
+/** Moves a label's middle until all of it is in its way's column. @param {Board} board @param {Way} way @param {Point} at @param {number} w */
+export function inColumn({ plot }, { column }, at, w) {
+  if (!column || plot.isDown || w + 8 > column.to - column.from) return at;
+  return { x: Math.max(column.from + w / 2 + 4, Math.min(column.to - w / 2 - 4, at.x)), y: at.y };
 }
 
 /** The part of its way that a lost message goes: past all other lanes. @param {Board} board @param {Way} way */
@@ -88,7 +96,7 @@ export function lostReach({ plot }, { from, to, meetsFault }) {
 
 /** A Byzantine node's line, straight at its end. @param {Point} from @param {Point} to */
 function zigzag(from, to) {
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const length = distance(from, to);
   const count = Math.max(2, Math.round(length / ZIGZAG.along));
   return Array.from({ length: count + 1 }, (_, place) => {
     const { x, y } = between(from, to, place / count);
@@ -110,8 +118,7 @@ export function addArrows(board, ways, now) {
   // run lose only their labels.
   const isMuted = (/** @type {Way} */ { arrow, isNamed }) =>
     Boolean(areLiesMany && isNamed && arrow.isForged && arrow.ended < now);
-  for (const way of ended)
-    board.about(`way ${way.arrow.id}`, () => addArrow(board, way, now, isCrowd, isMuted(way) && !way.opens));
+  for (const way of ended) addArrow(board, way, now, isCrowd, isMuted(way) && !way.opens);
   const labelled = ended.filter(
     (way, place) =>
       !isMuted(way) && !way.isLate && (!isCrowd || way.arrow.isForged || place >= ended.length - CROWD_LABELS),
@@ -128,18 +135,20 @@ export function addArrows(board, ways, now) {
  */
 function addArrow(board, way, now, isCrowd, isMuted) {
   const { arrow, from, to, colour, crossing, isUncounted, isRefused } = way;
-  const short = Math.min(0.25, UNCOUNTED_SHORT / Math.hypot(to.x - from.x, to.y - from.y));
-  const reach = arrow.isLost ? lostReach(board, way) : isUncounted ? 1 - short : 1;
+  const { about } = arrow;
+  const short = isUncounted ? Math.min(0.25, UNCOUNTED_SHORT / distance(from, to)) : 0;
+  const reach = arrow.isLost ? lostReach(board, way) : 1 - short;
   const end = pointOn(way, reach);
   const isBad = arrow.isLost || arrow.isForged || way.isOrphan || isRefused;
   const isMinor = arrow.isMain === false || way.isLate;
   const isQuiet = way.isFaint || (isMinor && !isBad && arrow.ended < now);
-  const isLatest = arrow.ended === now && !isMinor && !way.isMarker && !way.isPlain;
+  // Along phases, the tally shows which message came last.
+  const isLatest = arrow.ended === now && !isMinor && !way.isMarker && !way.isPlain && (isCrowd || !way.isNamed);
   const isLoud = arrow.isForged && !isMuted && !board.plot.isDown;
   const isBold = isLatest || Boolean(crossing) || isRefused || isLoud || (way.isStressed && way.isNamed);
   const points = arrow.isForged ? zigzag(from, end) : pieceOf(way, 0, reach);
   if (arrow.isMain && arrow.period && !isBad && !isCrowd)
-    board.layers.ground.push({ points, stroke: arrow.period, width: 8, grows: true });
+    board.layers.ground.push({ points, stroke: arrow.period, width: 8, grows: true, about });
   board.layers.lines.push({
     points,
     stroke: isBad ? "bad" : crossing ? "client" : colour,
@@ -148,11 +157,12 @@ function addArrow(board, way, now, isCrowd, isMuted) {
     dash: way.isMarker ? [7, 5] : [],
     hasTip: !arrow.isLost && !isUncounted,
     grows: true,
+    about,
   });
   if (!arrow.isLost && !isUncounted) return;
   const r = isCrowd ? 5 : board.plot.isDown ? 8 : 12;
-  if (isUncounted) board.dot(end, r, { fill: "bg", stroke: "bad", width: 1.5 });
-  board.dot(end, r, { icon: "cross", stroke: "bad", width: Math.max(2.4, r / 4) });
+  if (isUncounted) board.dot(end, r, { fill: "bg", stroke: "bad", width: 1.5, about });
+  board.dot(end, r, { icon: "cross", stroke: "bad", width: Math.max(2.4, r / 4), about });
 }
 
 /** The width of a usual arrow. @param {{small: number}} layout */
@@ -160,7 +170,7 @@ export const widthOf = ({ small }) => (small < 14 ? 1.5 : 2);
 
 /** True if a way passes through the box of a size around a point. @param {Line} way @param {Point} at @param {{w: number, h: number}} size */
 function passes(way, at, { w, h }) {
-  const count = Math.ceil(Math.hypot(way.to.x - way.from.x, way.to.y - way.from.y) / h);
+  const count = Math.ceil(distance(way.from, way.to) / h);
   for (let place = 0; place <= count; place++) {
     const { x, y } = pointOn(way, place / count);
     if (Math.abs(x - at.x) < w / 2 + 4 && Math.abs(y - at.y) < h / 2) return true;
@@ -195,11 +205,15 @@ function addLabels(board, ended, now) {
     const key = isDown && isOneOfMany ? arrow.text : `${arrow.sent} ${arrow.text} ${isOneOfMany || arrow.to}`;
     if (named.has(key) || ((isNamed || way.isPlain) && !arrow.isForged)) return;
     if (rank(way) > 0 && (arrow.isMain === false ? arrow.ended < now : isDown && named.size >= PHONE_LABELS)) return;
-    const all = LABEL_PLACES.map((part) => pointOn(way, part * (arrow.isLost ? lostReach(board, way) * 0.8 : 1)));
+    const words = way.label ?? arrow.text;
+    const size = { w: board.width(words, 700) + board.small, h: 1.65 * board.small };
+    const reach = arrow.isLost ? lostReach(board, way) * 0.8 : 1;
+    const all = LABEL_PLACES.map((part) => inColumn(board, way, pointOn(way, part * reach), size.w));
     // On a lane, a label would seem to be that node's.
     const off = all.filter((at) => !board.isOnLane(at));
-    const size = { w: board.width(arrow.text, 700) + board.small, h: 1.65 * board.small };
-    const aside = [1, -1].flatMap((side) => off.map(({ x, y }) => ({ x: x + side * (size.w / 2 - 3), y })));
+    const aside = [1, -1].flatMap((side) =>
+      off.map(({ x, y }) => inColumn(board, way, { x: x + side * (size.w / 2 - 3), y }, size.w)),
+    );
     const isClear = (/** @type {Point} */ at) =>
       ![...avoided, ...board.edges].some((other) => other !== way && passes(other, at, size));
     const points = mayHide
@@ -217,7 +231,7 @@ function addLabels(board, ended, now) {
               stroke: arrow.isLost ? "bad" : "ink",
               colour: arrow.isLost ? "bad" : "ink",
             };
-    const texts = way.isOrphan ? [`${arrow.text} · ${board.t("lanes.orphan")}`, arrow.text] : [arrow.text];
+    const texts = way.isOrphan ? [`${words} · ${board.t("lanes.orphan")}`, words] : [words];
     const say = () => texts.some((text) => board.say(text, points, { ...style, yields: true }));
     if (board.about(`label ${arrow.id}`, say)) {
       named.add(key);

@@ -36,8 +36,9 @@ export function axis(board, record) {
   const { em, plot } = board;
   const room = plot.end - plot.start - em;
   const [halves, lengths] = [events.map(() => 0), events.map(() => /** @type {Mark[]} */ ([]))];
-  for (const row of rowsOf(marks)) halves[row[0].step] = Math.max(halves[row[0].step], sumOf(roomsOf(board, row)) / 2);
-  const isRow = new Set(rowsOf(marks).flatMap(([{ step }, second]) => (second ? step : [])));
+  const rows = rowsOf(marks);
+  for (const row of rows) halves[row[0].step] = Math.max(halves[row[0].step], sumOf(roomsOf(board, row)) / 2);
+  const isRow = new Set(rows.flatMap(([{ step }, second]) => (second ? step : [])));
   /** Messages begin and end at the ends of a row of boxes. */
   const rowHalf = (/** @type {number} */ step) => (isRow.has(step) ? halves[step] : 0);
   for (const mark of marks) if (mark.kind === "span" || mark.kind === "fault") lengths[mark.until]?.push(mark);
@@ -63,30 +64,43 @@ export function axis(board, record) {
   const least = (cuts.size > 0 ? LEAST.aroundCut : LEAST.step) * em;
   const flightOf = (/** @type {import("./record.js").Arrow} */ { isMain, ended }) =>
     isMain === false || cuts.has(ended) ? FLIGHT.minor : isMain && !plot.isDown ? FLIGHT.main : LEAST.flight;
+  // What does not depend on the weight of time is found once.
+  const needs = events.map(({ at, taken, sent, ms }, step) => {
+    const arrow = arrows.get(taken ?? -1);
+    const isMain = !plot.isDown && (arrow?.isMain || sent.some((it) => it.isMain));
+    return {
+      at,
+      passed: step === 0 ? 0 : Math.max(0, Math.min(ms, lastMs) - events[step - 1].ms),
+      sent: arrow ? arrow.sent : -1,
+      flown: arrow ? Math.max(flightOf(arrow) * em, rowHalf(arrow.sent) + rowHalf(step)) : 0,
+      after: Math.max(halves[step] + LEAST.lane * em, isMain ? (FLIGHT.main * em) / 2 : 0),
+    };
+  });
   const spaced = (/** @type {number} */ weight) => {
     /** @type {Map<number | null, number>} */
     const free = new Map();
     /** @type {number[]} */
     const us = [];
-    events.forEach(({ at, taken, sent, ms }, step) => {
-      const passed = step === 0 ? 0 : Math.max(0, Math.min(ms, lastMs) - events[step - 1].ms);
-      const arrow = arrows.get(taken ?? -1);
-      const u = Math.max(
+    for (let step = 0; step < needs.length; step++) {
+      const { at, passed, sent, flown, after } = needs[step];
+      let u = Math.max(
         step === 0 ? 0 : us[step - 1] + Math.max(least, Math.min(PAUSE_MAX * room, passed * perMs * weight)),
         (free.get(at) ?? (step === 0 ? 0 : us[0] + halves[0] + LEAST.lane * em)) + halves[step],
-        arrow ? us[arrow.sent] + Math.max(flightOf(arrow) * em, rowHalf(arrow.sent) + rowHalf(step)) : 0,
-        ...lengths[step].map((mark) => us[mark.step] + spanLength(board, mark)),
+        sent < 0 ? 0 : us[sent] + flown,
       );
+      if (lengths[step].length > 0)
+        u = Math.max(u, ...lengths[step].map((mark) => us[mark.step] + spanLength(board, mark)));
       us.push(u);
-      const isMain = !plot.isDown && (arrow?.isMain || sent.some((it) => it.isMain));
-      if (at !== null) free.set(at, u + Math.max(halves[step] + LEAST.lane * em, isMain ? (FLIGHT.main * em) / 2 : 0));
-    });
+      if (at !== null) free.set(at, u + after);
+    }
     return us;
   };
   // Time gives way where the events need the room.
   /** @type {number[]} */
   let us = [];
-  for (const weight of TIME_WEIGHTS) {
+  // The least distances alone overfill the room of a long run, so no weight but the last can be chosen.
+  const isLong = (events.length - 1) * least > 1.05 * room;
+  for (const weight of TIME_WEIGHTS.slice(isLong ? -1 : 0)) {
     us = spaced(weight);
     if (us[us.length - 1] <= 1.05 * room) break;
   }

@@ -29,7 +29,7 @@ import { endRects, touches } from "../place.js";
  * @property {number} [width]
  * @property {number[]} [dash]
  * @property {number} [alpha]
- * @property {boolean} [isHatched]
+ * @property {Ink} [hatching]
  * @property {Text[]} [texts]
  * @property {string} [icon] in the colour of the stroke
  * @property {boolean} [yields] true if the label of a message in flight may take its place
@@ -51,6 +51,8 @@ export class Board {
   hasCoins = false;
   /** @type {Rect[]} */
   #yielding = [];
+  /** By font and text. @type {Map<number, Map<string, number>>} */
+  #widths = new Map();
   #pen;
 
   /**
@@ -79,15 +81,12 @@ export class Board {
    */
   about(about, add) {
     const { ground, lines, bars, boxes } = this.layers;
-    const [inGround, inLines, inBars, inBoxes] = [ground.length, lines.length, bars.length, boxes.length];
+    const before = { ground: ground.length, lines: lines.length, bars: bars.length, boxes: boxes.length };
     const result = add();
-    const tag = (/** @type {Shape[]} */ shapes, /** @type {number} */ from) => {
-      for (let at = from; at < shapes.length; at++) shapes[at].about = about;
-    };
-    tag(ground, inGround);
-    tag(lines, inLines);
-    tag(bars, inBars);
-    tag(boxes, inBoxes);
+    tag(ground, before.ground, about);
+    tag(lines, before.lines, about);
+    tag(bars, before.bars, about);
+    tag(boxes, before.boxes, about);
     return result;
   }
 
@@ -111,7 +110,14 @@ export class Board {
   across = ({ w, h }) => (this.plot.isDown ? w : h);
 
   /** @param {string} text @param {number} [weight] @param {number} [size] */
-  width = (text, weight = 400, size = this.small) => textWidth(this.#pen, text, font(size, weight));
+  width(text, weight = 400, size = this.small) {
+    // A picture asks for the same few widths hundreds of times, and a font's name is a long key.
+    let widths = this.#widths.get(1000 * weight + size);
+    if (!widths) this.#widths.set(1000 * weight + size, (widths = new Map()));
+    let width = widths.get(text);
+    if (width === undefined) widths.set(text, (width = textWidth(this.#pen, text, font(size, weight))));
+    return width;
+  }
 
   /** @param {Point} point */
   isOnLane = ({ x, y }) => this.plot.nodes.some((v) => Math.abs((this.plot.isDown ? x : y) - v) < 1.2 * this.small);
@@ -224,8 +230,19 @@ export class Board {
   sizeOf = (text, weight = 400) => ({ w: this.width(text, weight), h: 1.2 * this.small });
 }
 
+/** @param {Shape[]} shapes @param {number} from @param {string} about */
+function tag(shapes, from, about) {
+  for (let at = from; at < shapes.length; at++) shapes[at].about = about;
+}
+
+/** The key of what stands on a lane at a step. @param {number} step @param {number} endpoint */
+export const spotOf = (step, endpoint) => (step < Infinity ? 2 * CLIENT_BASE * step + endpoint : -1);
+
 /** @param {Rect} rect @returns {Point} */
 export const middleOf = ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h / 2 });
+
+/** @param {Point} a @param {Point} b */
+export const distance = (a, b) => Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2);
 
 /** @param {Point} a @param {Point} b @param {number} part @returns {Point} */
 export const between = (a, b, part) => ({ x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part });

@@ -2,9 +2,11 @@
 
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 import { pillHeight, pillOf, pillWidth, touches } from "../place.js";
-import { lostReach, pointOn } from "./arrows.js";
+import { inColumn, lostReach, pointOn } from "./arrows.js";
 import { glideTo, noteFlights } from "./glide.js";
-import { compose } from "./picture.js";
+import { compose, isBehind } from "./picture.js";
+
+/** @typedef {import("../place.js").Placed & {dot?: {isNext: boolean, isFaint: boolean}}} Flight with a `dot`, the lanes draw it themselves */
 
 /** A message stays clear of the lanes at its ends. */
 const CLEAR = 0.14;
@@ -38,7 +40,10 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
     const done = progress ? progress[row] : (nowMs - sentMs) / Math.max(1, messages[at + MESSAGE.dueMs] - sentMs);
     const way = ways.get(id);
     if (!way) continue;
-    const flown = way.whole ? ON_STUB : CLEAR + (1 - 2 * CLEAR) * Math.max(0, Math.min(1, done));
+    const share = Math.max(0, Math.min(1, done));
+    // The ways of a phase cross around its middle, so messages that wait do so beyond it.
+    const eased = progress && way.isNamed ? 1 - (1 - share) ** 2 : share;
+    const flown = way.whole ? ON_STUB : CLEAR + (1 - 2 * CLEAR) * eased;
     const part = Math.min(lost ? lostReach(board, way) : 1, flown);
     const { from, to, period } = way.arrow;
     const [kind, dead] = [messages[at + MESSAGE.kind], messages[at + MESSAGE.dead] !== 0];
@@ -73,11 +78,11 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
     ({ way, message, isWanted }) => !way.whole && (isWanted || (isPlain(way) && !message.isFaint)),
   );
   for (const { way, message } of labelled.sort((a, b) => Number(b.isWanted) - Number(a.isWanted))) {
-    const { text } = way.arrow;
+    const text = way.label ?? way.arrow.text;
     const w = pillWidth(measure(text), layout);
     const tries = OFFSETS.map((offset) => message.part + offset).filter((part) => part > 0.1 && part < 0.9);
     for (const part of tries) {
-      const spot = { ...pointOn(way, part), w, h: message.h };
+      const spot = { ...inColumn(board, way, pointOn(way, part), w), w, h: message.h };
       const rect = pillOf(spot);
       const isInside = rect.x > 1 && rect.y > 1 && rect.x + w < layout.width - 1 && rect.y + rect.h < layout.height - 1;
       if (!isInside || taken.some((other) => touches(rect, other, 3))) continue;
@@ -86,7 +91,13 @@ export function placeFlights({ messages, layout, nowMs, progress, measure, wante
       break;
     }
   }
-  const placed = flights.map(({ message }) => message);
+  const placed = flights.map(({ way, message }) => {
+    const { id, text, lost, dead, isFaint, isNext } = message;
+    const isUsual = !way.isNamed || text !== "" || lost || wanted.has(id);
+    return isUsual
+      ? message
+      : { ...message, alpha: 0, isNext: false, isFaint: false, dot: { isNext, isFaint: isFaint || dead } };
+  });
   noteFlights(viewer.pen, placed);
-  return { placed, moved: new Map(), glides };
+  return { placed, moved: new Map(), glides: glides || isBehind(layout) };
 }

@@ -2,7 +2,7 @@
 
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { pieceOf } from "./arrows.js";
-import { between, middleOf } from "./board.js";
+import { between } from "./board.js";
 
 /**
  * @typedef {import("./board.js").Shape} Shape
@@ -11,7 +11,7 @@ import { between, middleOf } from "./board.js";
  * @typedef {import("./picture.js").Picture} Picture
  * @typedef {object} Shown a picture as it is drawn at one moment
  * @property {Shape[][]} layers in the order of the board's
- * @property {Map<number, Way>} ways by message
+ * @property {Map<number, Way>} ways of the messages in flight
  * @property {boolean} glides
  * @typedef {object} Glide
  * @property {unknown[]} stage what must be the same for two pictures to be of one scene
@@ -19,7 +19,7 @@ import { between, middleOf } from "./board.js";
  * @property {{layers: Shape[][], ways: Map<number, Way>} | null} start each shape of the picture as it sets out
  * @property {number} sinceMs
  * @property {Shown} shown
- * @property {{id: number, part: number}[]} flights how far the messages in flight were drawn
+ * @property {Map<number, number>} flights how far the messages in flight were drawn
  */
 
 const GLIDE_MS = 350;
@@ -37,11 +37,18 @@ export const shownBy = (pen) => glides.get(pen)?.shown;
 /** @param {Picture} picture @returns {Shown} */
 export const settled = ({ board, byId }) => ({ layers: Object.values(board.layers), ways: byId, glides: false });
 
-/** Notes how far messages have come: their arrows grow on from there. @param {object} pen @param {Glide["flights"]} flights */
+/**
+ * Notes how far messages have come: their arrows grow on from there.
+ * @param {object} pen
+ * @param {{id: number, part: number}[]} flights
+ */
 export function noteFlights(pen, flights) {
   const glide = glides.get(pen);
-  if (glide) glide.flights = flights;
+  for (const { id, part } of flights) glide?.flights.set(id, part);
 }
+
+/** How far each message of the picture has been drawn, be it in flight or not. @param {object} pen */
+export const flownBy = (pen) => glides.get(pen)?.flights ?? [];
 
 /**
  * A picture on its way from the one that was shown before. Without a time it is settled.
@@ -57,7 +64,7 @@ export function glideTo(picture, { pen, source, wallMs }) {
     const stage = [source.playground, source.view, width, height];
     const isAlike = glide?.stage.every((value, place) => value === stage[place]) && !prefersReducedMotion();
     const start = glide && isAlike ? startOf(picture, glide) : null;
-    glide = { stage, picture, start, sinceMs: wallMs - FRAME_MS, shown: settled(picture), flights: [] };
+    glide = { stage, picture, start, sinceMs: wallMs - FRAME_MS, shown: settled(picture), flights: new Map() };
     glides.set(pen, glide);
   }
   const { start } = glide;
@@ -84,8 +91,9 @@ function keysOf(shapes) {
   /** @type {Map<string, number>} */
   const counts = new Map();
   const all = shapes.map((shape) => {
-    const kind = "points" in shape ? "line" : `box ${shape.texts?.[0]?.text}`;
-    const key = `${shape.about ?? `${shape.fill} ${shape.stroke}`} ${kind}`;
+    const about = shape.about ?? `${shape.fill} ${shape.stroke}`;
+    // Most shapes are arrows, whose names are not built and hashed anew.
+    const key = "points" in shape ? about : `${about} box ${shape.texts?.[0]?.text}`;
     const count = counts.get(key) ?? 0;
     counts.set(key, count + 1);
     return count === 0 ? key : `${key} ${count}`;
@@ -98,14 +106,15 @@ function keysOf(shapes) {
 function startOf(picture, { picture: former, shown, flights }) {
   /** @type {Map<string | undefined, Point[]>} */
   const flown = new Map();
-  for (const { id, part } of flights) {
+  for (const [id, part] of flights) {
     const way = shown.ways.get(id);
-    if (way) flown.set(`way ${id}`, pieceOf(way, 0, part));
+    if (way) flown.set(way.arrow.about, pieceOf(way, 0, part));
   }
+  const formerLayers = settled(former).layers;
   const layers = settled(picture).layers.map((shapes, layer) => {
     /** @type {Map<string, Shape>} */
     const before = new Map();
-    keysOf(settled(former).layers[layer]).forEach((key, place) => before.set(key, shown.layers[layer][place]));
+    keysOf(formerLayers[layer]).forEach((key, place) => before.set(key, shown.layers[layer][place]));
     return keysOf(shapes).map((key, place) => {
       const shape = shapes[place];
       const grows = "points" in shape && shape.grows;
@@ -115,7 +124,7 @@ function startOf(picture, { picture: former, shown, flights }) {
       );
     });
   });
-  const open = picture.ways.filter((way) => way.arrow.ended > picture.now);
+  const open = [...picture.byId.values()];
   return {
     layers,
     ways: new Map(open.map((way) => [way.arrow.id, shown.ways.get(way.arrow.id) ?? { ...way, unseen: 1 }])),
@@ -130,18 +139,32 @@ function startOf(picture, { picture: former, shown, flights }) {
  * @returns {Shape}
  */
 function mixed(shape, from, rest) {
-  const mix = (/** @type {number} */ value, /** @type {number} */ former) => value + (former - value) * rest;
-  const alpha = mix(shape.alpha ?? 1, from.alpha ?? 1);
+  const alpha = mix(shape.alpha ?? 1, from.alpha ?? 1, rest);
+  // Hundreds are made in each frame, and spreading objects of many kinds is several times slower than naming fields.
+  const { fill, stroke, width, dash } = shape;
   if ("points" in shape) {
-    const { points } = /** @type {import("./board.js").Outline} */ (from);
-    const pace = (points.length - 1) / (shape.points.length - 1);
-    const former = (/** @type {number} */ at) =>
-      between(points[Math.floor(at)], points[Math.ceil(at)] ?? points.at(-1), at % 1);
-    return { ...shape, alpha, points: shape.points.map((point, place) => between(point, former(place * pace), rest)) };
+    const points = mixedPoints(shape.points, /** @type {import("./board.js").Outline} */ (from).points, rest);
+    return { points, fill, stroke, width, dash, alpha, hasTip: shape.hasTip };
   }
-  const [{ x, y, w, h }, old] = [shape.rect, /** @type {import("./board.js").Box} */ (from).rect];
-  const rect = { x: mix(x, old.x), y: mix(y, old.y), w: mix(w, old.w), h: mix(h, old.h) };
-  const [here, there] = [middleOf(rect), middleOf(shape.rect)];
-  const texts = shape.texts?.map((text) => ({ ...text, x: text.x + here.x - there.x, y: text.y + here.y - there.y }));
-  return { ...shape, alpha, rect, texts };
+  const { x, y, w, h } = shape.rect;
+  const old = /** @type {import("./board.js").Box} */ (from).rect;
+  const rect = { x: mix(x, old.x, rest), y: mix(y, old.y, rest), w: mix(w, old.w, rest), h: mix(h, old.h, rest) };
+  const by = { x: rect.x - x + (rect.w - w) / 2, y: rect.y - y + (rect.h - h) / 2 };
+  const texts = shape.texts?.map(({ text, x: at, y: line, size, weight, colour, align }) => {
+    return { text, x: at + by.x, y: line + by.y, size, weight, colour, align };
+  });
+  const { radius, hatching, icon, yields } = shape;
+  return { rect, radius, fill, stroke, width, dash, alpha, hatching, texts, icon, yields };
+}
+
+/** @param {number} value @param {number} former @param {number} rest */
+const mix = (value, former, rest) => value + (former - value) * rest;
+
+/** @param {Point[]} points @param {Point[]} former which may be more or fewer @param {number} rest */
+function mixedPoints(points, former, rest) {
+  if (points.length === former.length) return points.map((point, place) => between(point, former[place], rest));
+  return points.map((point, place) => {
+    const at = (place * (former.length - 1)) / (points.length - 1);
+    return between(point, between(former[Math.floor(at)], former[Math.ceil(at)], at % 1), rest);
+  });
 }

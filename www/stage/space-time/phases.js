@@ -217,13 +217,18 @@ export function alongPhases(board, record, now, frame) {
     follows.find((it) => it.node === node && it.at === column?.phase.at);
   const placeOf = (/** @type {number} */ node, /** @type {Column} */ column) =>
     followerAt(node, column) ? (startOf(column) + lead / 2 + column.to - column.tally) / 2 : startOf(column);
+  /** @type {Set<string>} */
+  const noted = new Set();
   const boxes = new Map(
     [...stamps].map(([key, { mark, u }]) => {
       const column = columns.find((it) => startOf(it) === u);
       const at = column ? placeOf(mark.node, column) : u;
       // The arrows that a node follows come from the left, so its note stands a little to the right.
       const corners = followerAt(mark.node, column) ? [[0.6, -1]] : [];
-      return [key, board.about(`stamp ${mark.node} ${mark.step}`, () => stamp(board, mark, at, { corners }))];
+      // On a phone the notes lie on the arrows, so each is written once in a phase.
+      const isTerse = plot.isDown && column !== undefined && noted.has(`${at} ${mark.cell.note}`);
+      noted.add(`${at} ${mark.cell.note}`);
+      return [key, board.about(`stamp ${mark.node} ${mark.step}`, () => stamp(board, mark, at, { corners, isTerse }))];
     }),
   );
   // An outcome that is still to come has an empty place.
@@ -243,12 +248,8 @@ export function alongPhases(board, record, now, frame) {
   });
 
   for (const node of frame.figure?.byzantine ?? []) {
-    const [v, half] = [board.lane(node), Math.min(0.9 * em, plot.apart / 3)];
-    board.layers.ground.push({
-      rect: board.area([plot.start, end + last], [v - half, v + half]),
-      fill: "bad",
-      alpha: 0.16,
-    });
+    const [v, half] = [board.lane(node), Math.min(1.4 * em, plot.apart / 4)];
+    board.layers.ground.push({ rect: board.area([plot.start, end + last], [v - half, v + half]), hatching: "bad" });
   }
   const ways = sent.map((arrow) => {
     const column = /** @type {Column} */ (columnOf(arrow.phase?.at));
@@ -268,6 +269,10 @@ export function alongPhases(board, record, now, frame) {
       to: toEdge(from, to, isStressed ? boxes.get(`${startOf(column)} ${arrow.to}`) : undefined),
       colour: column.colour,
       isNamed: true,
+      label: arrow.text.startsWith(`${column.phase.text} `)
+        ? arrow.text.slice(column.phase.text.length + 1)
+        : undefined,
+      column,
       isUncounted,
       opens: column === columns[0],
       isFaint,

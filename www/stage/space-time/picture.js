@@ -13,7 +13,7 @@ import { addSum } from "./sum.js";
  * @property {boolean} [isPhased] true if the lanes run along phases
  * @property {number} cutFrom where the present partition began
  * @typedef {Composed & {board: Board, now: number, byId: Map<number, import("./arrows.js").Way>}} Picture `now` is
- *   the place of its step among the events
+ *   the place of its step among the events; `byId` has the messages in flight
  *
  * @typedef {object} Viewer what a space-time figure needs beside the messages
  * @property {import("./record.js").RunSource} source
@@ -26,7 +26,15 @@ import { addSum } from "./sum.js";
  * @property {number} [wallMs] given where changes are animated
  */
 
-/** The last picture of each layout. @type {WeakMap<object, {from: unknown[], picture: Picture}>} */
+/** A picture of more steps than this is too much work for the frame in which the core takes a step. */
+const STEPS_AT_ONCE = 64;
+/** Where every frame brings a step, a picture waits for at most so many frames. */
+const WAIT_MAX = 2;
+
+/**
+ * The last picture of each layout, with its branch, the last step that was asked for, and the frames that it has waited.
+ * @type {WeakMap<object, {from: unknown[], picture: Picture, branch: number, seen: number, waited: number}>}
+ */
 const pictures = new WeakMap();
 
 /**
@@ -34,7 +42,7 @@ const pictures = new WeakMap();
  * @param {Viewer} viewer
  * @param {import("../place.js").Rect[]} obstacles
  * @param {boolean} isManual true if messages wait until they are delivered
- * @returns {Picture}
+ * @returns {Picture} that of an earlier step while `isBehind`
  */
 export function compose(layout, viewer, obstacles, isManual) {
   const { source, pen, t, node } = viewer;
@@ -42,7 +50,15 @@ export function compose(layout, viewer, obstacles, isManual) {
   const now = Math.min(source.frame.cursor.index - record.first, record.events.length - 1);
   const from = [record, now, node, isManual, t("lanes.past"), JSON.stringify(obstacles)];
   const last = pictures.get(layout);
-  if (last?.from.every((value, place) => value === from[place])) return last.picture;
+  const { cursor } = source.frame;
+  if (last?.waited === 0 && last.from.every((value, place) => value === from[place])) return last.picture;
+  const goesOn = last && cursor.branch === last.branch && cursor.index > last.seen;
+  const mayWait = viewer.wallMs !== undefined && !isManual && now > STEPS_AT_ONCE;
+  if (goesOn && mayWait && last.waited < WAIT_MAX) {
+    last.seen = cursor.index;
+    last.waited++;
+    return last.picture;
+  }
   const board = new Board(
     pen,
     layout,
@@ -70,10 +86,14 @@ export function compose(layout, viewer, obstacles, isManual) {
       width: nodes.includes(v) ? 2 : 1,
     });
   }
-  const picture = { ...composed, board, now, byId: new Map(composed.ways.map((way) => [way.arrow.id, way])) };
-  pictures.set(layout, { from, picture });
+  const open = composed.ways.filter(({ arrow }) => arrow.ended > now);
+  const picture = { ...composed, board, now, byId: new Map(open.map((way) => [way.arrow.id, way])) };
+  pictures.set(layout, { from, picture, branch: cursor.branch, seen: cursor.index, waited: 0 });
   return picture;
 }
+
+/** True if the picture of the present step is left to the next frame. @param {import("../layout.js").Layout} layout */
+export const isBehind = (layout) => Boolean(pictures.get(layout)?.waited);
 
 /** The picture that was composed last for a layout. @param {import("../layout.js").Layout} layout */
 export const pictureOf = (layout) => pictures.get(layout)?.picture;

@@ -6,8 +6,8 @@ import { fetchWords } from "../../i18n/i18n.js";
 /**
  * @typedef {import("../../../src/page/types.js").LaneEvent} LaneEvent
  * @typedef {import("../../../src/page/types.js").LaneMark} LaneMark
- * @typedef {import("../../../src/page/types.js").Arrow & {sent: number, ended: number, isLost: boolean}} Arrow
- *   `sent` and `ended` are places among the events
+ * @typedef {import("../../../src/page/types.js").Arrow & {sent: number, ended: number, isLost: boolean,
+ *   about: string}} Arrow `sent` and `ended` are places among the events; `about` names its shapes
  * @typedef {LaneMark & {step: number, until: number}} Mark `until` is the place of the next mark in its slot
  * @typedef {{first: number, events: LaneEvent[], arrows: Map<number, Arrow>, marks: Mark[],
  *   slots: Map<string, Mark>}} Record `slots` has the last mark in each
@@ -78,8 +78,10 @@ function followed(former, events) {
     const step = record.events.push(event) - 1;
     const [ending, original] = [record.arrows.get(taken ?? -1), record.arrows.get(copied ?? -1)];
     if (ending) Object.assign(ending, { ended: step, isLost });
-    for (const arrow of sent)
-      record.arrows.set(arrow.id, { ...arrow, sent: original?.sent ?? step, ended: Infinity, isLost: false });
+    for (const arrow of sent) {
+      const about = `way ${arrow.id}`;
+      record.arrows.set(arrow.id, { ...arrow, sent: original?.sent ?? step, ended: Infinity, isLost: false, about });
+    }
     for (const given of marks) {
       const [mark, slot] = [{ ...given, step, until: Infinity }, `${given.kind} ${given.node} ${given.slot}`];
       const last = slots.get(slot);

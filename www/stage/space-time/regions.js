@@ -167,9 +167,10 @@ export function sideOfCut(marks, { from, to, sent, ended, isLost }) {
  * @param {Board} board
  * @param {Mark[]} cuts
  * @param {number[]} us
- * @param {number[][]} ends the `u` and `v` of both
+ * @param {number[]} from its `u` and `v`
+ * @param {number[]} to
  */
-export function crossingOf(board, cuts, us, [[u, v], [toU, toV]]) {
+export function crossingOf(board, cuts, us, [u, v], [toU, toV]) {
   const corners = cuts.map(({ node, step }) => [us[step], board.lane(node)]).sort((a, b) => a[1] - b[1]);
   const cutAt = (/** @type {number} */ at) => {
     const next = Math.max(

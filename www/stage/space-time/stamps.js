@@ -229,8 +229,10 @@ export function bar(board, { kind, node, cell }, us, isAside) {
   const rect = board.area(us, [v - thick / 2, v + thick / 2]);
   const { ink: _, ...look } = lookOf(cell);
   const isFault = kind === "fault" || cell.state === "bad";
+  /** @type {import("./board.js").Ink | undefined} */
+  const hatching = kind === "fault" ? "soft" : look.stroke;
   const own = isFault
-    ? { fill: /** @type {const} */ ("bg"), width: 1.6, dash: [5, 3], isHatched: true }
+    ? { fill: /** @type {const} */ ("bg"), width: 1.6, dash: [5, 3], hatching }
     : { fill: cell.colour || /** @type {const} */ ("t5") };
   board.layers.bars.push({ rect, radius: 5, ...look, ...own, ...(kind === "fault" && { stroke: "soft" }) });
   return rect;

@@ -2,6 +2,7 @@
 
 import { CLIENT_BASE } from "../../core/types.js";
 import { toEdge } from "./arrows.js";
+import { spotOf } from "./board.js";
 import { crossingOf, sideOfCut } from "./regions.js";
 import { barThickness, boxSize, isBoxed, isRefusal, rowsOf } from "./stamps.js";
 
@@ -102,7 +103,7 @@ function overtakings({ marks, events }, now) {
  * @param {Board} board
  * @param {Record} record
  * @param {number} now
- * @param {{us: number[], flight: number, isManual: boolean, boxes: Map<string, import("../place.js").Rect>,
+ * @param {{us: number[], flight: number, isManual: boolean, boxes: Map<number, import("../place.js").Rect>,
  *   barAt: (node: number, step: number) => unknown}} places those of the events, and what stands on the lanes there
  * @returns {import("./arrows.js").Way[]}
  */
@@ -111,77 +112,78 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
   const cuts = record.marks.filter(({ kind, step }) => kind === "cut" && step <= now);
   /** A node records before it sends its markers, and before the marker that it takes counts as received. */
   const behindCut = (/** @type {number} */ step, /** @type {number} */ node) => {
+    if (cuts.length === 0) return undefined;
     const cut = cuts.find((it) => it.step === step && it.node === node);
     return cut && us[step] + board.along(boxSize(board, cut)) / 2 + board.em;
   };
   const waiting = [...record.arrows.values()].filter(({ ended }) => ended === Infinity);
   const boxed = record.arrows.size > BENDS_MAX ? [] : record.marks.filter(isBoxed);
-  const refusals = new Set(record.marks.filter(isRefusal).map(({ step, node }) => `${step} ${node}`));
+  const refusals = new Set(record.marks.filter(isRefusal).map(({ step, node }) => spotOf(step, node)));
   const [late, tints] = [lateOnes(record, now), overtakings(record, now)];
   const crashes = record.marks.filter(({ kind }) => kind === "fault");
   /** In a row of boxes, a message arrives at the first, and leaves after the last. */
   const endOfRow = (/** @type {number} */ step, /** @type {number} */ node, /** @type {1 | -1} */ side) => {
-    const box = rows.has(`${step} ${node}`) && boxes.get(`${step} ${node}`);
+    const box = rows.has(spotOf(step, node)) && boxes.get(spotOf(step, node));
     return box ? us[step] + (side * board.along(box)) / 2 - side * 0.5 * board.em : undefined;
   };
-  const rows = new Set(rowsOf(record.marks).flatMap(([{ step, node }, second]) => (second ? `${step} ${node}` : [])));
+  const rows = new Set(rowsOf(record.marks).flatMap(([{ step, node }, second]) => (second ? spotOf(step, node) : [])));
   const sideOf = (/** @type {import("./record.js").Arrow} */ { from, to }) =>
     Math.sign(board.lane(to) - board.lane(from));
+  /**
+   * An arrow's end: at the edge of its event's box, or on the side of a bar.
+   * @param {number} step @param {number} node @param {Point} at @param {Point} other @param {boolean} meetsFault
+   */
+  const anchor = (step, node, at, other, meetsFault) => {
+    if (behindCut(step, node)) {
+      board.dot(at, 4.5, { fill: "ink" });
+      return toEdge(other, at, undefined);
+    }
+    const box = boxes.get(spotOf(step, node));
+    if (box || !barAt(node, Math.min(step, now)) || (step > now && !meetsFault)) return toEdge(other, at, box);
+    const side = (Math.sign(plot.isDown ? other.x - at.x : other.y - at.y) * (barThickness(board) + 2)) / 2;
+    return plot.isDown ? { x: at.x + side, y: at.y } : { x: at.x, y: at.y + side };
+  };
   return [...record.arrows.values()]
     .filter(({ sent }) => sent <= now)
     .map((arrow) => {
       const { sent, ended } = arrow;
-      const [a, b] = [board.lane(arrow.from), board.lane(arrow.to)];
+      const a = board.lane(arrow.from);
+      const b = board.lane(arrow.to);
       if (isManual && ended === Infinity && waiting.length > WAITING_MAX && sent < now) {
         const side = sideOf(arrow);
         const rank = waiting
           .filter((it) => it.sent === sent && it.from === arrow.from && sideOf(it) === side)
           .indexOf(arrow);
-        const box = boxes.get(`${sent} ${arrow.from}`);
+        const box = boxes.get(spotOf(sent, arrow.from));
         const edge = box ? board.across(box) / 2 : barAt(arrow.from, sent) ? barThickness(board) / 2 : 3;
         const whole = board.point(Math.min(plot.end - 4, us[us.length - 1] + flight / 2), b);
         return { arrow, ...stubOf(board, [us[sent], a], side, rank, edge), whole, colour: "ink" };
       }
       const end = us[ended] ?? Math.min(plot.end - 4, us[us.length - 1] + flight * (0.55 + 0.15 * (arrow.id % 4)));
-      const [start, arrival] = [
-        behindCut(sent, arrow.from) ?? endOfRow(sent, arrow.from, 1) ?? (sent === 0 ? plot.start : us[sent]),
-        behindCut(ended, arrow.to) ?? endOfRow(ended, arrow.to, -1) ?? end,
-      ];
-      const [from, to] = [board.point(start, a), board.point(arrival, b)];
+      const start =
+        behindCut(sent, arrow.from) ?? endOfRow(sent, arrow.from, 1) ?? (sent === 0 ? plot.start : us[sent]);
+      const arrival = behindCut(ended, arrow.to) ?? endOfRow(ended, arrow.to, -1) ?? end;
+      const from = board.point(start, a);
+      const to = board.point(arrival, b);
       const last = Math.min(ended, now);
       const meetsFault = crashes.some(({ node, step, until }) => node === arrow.to && step <= last && last < until);
-      /** An arrow's end: at the edge of its event's box, or on the side of a bar. */
-      const anchor = (
-        /** @type {number} */ step,
-        /** @type {number} */ node,
-        /** @type {Point} */ at,
-        /** @type {Point} */ other,
-      ) => {
-        if (behindCut(step, node)) {
-          board.dot(at, 4.5, { fill: "ink" });
-          return toEdge(other, at, undefined);
-        }
-        const box = boxes.get(`${step} ${node}`);
-        if (box || !barAt(node, Math.min(step, now)) || (step > now && !meetsFault)) return toEdge(other, at, box);
-        const side = (Math.sign(plot.isDown ? other.x - at.x : other.y - at.y) * (barThickness(board) + 2)) / 2;
-        return plot.isDown ? { x: at.x + side, y: at.y } : { x: at.x, y: at.y + side };
-      };
-      const bend = bendOf(board, boxed, arrow, [us[sent], end], us);
+      const bend = boxed.length > 0 ? bendOf(board, boxed, arrow, [us[sent], end], us) : undefined;
+      const sideOfArrow = cuts.length > 0 ? sideOfCut(cuts, arrow) : 0;
       // A message that its receiver holds back has not been delivered.
-      const isOrphan = sideOfCut(cuts, arrow) < 0 && !barAt(arrow.to, ended);
-      const ends = [
-        [start, a],
-        [arrival, b],
-      ];
-      const crossing = isOrphan ? 0.3 : sideOfCut(cuts, arrow) > 0 ? crossingOf(board, cuts, us, ends) : undefined;
+      const isOrphan = sideOfArrow < 0 && !barAt(arrow.to, ended);
+      const crossing = isOrphan
+        ? 0.3
+        : sideOfArrow > 0
+          ? crossingOf(board, cuts, us, [start, a], [arrival, b])
+          : undefined;
       const isMarker = cuts.some(({ node, step }) => node === arrow.from && step === sent);
       const colour = /** @type {"vote" | "ink"} */ (isMarker ? "vote" : "ink");
       return {
         arrow,
-        from: anchor(sent, arrow.from, from, bend ?? to),
-        to: anchor(ended, arrow.to, to, bend ?? from),
+        from: anchor(sent, arrow.from, from, bend ?? to, meetsFault),
+        to: anchor(ended, arrow.to, to, bend ?? from, meetsFault),
         bend,
-        isRefused: refusals.size > 0 && ended <= now && refusals.has(`${ended} ${arrow.to}`),
+        isRefused: ended <= now && refusals.has(spotOf(ended, arrow.to)),
         isOrphan,
         // Its sending is not among the steps that are shown.
         isFaint: sent === 0 && record.first > 0 && ended < now,

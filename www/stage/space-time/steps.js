@@ -3,6 +3,7 @@
 import { plain } from "../../core/names.js";
 import { addArrows } from "./arrows.js";
 import { axis } from "./axis.js";
+import { spotOf } from "./board.js";
 import { addAlarm, addEvenTimes, addEventTimes, addFaults } from "./guides.js";
 import { addCone, addCut, chosenVector, freeCorners } from "./regions.js";
 import { bar, barThickness, barWords, remark, roomsOf, rowsOf, spanLength, stamp, sumOf } from "./stamps.js";
@@ -62,10 +63,13 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
       return { mark, isAside, rect: board.about(aboutOf(mark), () => bar(board, mark, ends, isAside)) };
     });
   const onLanes = plot.nodes.map((_, node) => bars.filter(({ mark, isAside }) => !isAside && mark.node === node));
-  const barAt = (/** @type {number} */ node, /** @type {number} */ step) =>
-    onLanes[node]?.find(({ mark }) => mark.step <= step && step <= mark.until)?.rect;
+  const barAt = (/** @type {number} */ node, /** @type {number} */ step) => {
+    if (node >= onLanes.length) return undefined;
+    for (const { mark, rect } of onLanes[node]) if (mark.step <= step && step <= mark.until) return rect;
+    return undefined;
+  };
 
-  /** The boxes on the lanes, by step and node. @type {Map<string, Rect>} */
+  /** The boxes on the lanes, by step and node. @type {Map<number, Rect>} */
   const boxes = new Map();
   /** @type {Set<string>} */
   const noted = new Set();
@@ -84,7 +88,7 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
     });
     const [first, last] = [rects[0], rects.at(-1)];
     if (first && last)
-      boxes.set(`${step} ${node}`, { ...first, w: last.x + last.w - first.x, h: last.y + last.h - first.y });
+      boxes.set(spotOf(step, node), { ...first, w: last.x + last.w - first.x, h: last.y + last.h - first.y });
   }
   for (const { mark, rect } of bars) {
     // A bar that was there before the first step shown has lasted longer than is known here.
@@ -114,14 +118,14 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
     /** @type {Record["events"][number]} */ { at, cause: id, taken, sent },
     /** @type {number} */ step,
   ) => {
-    if (at === null || step === 0) return;
-    const [box, onBar, point] = [boxes.get(`${step} ${at}`), barAt(at, step), board.point(us[step], board.lane(at))];
+    if (at === null) return;
+    const [box, onBar, point] = [boxes.get(spotOf(step, at)), barAt(at, step), board.point(us[step], board.lane(at))];
     const own = [...sent, ...(taken === null ? [] : [record.arrows.get(taken)])];
     const isQuiet = own.length > 0 && own.every((arrow) => arrow?.isMain === false);
     if (!box && !onBar) board.dot(point, isQuiet ? Math.min(r, 2.5) : r, { fill: isQuiet ? "soft" : "ink" });
     if (step === now && !box && !onBar) board.dot(point, r + 4, { stroke: "ink", width: 1.5 });
     // The end of a bar says enough of its timer.
-    if (!id || (box && hasNames) || (step < now && (us.length > 48 || onBar || isQuiet || plot.isDown))) return;
+    if (!id || (box && hasNames) || (step < now && (us.length > 48 || isQuiet || plot.isDown))) return;
     // The messages that a command has sent say more than its name.
     const isCommand = sheet.commands.some(({ name }) => name === id);
     if (isCommand && sent.length > 0 && (step < now || box)) return;
@@ -131,7 +135,11 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
     const points = board.beside(us[step], board.lane(at), away, board.sizeOf(cause), freeSide(board, record, step));
     board.say(cause, points.slice(0, 2), { colour: "soft", fill: chosen ? undefined : "bg", yields: true });
   };
-  past.forEach((event, step) => board.about(`event ${record.first + step}`, () => addEvent(event, step)));
+  past.forEach((event, step) => {
+    // Most events of a long run lie on a bar, and leave nothing to be drawn.
+    if (step === 0 || (step < now && event.at !== null && barAt(event.at, step))) return;
+    board.about(`event ${record.first + step}`, () => addEvent(event, step));
+  });
   if (perMs) addEvenTimes(board, past[0].ms, us[0], perMs);
   else if (past.length > 0) addEventTimes(board, past, us);
   const cutSince = past.findLastIndex(({ isCut }) => !isCut) + 1;
