@@ -675,6 +675,10 @@ export type Figure = {
      */
     arrows: Array<Cell>,
     /**
+     * For each client, its latest operation in plainer words than its arguments in a row; or else empty.
+     */
+    requests: Array<string>,
+    /**
      * The kinds of message that are beside the point at this step. They are drawn small, without labels.
      */
     background: Array<number>,

@@ -25,6 +25,8 @@ pub struct Figure {
     /// message. One from a client to itself is a remark on its last answer, and an `Open` or `Missing` one
     /// between nodes is the label of such a message in flight; the latter is grey.
     pub(crate) arrows: Vec<Cell>,
+    /// For each client, its latest operation in plainer words than its arguments in a row; or else empty.
+    pub(crate) requests: Vec<String>,
     /// The kinds of message that are beside the point at this step. They are drawn small, without labels.
     pub(crate) background: Vec<u16>,
     /// The Byzantine nodes.
@@ -98,6 +100,7 @@ pub(crate) struct Part {
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum PartKind {
     /// Entries by index, from `at` to `to`, which are counted from 1. Their headings are lower by `size`.
+    /// A note sums the log up.
     Log,
     /// Arrows in the log of the node `size`, each from the index `at` to the index `to`.
     Arcs,
@@ -111,7 +114,8 @@ pub(crate) enum PartKind {
     /// A set of nodes. Between rows it is drawn around the index `size`, unless that is zero. One without a
     /// name keeps room below the tiers for the names of the others.
     Group,
-    /// A line across all rows, after the index `size`.
+    /// A line across all rows, after the index `size`. Its cells explain the entries: one with `at` zero those
+    /// before the line, and the first other one that has room those behind it.
     Mark,
     /// A timer of each node, armed `at` and due `to`, as they stood at the time `size`; zero for now.
     /// Each further cell marks the timer of the node `at` at the time `to`.
@@ -181,6 +185,16 @@ impl Part {
     pub fn new(kind: PartKind, name: &str, size: u64, cells: Vec<Cell>) -> Self {
         let (name, note, state) = (name.to_owned(), String::new(), CellState::Settled);
         Part { kind, name, note, size, state, cells }
+    }
+
+    /// A mark with the words on the entries behind it, the longest first.
+    #[inline(never)]
+    pub fn mark(name: &str, index: u64, legends: &[&str]) -> Self {
+        let mut cells = Vec::new();
+        for text in legends {
+            cells.push(Cell::entry(1, (*text).to_owned(), 0, CellState::Open));
+        }
+        Part::new(PartKind::Mark, name, index, cells)
     }
 
     /// A tally or a group.

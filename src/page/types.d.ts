@@ -673,6 +673,10 @@ routes: Array<Array<number>>,
  */
 arrows: Array<Cell>,
 /**
+ * For each client, its latest operation in plainer words than its arguments in a row; or else empty.
+ */
+requests: Array<string>,
+/**
  * The kinds of message that are beside the point at this step. They are drawn small, without labels.
  */
 background: Array<number>,

@@ -89,7 +89,22 @@ pub fn with_chosen<P: Protocol>(
     }
     add_traces(&mut figure.arrows, &gone);
     add_stale(&mut figure.arrows, seen.history());
+    figure.requests = requests(seen.history(), seen.keys());
     figure
+}
+
+/// The latest operation of each client, where its arguments in a row would be a riddle.
+fn requests(history: &History, keys: u64) -> Vec<String> {
+    let clients = history.records().iter().map(|record| record.client.0 + 1).max().unwrap_or(0);
+    let words = |client| match latest(history, ClientId(client)).map(|record| &record.operation) {
+        Some(Operation::Transfer { payer, payee, amount }) => {
+            format!("transfer {amount} {payer}→{payee}")
+        }
+        Some(Operation::Append { value, .. }) if keys <= 1 => format!("append {value}"),
+        Some(Operation::Append { key, value }) => format!("{key}: append {value}"),
+        _ => String::new(),
+    };
+    (0..clients).map(words).collect()
 }
 
 /// Adds the last message of each way while it is news, the lost ones first. `gone` has the latest first.

@@ -205,3 +205,17 @@ test("the diagram opens and grows by its upper edge, with the pointer and with t
   assert.match(page.url(), /at=8/);
   calm();
 });
+
+test("an unused client waits for the mouse, and is always drawn on a tablet", async () => {
+  for (const hasTouch of [false, true]) {
+    const query = "?lang=en&scenario=quorum/quorums-overlap";
+    const { page, calm } = await open(browser, server.address, query, { ...LAPTOP, hasTouch, isMobile: hasTouch });
+    await page.evaluate(watchWords);
+    await page.evaluate(() => probe.seek(3));
+    await idle(page);
+    const names = await page.evaluate(() => drawn.map(({ text }) => text).filter((text) => /^[AB]$/.test(text)));
+    assert.deepEqual([...new Set(names)], hasTouch ? ["A", "B"] : ["A"]);
+    calm();
+    await page.close();
+  }
+});

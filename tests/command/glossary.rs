@@ -38,7 +38,7 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
     // Paxos's message, also where Paxos Commit sends it, and its row in the Chinese glossary.
     ("promis*", &["paxos", "acceptor", "ballot", "a promise is on the disk", "| 承诺 |"]),
     // A gloss beside the term. The role `liar` and the examples' comments are part of scenarios and links.
-    ("liar*", &["byzantine", "among liars", "a liar is in both"]),
+    ("liar*", &["byzantine", "a liar is in both"]),
     ("lying", &["a lying commander", "a lying leader gets", "a lying leader replaces"]),
     // The arrangement of nodes, which is no cycle of dependencies.
     (

@@ -337,7 +337,7 @@ test("the figures of Kafka, the chain, the ring and the text have the words of t
     ["lagging-replica", 42, ["high watermark 2", "n2 n3"]],
     ["next-in-turn", 11, ["commit number 0 at n2", "1 at n1", "start view 1"]],
     ["lagging-replica", 44, ["has 3", "lags behind"]],
-    ["unclean-election", 31, ["never had it", "append payment", "was told ok"]],
+    ["unclean-election", 31, ["never had it", "append payment", "→ ok, but lost"]],
     ["next-in-turn", 10, ["view 1: n2", "next in turn", "my log: tea"]],
     ["chain", 6, ["HEAD", "TAIL", "dirty", "outside the chain", "configuration master", "v0 · x = absent", "read x?"]],
     ["only-a-neighbour-gives", 23, ["1 of 3 keys", "moves from n2 to n4", "owns (y, j]", "was n2’s"]],

@@ -1,5 +1,6 @@
 // Draws the space-time diagram: (context, scene, layout, look) in, pixels out; nothing is kept.
 
+import { hatch } from "../stage/pen.js";
 import { drawBars, drawMarkLines, drawMarks, drawRuler } from "./draw-marks.js";
 import { drawHover, drawLabels, drawLines, drawTicks } from "./draw-messages.js";
 import { drawSnapshot, drawSnapshotWord } from "./draw-snapshot.js";
@@ -132,7 +133,7 @@ function drawBands(context, scene, layout, look) {
     context.fillStyle = colours.line;
     context.fillRect(left, y, right - left, height);
     // A crash is hatched and a pause is plain, so that the two differ without the word.
-    if (band.status === 2) hatch(context, left, y, right - left, height, colours.panel);
+    if (band.status === 2) hatch(context, { x: left, y: y - 3, w: right - left, h: height + 6 }, colours.panel);
   }
 }
 
@@ -156,24 +157,6 @@ function drawBandWords(context, scene, layout, look, places) {
 /** @param {Layout} layout */
 function bandHeight(layout) {
   return Math.min(layout.laneStep - 2, 20);
-}
-
-/** @param {Context} context @param {number} x @param {number} y @param {number} width @param {number} height @param {string} colour */
-function hatch(context, x, y, width, height, colour) {
-  context.save();
-  context.beginPath();
-  context.rect(x, y, width, height);
-  context.clip();
-  context.strokeStyle = colour;
-  context.lineWidth = 1.5;
-  context.beginPath();
-  // The stripes hang on the plot, not on the band, so that they stand still while it grows.
-  for (let at = Math.floor((x - height) / 7) * 7; at < x + width; at += 7) {
-    context.moveTo(at, y + height);
-    context.lineTo(at + height, y);
-  }
-  context.stroke();
-  context.restore();
 }
 
 /** @param {Context} context @param {Scene} scene @param {Layout} layout @param {Look} look */

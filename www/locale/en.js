@@ -115,6 +115,7 @@ export default {
   "client.waiting": "{what}, waits",
   "client.open": "waits",
   "stage.ask": "Send request",
+  "stage.timer": "{name} timer",
   "stage.client": "client",
   "client.noAnswer": "no answer",
   "client.waits": "Waits for “{what}”.",

@@ -112,6 +112,7 @@ export default {
   "client.waiting": "{what}，等待中",
   "client.open": "等待中",
   "stage.ask": "发送请求",
+  "stage.timer": "{name}定时器",
   "stage.client": "客户端",
   "client.noAnswer": "没有答复",
   "client.waits": "正在等待“{what}”的结果。",

@@ -45,23 +45,23 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
     ...callouts.flatMap(({ node, index, text }) => {
       // The first sentence of several is the title.
       const [, title = "", rest = text] = /^(.+?(?:[.?:] |[。？：]))(.+)$/.exec(text) ?? [];
-      const colour = /** @type {const} */ ("ink");
-      return node < layout.count
-        ? [
-            {
-              title,
-              text: rest,
-              node,
-              index,
-              near: layout.besideGroup?.([node], true) ?? rectOf(layout, node),
-              colour,
-              isCallout: true,
-            },
-          ]
-        : [];
+      if (node >= layout.count) return [];
+      const card = rectOf(layout, node);
+      // On a wide stage it points at the card's head, where the name and the period stand.
+      const head = layout.narrow ? card : { ...card, h: Math.min(card.h, 3.7 * layout.em) };
+      const near = layout.besideGroup?.([node], true) ?? head;
+      return { title, text: rest, node, index, near, colour: /** @type {const} */ ("ink"), isCallout: true };
     }),
   ];
-  if (line) labels.push({ title: "", text: cutWords, near: { ...line.points[0], w: 0, h: 0 }, colour: "bad" });
+  if (line) {
+    const { x, y } = line.points[0];
+    labels.push({
+      title: "",
+      text: cutWords,
+      near: { x: Math.min(x, layout.rowsEnd ?? x), y, w: 0, h: 0 },
+      colour: "bad",
+    });
+  }
   const obstacles = [layout.race ?? [], layout.banner ?? [], layout.reserved ?? []].flat();
   /** @type {Annotation[]} */
   const annotations = [];

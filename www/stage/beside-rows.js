@@ -154,7 +154,7 @@ function drawSummary(pen, { frame, figure, layout: { small }, colours, look: { w
   paint(pen, null, colours.append, 2.5);
   [
     `${name} ${status === "down" ? words.down : view.role}`,
-    view.badges.slice(0, 3).join(" · "),
+    partOfKind(tile, "log")?.note || view.badges.slice(0, 3).join(" · "),
     conflicts.length > 0 ? words.t("rows.conflict", { range }) : activity === view.role ? "" : activity,
   ].forEach((text, line) => {
     const colour = line < 2 ? colours.ink : conflicts.length > 0 ? colours.bad : colours.soft;

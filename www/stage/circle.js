@@ -38,7 +38,9 @@ export function circleLayout({ figure, count, box, narrow, ems, isSeated, width 
         if (card.h > box.bottom - box.top || !hasRoom(places, card.w, card.h, em, narrow)) continue;
         const nodes = places.map((place, node) => {
           const h = cardHeight(tiles[node], size);
-          const w = isRace && h < card.h ? Math.min(card.w, TIMED * em) : card.w;
+          // The card on top has no neighbour beside it, and room for its tally in words.
+          const more = isRace && node === 0 && count > 2 && wide > 12 ? 2 * em : 0;
+          const w = isRace && h < card.h ? Math.min(card.w, TIMED * em) : card.w + more;
           // A card on a side keeps its outer edge when it grows.
           const off = place.x - places[0].x;
           return {

@@ -1,6 +1,7 @@
 // Cuts of the network on the stage: a partition is one dashed line between the sides, anything else
 // a mark on each link that is cut. Finding out which, drawing it, and hitting it.
 
+import { RADIUS } from "./draw-card.js";
 import { pathBetween, partOf, pointAt, tracePath } from "./paths.js";
 import { partitionLines } from "./partition-lines.js";
 import { drawIcon, paint, roundRect } from "./pen.js";
@@ -87,12 +88,13 @@ function allBlockedBetween(blocked, side) {
 /** @type {import("./layout.js").Draw} */
 export function drawCuts(context, { cuts: shapes, layout, colours, hoveredCut: hovered }) {
   const lines = shapes.filter((shape) => shape.kind === "line");
-  // Straight lines do not tell who is cut off: all but the largest side get a bar.
+  // Straight lines do not tell who is cut off: all but the largest side get a dashed outline.
   if (layout.isRows && lines.length > 0) {
     const [, ...smaller] = [...lines[0].sides].sort((a, b) => b.length - a.length);
     for (const { x, y, w, h } of smaller.flat().map((node) => layout.nodes[node])) {
-      roundRect(context, x - w / 2 - 3, y - h / 2, 7, h, 3);
-      paint(context, colours.bad);
+      roundRect(context, x - w / 2, y - h / 2, w, h, RADIUS);
+      paint(context, null, colours.bg, 2.5);
+      paint(context, null, colours.bad, 2, [6, 5]);
     }
   }
   for (const shape of shapes) {

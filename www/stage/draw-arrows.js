@@ -115,7 +115,7 @@ export function drawArrows(pen, scene) {
     const colour = isLost || state === "bad" ? colours.bad : usual;
     pen.beginPath();
     tracePath(pen, path, path.start, end);
-    if (!path.isDrawn) paint(pen, null, colour, colour === colours.soft ? 1.3 : 2);
+    if (!path.isDrawn) paint(pen, null, colour, isLost ? 2.6 : colour === colours.soft ? 1.3 : 2);
     pen.fillStyle = colour;
     const tip = pointAt(path, end);
     if (isLost) {
@@ -128,19 +128,21 @@ export function drawArrows(pen, scene) {
       const words = layout.numbered(kind, text);
       const [w, h] = [pillWidth(textWidth(pen, words, pillFont(layout)), layout) - 4, pillHeight(layout) - 2];
       const tries = [...NEAR, ...FAR].map((offset) => 0.5 + offset).filter((part) => !isLost || part < LOST_REACH);
-      const among = (/** @type {typeof taken} */ rects) =>
-        spotOn(layout, path, w, h, tries, rects, 3) ?? spotOn(layout, path, w, h, tries, rects, 3, true);
+      const on = (/** @type {typeof taken} */ rects, /** @type {number} */ gap, isAside = false) =>
+        spotOn(layout, path, w, h, tries, rects, gap, isAside);
+      const among = (/** @type {typeof taken} */ rects) => on(rects, layout.em) ?? on(rects, 3) ?? on(rects, 3, true);
       // A label on two arrows could belong to either. Straight paths have a piece of their own for it.
       const lines = arrows.flatMap((other) => (other.path === path || path.way ? [] : dotsAlong(other.path)));
       const spot = among([...taken, ...lines]) ?? among(taken);
       if (!spot) return;
       taken.push(pillOf({ ...spot, w, h }));
       roundRect(pen, spot.x - w / 2, spot.y - h / 2, w, h, h / 2);
-      paint(pen, colours.bg, colour);
+      paint(pen, colours.bg, colour, isLost ? 1.8 : 1);
       // A numbered step is what its figure is about, so it does not fade.
       const ink = STEP_SIGNS.includes(words[0]) && colour === colours.soft ? colours.ink : colour;
       write(pen, words, spot.x, spot.y, {
         size: layout.small,
+        weight: isLost ? 600 : 400,
         colour: ink,
         paper: colours.bg,
         align: "center",

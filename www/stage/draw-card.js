@@ -1,8 +1,8 @@
 // Draws a node's card: its outline, its head with name, period, status and timer, and its parts.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { headHeight, HEIGHTS, inkOf, isLeader, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
-import { CLOSEST, circle, drawIcon, font, paint, roundRect, textWidth, write } from "./pen.js";
+import { headHeight, HEIGHTS, inkOfMembers, isLeader, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
+import { CLOSEST, circle, drawIcon, font, hatch, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -25,8 +25,6 @@ const CROWN = [
   [5, -3],
   [4, 4],
 ];
-/** Between the lines of a hatching. */
-const HATCH = 11;
 /** A timer's dial is a polygon, which a saved replay can move; it goes in steps, each of which a replay stores once. */
 const DIAL_POINTS = 12,
   DIAL_STEPS = 16;
@@ -92,6 +90,10 @@ export function drawOutline(pen, { node }, { x, y, w, h }, { frame, colours, loo
   paint(pen, null, ink, isBad ? 3.5 : look.touchedNode === node ? 2.1 : 1.4, isDown ? [5, 4] : []);
 }
 
+/** The timer that runs out first, if any. @param {import("../core/types.js").NodeState} node */
+export const nextTimer = ({ status, timers }) =>
+  timers.filter(({ dueMs }) => dueMs !== null && status !== "down").sort((a, b) => (a.dueMs ?? 0) - (b.dueMs ?? 0))[0];
+
 /**
  * Name and period, and the status: between them on a flat head, or else below if the box is high enough. A leader's
  * head is inverted, and that of a Byzantine node is red.
@@ -115,9 +117,7 @@ export function drawHead(pen, tile, box, scene, tally) {
   }
   const ink = isFilled ? colours.bg : isDown ? colours.soft : colours.ink;
   const pad = box.w < 7 * em ? 6 : PAD * em;
-  const [first] = isDown
-    ? []
-    : node.timers.filter(({ dueMs }) => dueMs !== null).sort((a, b) => (a.dueMs ?? 0) - (b.dueMs ?? 0));
+  const first = nextTimer(node);
   /** @param {number} x @param {number} y @param {number} r */
   const dial = (x, y, r) => {
     const part = ((first.dueMs ?? 0) - nowMs) / Math.max(1, first.spanMs);
@@ -176,10 +176,15 @@ export function drawHead(pen, tile, box, scene, tally) {
   }
   const rate = node.clockRate === 1000 ? "" : ` ×${node.clockRate / 1000}`;
   const said = tile.status ?? node.card.activity;
-  const texts = isDown ? [words.down] : node.status === "paused" ? [words.paused] : [said + rate, said, node.view.role];
-  const status = texts.find((text) => text.trim() && fits(text, (end - start) / CLOSEST)) ?? (node.view.role || said);
+  const downs = said.includes(words.down) ? [said, words.down] : [words.down];
+  const texts = isDown ? downs : node.status === "paused" ? [words.paused] : [said + rate, said, node.view.role];
+  const weight = isDown ? 700 : 400;
+  const fitting = texts.find(
+    (text) => text.trim() && textWidth(pen, text, font(small, weight)) * CLOSEST <= end - start,
+  );
+  const status = fitting ?? (isDown ? words.down : node.view.role || said);
   const colour = isDown ? colours.bad : isFilled ? ink : colours.soft;
-  write(pen, status, start, rowY(1), { size: small, weight: isDown ? 700 : 400, colour, room: end - start });
+  write(pen, status, start, rowY(1), { size: small, weight, colour, room: end - start });
 }
 
 /**
@@ -240,7 +245,8 @@ function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colou
   const places = Math.max(size, cells.length);
   const [middle, colour] = [y + h / 2, isEnough(tally) ? colours.ok : colours.control];
   const wide = (/** @type {string} */ text, weight = 400) => textWidth(pen, text, font(small, weight));
-  const named = Math.max(places > 4 ? 0 : h, wide("n9", 700) + 5) + (w > 13 * small ? 3 : 1);
+  const isWide = w > 13 * small;
+  const named = Math.max(places > 4 ? 0 : h, wide("n9", 700) + 5) + (isWide ? 3 : 1);
   // Short of room the count and the empty places shrink, and then the count goes; last go the names of the nodes.
   const [room, empty] = [w - wide(name) - 6 - cells.length * named, places - cells.length];
   const hasNames = room >= empty * 10;
@@ -249,13 +255,20 @@ function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colou
   const count = hasNames ? (fitting(0.85 * named) ?? fitting(10) ?? "") : counts[1];
   let left = x + write(pen, name, x, middle, { size: small, colour: colours.soft, room: w * 0.6 }) + 6;
   const right = x + w - write(pen, count, x + w, middle, { size: small, weight: 700, colour, align: "right" }) - 4;
+  const ink = colours[inkOfMembers(cells)] ?? colour;
+  const r = isWide ? Math.min(named / 2 - 1.7, h / 2 - 2) : named / 2 - 1;
+  if (hasNames && isWide && isEnough(tally)) {
+    // Enough answers are one quorum.
+    roundRect(pen, left + named / 2 - r - 3, middle - r - 3, (cells.length - 1) * named + 2 * r + 6, 2 * r + 6, named);
+    paint(pen, null, ink, 1.4);
+  }
   for (let place = 0; place < places; place++) {
     const cell = cells[place];
     const apart = cell && hasNames ? named : Math.min(hasNames ? named : 16, (right - left) / (places - place));
     if (apart < 6) break;
     const at = (left += apart) - apart / 2;
-    circle(pen, at, middle, apart / 2 - (apart === named && w > 13 * small ? 1.7 : 1));
-    paint(pen, cell ? (colours[inkOf(cells)] ?? colour) : null, cell ? null : colours.soft, 1.3, [2, 3]);
+    circle(pen, at, middle, Math.min(r, apart / 2 - 1));
+    paint(pen, cell ? ink : null, cell ? null : colours.soft, 1.3, [2, 3]);
     if (!cell || !hasNames) continue;
     write(pen, frame.nodes[cell.at].name, at, middle, {
       size: small,
@@ -264,21 +277,4 @@ function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colou
       align: "center",
     });
   }
-}
-
-/**
- * Hatches a rounded box: a crashed node, or the time of a fault.
- * @param {Context} pen
- * @param {Rect} box
- * @param {string} colour
- */
-export function hatch(pen, { x, y, w, h }, colour) {
-  const [left, top, right, bottom] = [x + 4, y + 4, x + w - 4, y + h - 4];
-  pen.beginPath();
-  for (let sum = left + top + RADIUS; sum < right + bottom - RADIUS; sum += HATCH) {
-    const [ax, bx] = [Math.max(left, sum - bottom), Math.min(right, sum - top)];
-    pen.moveTo(ax, sum - ax);
-    pen.lineTo(bx, sum - bx);
-  }
-  paint(pen, null, colour, 2);
 }

@@ -6,17 +6,22 @@ import { CLOSEST, circle, font, paint, textWidth, write } from "./pen.js";
 /** The least room in which words are drawn. */
 const ROOM_LEAST = 24;
 
+const isTouch = () => matchMedia("(hover: none)").matches;
+
 /** @type {import("./layout.js").Draw} */
 export function drawClients(pen, { frame, layout, colours, look, stage, moving = layout }) {
   const { words } = look;
   // Once one client has asked, the others need not invite: they wait for the pointer, where there is one.
+  // A lane always has its head.
   const isBegun = frame.clients.some(({ open, last }) => open || last);
-  const areAllShown = () => !isBegun || layout.narrow || stage?.area.matches(":hover, :focus-within");
+  const areAllShown = () =>
+    !isBegun || layout.narrow || layout.plot || (stage && (isTouch() || stage.area.matches(":hover, :focus-within")));
   frame.clients.forEach(({ name, open, last }, index) => {
     const isIdle = !open && !last;
     if (!moving.clients[index] || (isIdle && look.selectedClient !== index && !areAllShown())) return;
     const { x, y, r, w, h } = moving.clients[index];
     // A seat has room for larger letters, unless the words are long.
+    const request = frame.figure?.requests[index] || (open ?? last)?.text || "";
     const lines = [(open ?? last)?.brief ?? "", open ? "" : `→ ${last?.outcome}`];
     const isLarge = r > 17 && lines.every((text) => textWidth(pen, text, font(16, 700)) * CLOSEST <= w);
     const size = Math.min(isLarge ? 16 : 14, layout.small);
@@ -38,12 +43,10 @@ export function drawClients(pen, { frame, layout, colours, look, stage, moving =
     const operation = open ?? last;
     const fitting = (/** @type {string[]} */ texts, weight = 400) =>
       texts.find((text) => textWidth(pen, text, font(size, weight)) * CLOSEST <= room) ?? texts[texts.length - 1];
-    let asked = operation ? fitting([operation.text, operation.brief], 700) : isBelow || h >= 28 ? words.client : "";
+    let asked = operation ? fitting([request, operation.brief], 700) : isBelow || h >= 28 ? words.client : "";
     let told = open ? (remark ?? words.waits) : last ? `→ ${last.outcome ?? words.noAnswer}` : fitting(words.ask);
     // Short of room, its colour alone marks the answer.
     if (remark && !open) told = fitting([`${told}, ${remark}`, `${told.slice(2)}, ${remark}`, told]);
-    // A remark with a note says all: the note is the operation.
-    if (said?.note && !open) [asked, told] = [fitting([said.note, asked], 700), said.text];
     // An answer of several values that is too long takes both lines.
     const second = told.indexOf("|") + 1;
     if (second > 0 && textWidth(pen, told, font(size)) > room)

@@ -1,6 +1,6 @@
 // Draws groups of nodes, such as quorums: a coloured hull around each, so that their overlap is seen.
 
-import { inkOf } from "./figure.js";
+import { inkOfMembers } from "./figure.js";
 import { paint, roundRect } from "./pen.js";
 import { isInside, rectOf } from "./place.js";
 
@@ -20,7 +20,7 @@ const MARGIN = 5,
 function groupsOf({ parts, tiles }, layout) {
   const groups = layout.isDots || layout.plot ? [] : parts.filter(({ kind, name }) => kind === "group" && name !== "");
   // A ballot's quorum has the ballot's colour, where that tells the groups apart.
-  const own = groups.map(({ cells }) => inkOf(cells));
+  const own = groups.map(({ cells }) => inkOfMembers(cells));
   const inks = new Set(own.filter(Boolean)).size === groups.length ? own : COLOURS;
   return groups.flatMap((group, place) => {
     const members = group.cells.map(({ at }) => {

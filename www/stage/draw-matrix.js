@@ -2,7 +2,7 @@
 
 import { drawCell } from "./draw-parts.js";
 import { partOfKind } from "./figure.js";
-import { font, paint, textWidth, write } from "./pen.js";
+import { CLOSEST, font, paint, textWidth, write } from "./pen.js";
 
 /**
  * @param {import("./pen.js").Context} pen
@@ -20,7 +20,7 @@ export function drawMatrix(pen, box, { figure, layout, colours }) {
   const first = Math.min(5 * small, box.w / (count + 1));
   const [w, h] = [(box.w - first) / count, (box.h - 2 * edge) / count];
   const fitting = (/** @type {string[]} */ texts, /** @type {number} */ room, weight = 400) =>
-    texts.find((text) => textWidth(pen, text, font(small, weight)) * 0.88 <= room) ?? "";
+    texts.find((text) => textWidth(pen, text, font(small, weight)) * CLOSEST <= room) ?? "";
   for (const cell of matrix.cells) {
     const { at, to, text, note } = cell;
     const [isTop, isLast] = [at === 0, at > count];
@@ -44,7 +44,7 @@ export function drawMatrix(pen, box, { figure, layout, colours }) {
     const isLarge = remark && room.h >= 4 * small && textWidth(pen, title, font(1.2 * small, weight)) <= style.room;
     write(pen, title, x, y - (remark ? 0.62 * small : 0), { ...style, size: isLarge ? 1.2 * small : small, weight });
     const isNews =
-      isInner && cell.colour > 0 && textWidth(pen, remark, font(layout.small, 700)) * 0.88 <= style.room - 8;
+      isInner && cell.colour > 0 && textWidth(pen, remark, font(layout.small, 700)) * CLOSEST <= style.room - 8;
     const below = { size: layout.small, weight: isNews ? 700 : 400, room: isNews ? style.room - 8 : style.room };
     write(pen, remark, x, y + (isLarge ? 0.8 : 0.62) * small, { ...style, ...below });
   }

@@ -1,7 +1,7 @@
 // Draws the parts that are made of cells: tables, tracks, and the end of a log. Cells look alike in all of them.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { CLOSEST, drawIcon, font, paint, roundRect, STEP_SIGNS, textWidth, write } from "./pen.js";
+import { CLOSEST, font, paint, roundRect, SIGN_WIDTH, STEP_SIGNS, textWidth, write } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -76,15 +76,13 @@ export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout:
       const more = row === rows - 1 && cells.length > rows ? `+${cells.length - rows}` : "";
       let left = x + pad;
       if (cell.state === "locked") {
-        drawIcon(pen, "lock", left + small / 2, middle, small * 1.3, colour, small / 7);
-        roundRect(pen, left + 0.13 * small, middle - 0.04 * small, 0.74 * small, 0.49 * small, 0);
-        paint(pen, colour);
+        drawPadlock(pen, left + small / 2, middle, small, colour);
         left += 1.2 * small + 3;
       }
       const counted = write(pen, more, x + w - pad, middle, { size: small, colour: colours.soft, align: "right" });
       const right = x + w - pad - (counted && counted + 6);
       // The remark is left out before the text is cut. A step's disc cannot be condensed.
-      const sign = STEP_SIGNS.includes(cell.note[0]) ? 1.6 * small : 0;
+      const sign = STEP_SIGNS.includes(cell.note[0]) ? SIGN_WIDTH * small : 0;
       const note = textWidth(pen, cell.note.slice(sign && 2), font(small, noteWeight));
       const wide = textWidth(pen, cell.text, font(small, weight));
       const hasNote = note > 0 && wide * CLOSEST + note * CLOSEST + sign + 6 <= right - left;
@@ -103,6 +101,14 @@ export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout:
       };
       if (hasNote) write(pen, cell.note, right, middle, { ...remark, weight: noteWeight, align: "right" });
     });
+}
+
+/** @param {Context} pen @param {number} x its middle @param {number} y @param {number} size @param {string} colour */
+function drawPadlock(pen, x, y, size, colour) {
+  roundRect(pen, x - 0.22 * size, y - 0.48 * size, 0.44 * size, 0.8 * size, size);
+  paint(pen, null, colour, size / 7);
+  roundRect(pen, x - 0.43 * size, y - 0.1 * size, 0.86 * size, 0.62 * size, 2);
+  paint(pen, colour);
 }
 
 /**
@@ -175,8 +181,10 @@ export function drawLog(pen, log, { x, y, w, h }, { layout: { small }, colours }
   while (first < cells.length - 1 && needed(first) > w) first++;
   let left = x + write(pen, leadOf(first), x, y + h / 2, { size: small, colour: colours.soft });
   if (left > x) left += GAP + 1;
+  // A short log spreads out.
+  const more = Math.max(0, Math.min(1.6 * small, (w - needed(first)) / cells.length));
   for (const cell of cells.slice(first)) {
-    const box = { x: left, y, w: Math.min(widthOf(cell), x + w - left), h };
+    const box = { x: left, y, w: Math.min(widthOf(cell) + more, x + w - left), h };
     const colour = drawCell(pen, cell, box, colours);
     write(pen, textOf(cell), left + box.w / 2, y + h / 2, { size: small, colour, room: box.w - 4, align: "center" });
     left += box.w + GAP;

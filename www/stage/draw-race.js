@@ -1,11 +1,11 @@
 // Draws a race of timers: a bar for each node, as long as its timeout, and how much of it has passed.
 
-import { drawDial } from "./draw-card.js";
+import { drawDial, nextTimer } from "./draw-card.js";
 import { partOfKind } from "./figure.js";
 import { circle, font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /** @type {import("./layout.js").Draw} */
-export function drawRace(pen, { figure, frame, layout, colours, nowMs }) {
+export function drawRace(pen, { figure, frame, layout, colours, look, nowMs }) {
   const [race, box] = [partOfKind(figure, "race"), layout.race];
   if (!race || !box) return;
   const { small, narrow, count, em } = layout;
@@ -20,10 +20,16 @@ export function drawRace(pen, { figure, frame, layout, colours, nowMs }) {
     write(pen, text, left + 1.4 * small, y, { size: small, colour, room: room - 1.4 * small });
   drawDial(pen, left + small / 2, box.y + head * 0.74 + 1, 0.45 * small, 0.6, colours.client, false);
   legend(race.note, box.y + head * 0.74, colours.soft);
-  const [named, last] = [layout.timerName, frame.nodes[count - 1]];
-  if (named && last.status !== "down" && last.timers.some(({ dueMs }) => dueMs !== null)) {
+  const [named, timer] = [layout.timerName, nextTimer(frame.nodes[count - 1])];
+  if (named && timer) {
     const style = { size: small, colour: colours.client, room: named.w - em };
-    write(pen, `↑ ${race.note.split(/[:：]/)[0]}`, named.x + 1.2 * em, named.y + named.h / 2, style);
+    write(
+      pen,
+      `↑ ${look.words.t("stage.timer", { name: timer.name })}`,
+      named.x + 1.2 * em,
+      named.y + named.h / 2,
+      style,
+    );
   }
   const longest = Math.max(1, ...timers.map(({ at, to }) => to - at));
   const start = left + 2.2 * size;

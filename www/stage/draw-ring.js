@@ -64,14 +64,16 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
   /** @type {(import("./place.js").Rect & {key: import("./figure.js").Cell, size: number, isMoved: boolean})[]} */
   const taken = [];
   for (const key of cellsOf("keys")) {
-    const dot = point(key.at - 0.5, radius - band);
     // An arrow leads on to the key's owner.
     const ahead = Math.min(...members.map(({ to }) => (to - key.at + ticks.length) % ticks.length));
+    // Right before its owner, a key keeps clear of that node's disc.
+    const place = key.at - (ahead === 0 ? 0.85 : 0.5);
+    const dot = point(place, radius - band);
     const [inner, tip] = [radius - knob - 9, key.at + ahead - 0.05];
     const isMoved = moved.some(({ at }) => at === key.at);
     // Right before its owner a key needs no arrow.
     if (members.length > 0 && (ahead > 0 || isMoved)) {
-      trace(along(key.at - 0.5, tip - 0.1, inner));
+      trace(along(place, tip - 0.1, inner));
       paint(pen, null, isMoved ? colours.ink : colours.soft, isMoved ? 3 : 1.2);
       drawTip(
         pen,
@@ -84,7 +86,7 @@ export function drawRing(pen, box, { frame, figure, layout: { small, em }, colou
     const [w, h] = [textWidth(pen, key.text, font(size, 700)) + 0.9 * size, 1.6 * size];
     // A label moves towards the middle until it is clear of the ring and of the other labels.
     for (let r = radius - band; r > 0; r -= 4) {
-      const [x, y] = point(key.at - 0.5, r);
+      const [x, y] = point(place, r);
       const label = { x: x - w / 2, y: y - h / 2, w, h };
       const reach = Math.hypot(Math.abs(x - box.x - box.w / 2) + w / 2, Math.abs(y - box.y - box.h / 2) + h / 2);
       if (reach > inner - 7 || taken.some((other) => touches(label, other, 2))) continue;

@@ -9,7 +9,7 @@ import { drawArcs, drawColumn, drawResult } from "./draw-row-parts.js";
 import parts from "./parts.js";
 import { partOfKind } from "./figure.js";
 import { isSealed, logColumns, overlaps } from "./log-columns.js";
-import { font, paint, roundRect, textWidth, write } from "./pen.js";
+import { CLOSEST, font, paint, roundRect, textWidth, write } from "./pen.js";
 import { rectOf } from "./place.js";
 import { pointAtEntries } from "./point-at-entries.js";
 import { RowButtons } from "./row-buttons.js";
@@ -114,7 +114,7 @@ export function drawRows(pen, scene, rows) {
     );
     for (const column of columns) {
       const isFold = column.to > column.at;
-      const side = column.w < 2.1 * small ? 1 : column.w < 3.5 * small || isFold ? 2 : column.w < 6 * small ? 3 : 6;
+      const side = column.w < 2.1 * small ? 1 : column.w < 3.5 * small || isFold ? 2 : column.w < 6 * small ? 3 : 8;
       const room = {
         x: column.x + side,
         y: box.y + inset + above,
@@ -223,7 +223,7 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
       pen.globalAlpha = columns ? 0.14 : 0.24;
       paint(pen, colour);
       pen.globalAlpha = 1;
-      paint(pen, null, colour, 2.5);
+      paint(pen, null, colour, columns ? 1.6 : 2.5);
       bands.push([top.y, bottom.y + bottom.h]);
     }
     if (rows.hasBracket) drawBracket(pen, bands, rows.x + rows.w + BRACKET, colour);
@@ -268,7 +268,7 @@ function drawHeadings(pen, { figure, layout: { small, em, narrow }, colours }, r
   if (!hasWords) write(pen, name, rows.x + rows.head - 4, y, { ...style, align: "right" });
   for (const { at, to, x, w } of columns) {
     const numbers = at === to ? String(to - lower) : `${at - lower}–${to - lower}`;
-    const isSlim = to > at && textWidth(pen, numbers, font(small)) * 0.87 > w - 2;
+    const isSlim = to > at && textWidth(pen, numbers, font(small)) * CLOSEST > w - 2;
     write(pen, isSlim ? "…" : hasWords ? `${name} ${numbers}` : numbers, x + w / 2, y, {
       ...style,
       align: "center",
@@ -327,18 +327,18 @@ function drawMarks(pen, { figure, frame, layout, colours }, rows, columns) {
     write(pen, name, left + 8, top + h / 2, { size: large, weight: 700, colour: isSolid ? colours.bg : colour });
     [first, free] = [Math.min(first, left), left + w + 4];
   }
-  // A mark's note explains the dashed entries, which lie on its right. One in two parts names both sides.
-  const [whole, before = ""] = (marks.find((mark) => mark.note !== "")?.note ?? "").split(" · ").reverse();
+  const legends = marks.find(({ cells }) => cells.length > 0)?.cells ?? [];
   const isDashed = figure.tiles.some((tile) => partOfKind(tile, "log")?.cells.some(({ state }) => state === "open"));
-  const wide = textWidth(pen, before, font(small));
-  if (before && marks[0].size > 0 && first - 6 - wide >= rows.free)
-    first -= 6 + write(pen, before, first - 6, top + h / 2, { size: small, colour: colours.ok, align: "right" });
-  // What follows a semicolon is left out where there is no room for it.
-  const hasRoom = free + textWidth(pen, whole, font(small)) + 6 <= rows.x + rows.w + rows.margin;
-  const [note] = hasRoom ? [whole] : whole.split(/[;；]/);
-  const [long, style] = [textWidth(pen, note, font(small)) + 6, { size: small, colour: colours.soft }];
-  if (isDashed && free + long <= rows.x + rows.w + rows.margin) write(pen, note, free + 6, top + h / 2, style);
-  // A note that names no side may stand on either.
-  else if (isDashed && !before && first - long >= rows.free) write(pen, note, (first -= long), top + h / 2, style);
+  const wide = (/** @type {string} */ text) => textWidth(pen, text, font(small)) + 6;
+  const before = legends.find(({ at }) => at === 0)?.text;
+  if (before && marks[0].size > 0 && first - wide(before) >= rows.free)
+    write(pen, before, (first -= wide(before)), top + h / 2, { size: small, colour: colours.ok });
+  const behind = isDashed ? legends.flatMap(({ at, text }) => (at > 0 ? text : [])) : [];
+  const fitting = behind.find((text) => free + wide(text) <= rows.x + rows.w + rows.margin);
+  const [shortest, style] = [behind.at(-1), { size: small, colour: colours.soft }];
+  if (fitting) write(pen, fitting, free + 6, top + h / 2, style);
+  // Words that name no side may stand on either.
+  else if (shortest && !before && first - wide(shortest) >= rows.free)
+    write(pen, shortest, (first -= wide(shortest)), top + h / 2, style);
   return first;
 }

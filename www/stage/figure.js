@@ -22,7 +22,7 @@ export function figureOf({ figure, nodes }, view, partsCode) {
   if (!figure?.tiles.length) {
     const code = nodes.length <= CARDS_MAX && partsCode?.();
     const tiles = code ? nodes.map(code.tileOf) : [];
-    const none = { tiers: [], parts: [], routes: [], arrows: [], background: [], byzantine: [] };
+    const none = { tiers: [], parts: [], routes: [], arrows: [], requests: [], background: [], byzantine: [] };
     figure = { arrangement: "circle", tiles, summary: "", ...none };
   }
   if (
@@ -121,4 +121,4 @@ export const isLeader = ({ leads }, { status, view }) => status !== "down" && (l
 const INKS = /** @type {const} */ (["client", "append", "ok", "vote", "client", "append", "vote"]);
 
 /** The ink of a tally or a group; undefined if its members have no colour. @param {Cell[]} cells */
-export const inkOf = (cells) => INKS[((cells[0]?.colour ?? 0) - 1) % INKS.length];
+export const inkOfMembers = (cells) => INKS[((cells[0]?.colour ?? 0) - 1) % INKS.length];

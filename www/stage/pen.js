@@ -17,8 +17,12 @@ const SMALLEST = 12;
 export const CLOSEST = 0.87;
 /** A text that begins with one of these and a blank belongs to the step of that number. */
 export const STEP_SIGNS = "❶❷❸❹❺❻❼❽❾";
+/** The room of a step's disc, in font sizes. */
+export const SIGN_WIDTH = 1.6;
 /** By so much a step's disc is wider than its character. */
 const SIGN_MORE = 8;
+/** Between the lines of a hatching. */
+const HATCH = 11;
 
 /**
  * @param {number} px
@@ -84,7 +88,7 @@ export function write(context, text, x, y, { size, colour, weight, align = "left
   const step = STEP_SIGNS.indexOf(text[0]) + 1;
   if (step > 0) {
     // The signs of fonts are too small to be read.
-    const [rest, sign] = [text.slice(2), 1.6 * size];
+    const [rest, sign] = [text.slice(2), SIGN_WIDTH * size];
     const wide = Math.min(room, sign + textWidth(context, rest, style));
     const left = x - (align === "center" ? wide / 2 + 1 : align === "right" ? wide : 0);
     circle(context, left + 0.6 * size, y, 0.64 * size);
@@ -124,6 +128,23 @@ export function paint(context, fill, stroke, width = 1, dash = []) {
   context.setLineDash(dash);
   context.stroke();
   context.setLineDash([]);
+}
+
+/**
+ * Hatches a rounded box: a crashed node, or the time of a fault.
+ * @param {Context} pen
+ * @param {{x: number, y: number, w: number, h: number}} box
+ * @param {string} colour
+ */
+export function hatch(pen, { x, y, w, h }, colour) {
+  const [left, top, right, bottom] = [x + 4, y + 4, x + w - 4, y + h - 4];
+  pen.beginPath();
+  for (let sum = left + top + HATCH; sum < right + bottom - HATCH; sum += HATCH) {
+    const [ax, bx] = [Math.max(left, sum - bottom), Math.min(right, sum - top)];
+    pen.moveTo(ax, sum - ax);
+    pen.lineTo(bx, sum - bx);
+  }
+  paint(pen, null, colour, 2);
 }
 
 /** Begins a path with a circle. @param {Context} context @param {number} x @param {number} y @param {number} r */

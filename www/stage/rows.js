@@ -131,6 +131,7 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
     em,
     lines,
     isRows: true,
+    rowsEnd: right,
     ...(isWhole && { box, clients: placeClients() }),
     // A mark's note may reach into the margin.
     reserved: [

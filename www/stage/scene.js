@@ -8,6 +8,7 @@ import { drawRace } from "./draw-race.js";
 import { drawingCode, loadedCode } from "./drawing-code.js";
 import { partOfKind } from "./figure.js";
 import { textWidth } from "./pen.js";
+import { isRemark } from "./place.js";
 
 /**
  * The marks, and the words on nodes and clients.
@@ -45,7 +46,9 @@ export function drawScene(pen, scene) {
   if (!layout.drawNodes && partOfKind(figure, "group")) partsCode()?.drawGroups(pen, scene);
   // The first picture has no clients, and plays: it fetches no code until it is stopped for a closer look.
   const isWanted =
-    layout.clients.length || figure.arrows.length || (scene.look.touchedNode >= 0 && scene.frame.cursor.index > 1);
+    layout.clients.length ||
+    !figure.arrows.every(isRemark) ||
+    (scene.look.touchedNode >= 0 && scene.frame.cursor.index > 1);
   const code = isWanted ? partsCode() : loadedCode.parts;
   // An arrangement that places the messages draws their ways, too.
   const drawAbove = layout.place ? undefined : drawLines(pen, scene, code);

@@ -11,8 +11,8 @@ import { paint, write } from "./pen.js";
  * @typedef {{name: string, tiles: Tile[]}} Tier
  */
 
-/** The widths of a card, in em: the most, the usual, the least with parts and without, and that of a role not in use. */
-const WIDTH = { most: 19, usual: 14.5, least: 12, narrow: 9.4, bare: 7.2, unused: 3.2, aside: 11.5 };
+/** The widths of a card, in em: of one alone in its tier, the most, the usual, the least with parts and without, and that of a role not in use. */
+const WIDTH = { alone: 22, most: 19, usual: 14.5, least: 12, narrow: 9.4, bare: 7.2, unused: 3.2, aside: 11.5 };
 /** The least room between two tiers, for messages, and the most; in em. */
 const BETWEEN = { least: 3.4, most: 10, mostNarrow: 15 };
 /** Further font sizes for more than five nodes. */
@@ -129,7 +129,8 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
     const slot = (wide + gap) / perRow;
     // Neighbours send each other messages, too.
     const usual = Math.min(slot - gap, (isFlat ? FLAT_WIDTH : isParted && narrow ? WIDTH.least : WIDTH.usual) * em);
-    const w = Math.round(Math.min((isParted ? WIDTH.usual + 2 : WIDTH.most) * em, Math.max(slot - 8 * em, usual)));
+    const most = isParted ? WIDTH.usual + 2 : tiles.length === 1 ? WIDTH.alone : WIDTH.most;
+    const w = Math.round(Math.min(most * em, Math.max(slot - 8 * em, usual)));
     tiles.forEach((tile, place) => {
       const row = Math.floor(place / perRow);
       const missing = perRow - Math.min(perRow, tiles.length - row * perRow);

@@ -4,7 +4,7 @@ use super::{Record, Shard, State, Tx, accounts_of, shard_of};
 use crate::model::figure::{Cell, CellState, Part, Tile};
 use crate::model::history::History;
 use crate::model::ids::{NodeId, NodeSet};
-use crate::model::operation::Text;
+use crate::model::operation::{Operation, Text};
 use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
 use stdx::worded;
@@ -36,7 +36,17 @@ pub fn tile(id: NodeId, tx: Option<Tx>, status: &str, parts: Vec<Part>) -> Tile 
 /// What a transaction does, as the client asked for it.
 pub fn purpose(record: Option<&Record>) -> String {
     let request = record.and_then(|record| record.request.as_ref());
-    request.map_or_else(|| "idle".to_owned(), |request| request.operation.to_string())
+    request.map_or_else(|| "idle".to_owned(), |request| in_words(&request.operation))
+}
+
+/// An operation as a status.
+pub fn in_words(operation: &Operation) -> String {
+    match operation {
+        Operation::Transfer { payer, payee, amount } => {
+            worded!("move {0} from {1} to {2}", amount, payer, payee)
+        }
+        other => other.to_string(),
+    }
 }
 
 /// A participant's vote. A shard without an account in the transaction has no reason to say no.

@@ -36,8 +36,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
     let executed = running().map(|(_, node)| node.executed).max().unwrap_or(0);
     let mark = worded!("executed up to slot {0}", executed);
-    let note = "dashed: not known to be chosen".to_owned();
-    figure.parts.push(Part { note, ..Part::new(PartKind::Mark, &mark, executed, Vec::new()) });
+    figure.parts.push(Part::mark(&mark, executed, &["dashed: not known to be chosen"]));
     let highest = running()
         .filter_map(|(id, node)| Some((id, node, node.own_ballot()?)))
         .max_by_key(|it| it.2);

@@ -73,6 +73,11 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
         if node.is_none() && tile.parts[1].size > 0 {
             tile.parts = vec![tile.parts.remove(1), parts::no_tally()];
         }
+        // One that had its quorum was done with that phase.
+        if node.is_none() && (tile.parts[0].cells.len() as u64) < tile.parts[0].size {
+            let phase = if tile.parts[0].name == "promises" { 1 } else { 2 };
+            tile.status = Some(worded!("crashed, phase {0}", phase));
+        }
     }
     tile
 }

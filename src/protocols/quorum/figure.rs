@@ -42,10 +42,12 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         figure.tiles.push(copies::replica(id, role, parts::table(size, rows), &rounds));
     }
     copies::add_quorums(&mut figure, &rounds, sizes.n);
-    if let Some(read) = rounds.first().filter(|round| round.is_open && round.reads) {
-        add_replier(&mut figure, seen, read, sizes.n);
-    } else if !rounds.iter().any(|round| round.is_open && round.reads) {
-        // Nobody waits for their answers any more.
+    let is_answered = match rounds.first().filter(|round| round.is_open && round.reads) {
+        Some(read) => add_replier(&mut figure, seen, read, sizes.n).is_some(),
+        None => !rounds.iter().any(|round| round.is_open && round.reads),
+    };
+    if is_answered {
+        // Nobody waits for further answers.
         figure.background.push(READ);
     }
     // The member that the two quorums share is told why there must be one.
@@ -71,7 +73,6 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
                 && (has(it.at) || it.colour != u64::from(READ)))
         });
         // Nor does a question that was lost matter, once enough answers are on their way.
-        let is_answered = figure.background.contains(&READ);
         figure.arrows.retain(|it| {
             !(is_answered && it.state == CellState::Gone && it.colour == u64::from(READ))
         });
@@ -98,10 +99,10 @@ fn add_late_writes(figure: &mut Figure, seen: &Seen<'_>, rounds: &[Round<'_>]) -
 }
 
 /// Widens the group of an open read by the replica whose reply would complete its quorum: the quorums meet
-/// when that replica answers, not when the answer arrives. Further questions no longer matter.
-fn add_replier<'a>(
+/// when that replica answers, not when the answer arrives. `None` if there is no such replica.
+fn add_replier(
     figure: &mut Figure,
-    seen: &Seen<'a>,
+    seen: &Seen<'_>,
     read: &Round<'_>,
     replicas: u32,
 ) -> Option<()> {
@@ -130,17 +131,26 @@ fn add_replier<'a>(
     group.cells =
         parts::coloured(Part::of_nodes(group.kind, "", 0, members), copies::READ_COLOUR).cells;
     group.note = worded!("{0} = {1} of N = {2}", 'R', read.needed, replicas);
-    figure.background.push(READ);
-    // The reply is labelled with its version, which the coordinator will compare.
+    if operations.len() == 1 {
+        label_reply(figure, seen, read, replier);
+    }
+    Some(())
+}
+
+/// Labels a reply in flight with its version, which the coordinator will compare.
+fn label_reply<'a>(
+    figure: &mut Figure,
+    seen: &Seen<'a>,
+    read: &Round<'_>,
+    replier: NodeId,
+) -> Option<()> {
     let key = read.operation.key();
     let copy = |step: &Seen<'a>| step.disk(replier).data.get(key);
     let asked = seen.backwards().find(|step| {
         step.received(replier)
             .is_some_and(|it| it.0 == read.coordinator && it.1.kind() == READ as u8)
     })?;
-    if let Some(own) = copy(&asked).filter(|own| own.len() == 1 && own[0].value.is_some())
-        && operations.len() == 1
-    {
+    if let Some(own) = copy(&asked).filter(|own| own.len() == 1 && own[0].value.is_some()) {
         let text = format!("{key} = {} {}", values(own), stamps(own));
         figure.arrows.push(arrows::trace(
             replier,

@@ -19,6 +19,12 @@ const GONE_STEPS: usize = 12;
 
 /// The kinds of a heartbeat and its reply. While the votes are news, they would hide them.
 const HEARTBEATS: [u16; 2] = [4, 5];
+/// The kind of `Message::RequestVoteReply`.
+const VOTE: u64 = 3;
+const LEGENDS: [&str; 2] = [
+    "dashed: not known to be committed; red: conflicts with the leader",
+    "dashed: not known to be committed",
+];
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let (leading, mut commit) = (leading(seen), 0);
@@ -30,8 +36,17 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let has_data = seen.keys() > 0 || !seen.history().records().is_empty();
     for id in seen.ids() {
         let mut tile = Tile::of(id, vec![votes(seen, id)]);
+        tile.status = plain_role(seen, id, leading).map(str::to_owned);
         if has_data {
-            tile.parts.push(Part::new(PartKind::Log, "index", 0, log(seen, id, leader)));
+            let mut entries = Part::new(PartKind::Log, "index", 0, log(seen, id, leader));
+            if let Some(node) = seen.node(id).filter(|node| node.disk.log.last_index() > 1) {
+                entries.note = worded!(
+                    "{0} entries, commit index {1}",
+                    node.disk.log.last_index(),
+                    node.commit
+                );
+            }
+            tile.parts.push(entries);
             tile.tier =
                 seen.node(id).is_some_and(|node| !matches!(node.role, Role::Follower)).into();
         }
@@ -42,18 +57,20 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         if figure.tiles.iter().any(|tile| !tile.parts[0].note.is_empty()) {
             figure.background = HEARTBEATS.to_vec();
         }
+        // The label says why a vote that is still on its way to the winner is grey.
+        for (voter, winner) in
+            seen.ids().filter_map(|id| Some((id, leader.filter(|it| *it != id)?)))
+        {
+            let label = Cell::new("late vote".to_owned(), VOTE, CellState::Open);
+            figure.arrows.push(Cell { at: voter.0.into(), to: winner.0.into(), ..label });
+        }
         return figure;
     }
     figure.arrangement = Arrangement::Rows;
     let mark = worded!("commit index {0}", commit);
-    let mut mark = Part::new(PartKind::Mark, &mark, commit, Vec::new());
     let mut cells = figure.tiles.iter().flat_map(|tile| &tile.parts[1].cells);
-    mark.note.push_str(if cells.any(|cell| cell.state == CellState::Conflict) {
-        "dashed: not known to be committed; red: conflicts with the leader"
-    } else {
-        "dashed: not known to be committed"
-    });
-    figure.parts.push(mark);
+    let has_conflict = cells.any(|cell| cell.state == CellState::Conflict);
+    figure.parts.push(Part::mark(&mark, commit, &LEGENDS[usize::from(!has_conflict)..]));
     if let Some(leader) = leading {
         match former_majority(seen, leader) {
             Some(group) => figure.parts.push(group),
@@ -76,6 +93,18 @@ fn leading<'a>(seen: &Seen<'a>) -> Option<&'a Node> {
         }
     }
     leader
+}
+
+/// The paper's name for a node's role, unless its card has more to tell: another leader, or a handover.
+fn plain_role(seen: &Seen<'_>, id: NodeId, leading: Option<&Node>) -> Option<&'static str> {
+    let (node, leading) = (seen.node(id)?, leading?);
+    let is_voter = node.configuration_up_to(u64::MAX).1.electorate().contains(id);
+    match &node.role {
+        _ if node.disk.term != leading.disk.term => None,
+        Role::Follower if is_voter => Some("follower"),
+        Role::Leader(state) if state.transferee.is_none() => Some("leader"),
+        _ => None,
+    }
 }
 
 fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
@@ -263,7 +292,7 @@ fn race(seen: &Seen<'_>) -> Part {
     }
     let mut part = Part::new(PartKind::Race, "Election timers", 0, Vec::new());
     let (least, most) = (seen.settings()[0], seen.settings()[1]);
-    part.note = worded!("Election timer: random, {0} to {1} ms.", least, most);
+    part.note = worded!("Timeouts are random: {0} to {1} ms.", least, most);
     if let Some((id, at_ms, _)) = winner {
         part.name = worded!("Why {0}? Its timer ran out first.", id);
         part.size = at_ms;

@@ -5,11 +5,10 @@ use super::{Message, TwoPhaseCommit};
 use crate::model::figure::CellState::{Bad, Missing, Now, Settled};
 use crate::model::figure::{Figure, Tile};
 use crate::model::ids::NodeId;
-use crate::model::operation::{Operation, Outcome};
+use crate::model::operation::Outcome;
 use crate::protocol::observation::Observation;
 use crate::protocols::bank::{COORDINATOR, Shard, State, figure as bank};
-use crate::protocols::parts::{self, row};
-use stdx::worded;
+use crate::protocols::parts;
 
 type Seen<'a> = Observation<'a, TwoPhaseCommit>;
 
@@ -25,6 +24,20 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     figure
 }
 
+/// Leaves the name of the transaction out of traces, where all tiles show that one.
+pub fn with_brief_traces(mut figure: Figure) -> Figure {
+    let shown = figure.tiles[0].chip.clone();
+    if let Some(tx) = shown.filter(|tx| figure.tiles.iter().all(|it| it.chip.as_ref() == Some(tx)))
+    {
+        for arrow in &mut figure.arrows {
+            if let Some((_, what)) = arrow.text.split_once(' ').filter(|(of, _)| *of == tx) {
+                arrow.text = what.to_owned();
+            }
+        }
+    }
+    figure
+}
+
 fn coordinator(seen: &Seen<'_>) -> Tile {
     let commits = &seen.disk(COORDINATOR).commits;
     let first_voting = |step: &Seen<'_>| step.node(COORDINATOR)?.voting.keys().next().copied();
@@ -34,7 +47,6 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let mut steps = [("prepare", Missing), ("decision", Missing), ("acks", Missing)];
     let (mut status, mut votes) = ("idle".to_owned(), parts::no_tally());
     let found = seen.latest(|past| past.node(COORDINATOR)?.voting.get(&tx?));
-    let asked = found.as_ref().map(|(voting, _)| &voting.request.operation);
     if let Some((tx, (voting, after))) = tx.zip(found) {
         let mut yes = voting.yes;
         match after {
@@ -56,7 +68,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
                 }
             }
         }
-        status = voting.request.operation.to_string();
+        status = bank::in_words(&voting.request.operation);
         votes = parts::tally("yes votes", voting.participants.len(), yes);
     } else if tx.is_some() {
         status = "waits for acks".to_owned();
@@ -65,25 +77,14 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let logged = seen.latest(|past| past.disk(COORDINATOR).commits.get(&tx?));
     let last = logged.and_then(|(_, after)| after?.received(COORDINATOR));
     let is_acknowledged = matches!(last, Some((_, Message::Acknowledge { .. })));
-    let mut record =
-        row("log", if is_acknowledged { "erased after all acks" } else { "no record" }, 0, Missing);
-    if let Some(tx) = tx.filter(|tx| commits.contains_key(tx)) {
-        steps = match seen.node(COORDINATOR) {
-            Some(_) => [("prepare", Settled), ("commit", Settled), ("acks", Now)],
-            None => [("prepare", Settled), ("commit logged", Now), ("acks", Missing)],
-        };
-        record = row("log", &worded!("commit {0}", tx), tx.0.into(), Settled);
-        // A crashed coordinator's track tells of its log, and its status no longer of the transaction.
-        if let (None, Some(Operation::Transfer { payer, payee, amount })) =
-            (seen.node(COORDINATOR), asked)
-        {
-            let purpose = worded!("move {0} from {1} to {2}", amount, payer, payee);
-            record = row(&tx.to_string(), &purpose, tx.0.into(), Settled);
-        }
-    } else if let Some(other) = commits.keys().next() {
-        record = row("log", &worded!("commit {0}", other), other.0.into(), Settled);
+    if tx.is_some_and(|tx| commits.contains_key(&tx)) {
+        let (logged, acks) =
+            if seen.node(COORDINATOR).is_some() { (Settled, Now) } else { (Now, Missing) };
+        steps = [("prepare", Settled), ("commit logged", logged), ("acks", acks)];
+    } else if is_acknowledged {
+        "log erased after all acks".clone_into(&mut status);
     }
-    let parts = vec![votes, parts::track(&steps), parts::table(1, vec![record])];
+    let parts = vec![votes, parts::track(&steps)];
     bank::tile(COORDINATOR, tx, &status, parts)
 }
 

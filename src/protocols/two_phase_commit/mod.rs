@@ -292,7 +292,7 @@ impl Protocol for TwoPhaseCommit {
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
         // Of two participants that have asked each other, one's question and the other's answer say all.
         let mut answers = Vec::new();
-        super::arrows::with_chosen(
+        let figure = super::arrows::with_chosen(
             figure::figure(seen),
             seen,
             |(from, to), message, has_arrived| {
@@ -301,7 +301,8 @@ impl Protocol for TwoPhaseCommit {
                 answers.extend((is_answer && is_news).then_some((from, to)));
                 is_news
             },
-        )
+        );
+        figure::with_brief_traces(figure)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -1,9 +1,9 @@
 // Draws a space-time figure: the shapes that were composed, and the ways of the messages in flight.
 
 import { colourOfPeriod } from "../../lib/theme.js";
-import { drawCard, hatch } from "../draw-card.js";
+import { drawCard } from "../draw-card.js";
 import { traceTip } from "../draw-tip.js";
-import { STEP_SIGNS, drawIcon, paint, roundRect, write } from "../pen.js";
+import { STEP_SIGNS, drawIcon, hatch, paint, roundRect, write } from "../pen.js";
 import { pillOf, touches } from "../place.js";
 import { pieceOf, widthOf } from "./arrows.js";
 import { middleOf } from "./board.js";

@@ -212,11 +212,13 @@ impl Drawing<'_> {
         // An arrow begins at a write, unless it is an anti-dependency, and ends at one, unless it is read.
         let ends_at_write = anomaly.circle[before].kind != Kind::Read.name();
         let begins_at_write = one.kind != Kind::Anti.name();
+        let (reached, left) = (self.ends(anomaly, before).1, self.ends(anomaly, index).0);
+        let (reached, left) = (reached.filter(|_| ends_at_write), left.filter(|_| begins_at_write));
         let mut rows = Vec::new();
         for Access { key, text, written, .. } in self.accesses(one) {
             let is_shown = (coming, going) == (None, None)
-                || (coming, ends_at_write) == (Some(key), written.is_some())
-                || (going, begins_at_write) == (Some(key), written.is_some());
+                || (coming, &reached) == (Some(key), &written)
+                || (going, &left) == (Some(key), &written);
             let row = (self.colour(key), short(key, VALUE_MAX), text);
             if is_shown && !rows.contains(&row) {
                 rows.push(row);
@@ -261,12 +263,11 @@ impl Drawing<'_> {
         self.put(if anomaly.more > 0 { "…</p></div>" } else { "</p></div>" });
     }
 
-    /// The rest of an arrow's opening tag, and its labels.
-    fn arrow(&mut self, anomaly: &AnomalyView, index: usize) {
-        let (one, key) = (&anomaly.circle[index], self.keys[index].clone());
-        let of_key = |index: usize| {
-            let mut all = self.accesses(&anomaly.circle[index % anomaly.circle.len()]);
-            all.retain(|access| Some(access.key) == key.as_deref());
+    /// The values of its key that an arrow's two transactions wrote, and that it joins.
+    fn ends(&self, anomaly: &AnomalyView, index: usize) -> (Option<String>, Option<String>) {
+        let of_key = |place: usize| {
+            let mut all = self.accesses(&anomaly.circle[place % anomaly.circle.len()]);
+            all.retain(|access| Some(access.key) == self.keys[index].as_deref());
             all
         };
         let (own, next) = (of_key(index), of_key(index + 1));
@@ -274,10 +275,17 @@ impl Drawing<'_> {
         // An arrow ends at the next version: of appends the first that was not read, of writes the last.
         let is_unread =
             |item: &String| own.iter().any(|it| it.written.is_none() && !it.items.contains(item));
-        let kind = kind_of(one);
+        let is_anti = kind_of(&anomaly.circle[index]) == Kind::Anti;
         let mut appended = next.iter().filter(|it| it.appends).filter_map(|it| it.written.clone());
-        let following = appended.find(|item| kind != Kind::Anti || is_unread(item));
-        let label = match (kind, last(&own), following.or_else(|| last(&next))) {
+        let following = appended.find(|item| !is_anti || is_unread(item));
+        (last(&own), following.or_else(|| last(&next)))
+    }
+
+    /// The rest of an arrow's opening tag, and its labels.
+    fn arrow(&mut self, anomaly: &AnomalyView, index: usize) {
+        let (one, key) = (&anomaly.circle[index], self.keys[index].clone());
+        let (kind, (from, to)) = (kind_of(one), self.ends(anomaly, index));
+        let label = match (kind, from, to) {
             (Kind::Write, Some(first), Some(then)) => worded!("{0} follows {1}", then, first),
             (Kind::Read, Some(value), _) => worded!("the read saw {0}", value),
             (Kind::Anti, _, Some(value)) => worded!("the read missed {0}", value),
@@ -328,8 +336,9 @@ mod tests {
         ];
         let mut judging = Judging::open(&text.concat(), None, None, "", Limits::default()).unwrap();
         judging.levels();
-        let texts = judging.cycle("serializable").texts;
-        assert!(texts.iter().any(|text| text == "the read missed 6"), "{texts:?}");
+        let cycle = judging.cycle("serializable");
+        assert!(cycle.texts.iter().any(|text| text == "the read missed 6"), "{cycle:?}");
+        assert!(cycle.markup.contains("append 6<") && !cycle.markup.contains("append 7<"));
     }
 
     #[test]

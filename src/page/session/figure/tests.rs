@@ -174,7 +174,9 @@ fn raft_shows_votes_conflicts_and_a_majority_that_does_not_commit() {
         32,
         &[
             "n1 | index[x=1 (Open), x=2 (Conflict)]",
-            "n5 | votes (Now)[n3, n4, n5] of 5 | index[x=1 (Open), x=3 (Open)]",
+            "n3 | follower | index[x=1 (Open)]",
+            "n5 | leader | votes (Now)[n3, n4, n5] of 5 | index 2 entries, commit index 0[x=1 (Open), \
+             x=3 (Open)]",
         ],
     );
 }
@@ -185,7 +187,7 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         "paxos/chosen-but-nobody-knows",
         11,
         &[
-            "n1 | ballot 11 | crashed | accepted[n1] of 2",
+            "n1 | ballot 11 | crashed, phase 2 | accepted[n1] of 2",
             "n2 | acceptor |  (Now)[promised 13, accepted 11: tea]",
             "ballot 11 chose “tea” quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
@@ -205,8 +207,8 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/coordinator-crash-blocks",
         18,
         &[
-            "n1 | T1 | transfer a b 30 | yes votes[n2, n3] of 2 | [prepare, commit logged (Now), \
-             acks (Missing)] | [T1 move 30 from a to b]",
+            "n1 | T1 | move 30 from a to b | yes votes[n2, n3] of 2 | [prepare, commit logged (Now), \
+             acks (Missing)]",
             "n2 | T1 | a read is blocked | [voted yes, in doubt (Bad), outcome (Missing)] | [a = \
              100 locked by T1 (Locked)]",
         ],
@@ -215,8 +217,7 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/one-no-aborts",
         6,
         &[
-            "n1 | T1 | transfer a b 300 | yes votes[n3] of 2 | [prepare, abort, acks (Missing)] | \
-             [log no record (Missing)]",
+            "n1 | T1 | move 300 from a to b | yes votes[n3] of 2 | [prepare, abort, acks (Missing)]",
             "n2 | T1 | participant | [voted no, prepared (Missing), aborted] | [a = 100]",
         ],
     );
@@ -341,7 +342,7 @@ fn a_slot_is_chosen_before_its_leader_knows() {
         &[
             "n1 | leader, in phase 2 | slot[x=1, x=2 (Open)]",
             "accepted by 2 of 3 a quorum: chosen[n1, n2]",
-            "executed up to slot 1 dashed: not known to be chosen[]",
+            "executed up to slot 1[dashed: not known to be chosen (Open)]",
         ],
     );
 }

@@ -99,10 +99,11 @@ pub fn marks(
         if let Some(witness) = leader.or_else(|| seen.ids().find(knows)) {
             settle_copies(figure, witness, now);
         }
-        mark.note.push_str(match former > now {
-            true => "dashed: not known to be committed",
-            false => "← committed · not committed →",
-        });
+        let legend = |side, text: &str| Cell::entry(side, text.to_owned(), 0, CellState::Open);
+        mark.cells = match former > now {
+            true => vec![legend(1, "dashed: not known to be committed")],
+            false => vec![legend(0, "← committed"), legend(1, "not committed →")],
+        };
     }
     // A number far beyond all logs is no index.
     let Some(leader) = leader.filter(|_| (now + 1..=now + 16).contains(&former)) else {

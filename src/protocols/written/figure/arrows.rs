@@ -62,17 +62,15 @@ fn mark_lost_writes(figure: &mut Figure, seen: &Seen<'_>) {
             continue;
         }
         clients.push(record.client);
-        let (verb, value) = match &record.operation {
-            Operation::Append { value, .. } => ("append", value.to_string()),
-            Operation::Put { value, .. } => ("put", value.to_string()),
-            _ => continue,
+        let (Operation::Append { value, .. } | Operation::Put { value, .. }) = &record.operation
+        else {
+            continue;
         };
-        let has_value = |cell: &&Cell| cell.text.split(" · ").any(|part| part == value);
+        let has_value = |cell: &&Cell| cell.text.split(" · ").any(|part| *part == **value);
         let copies = || figure.tiles.iter().flat_map(entries).filter(has_value);
         let is_lost = copies().next().is_some() && copies().all(|it| it.state == CellState::Gone);
         if is_lost && record.completion.as_ref().is_some_and(|it| it.outcome == Outcome::Done) {
-            let remark = arrows::remark(record.client, "was told ok");
-            figure.arrows.push(Cell { note: format!("{verb} {value}"), ..remark });
+            figure.arrows.push(arrows::remark(record.client, "but lost"));
         }
     }
 }

@@ -64,7 +64,7 @@ fn a_write_is_not_called_lost_while_a_log_has_it() {
         let is_there = |part: &Part| {
             part.cells.iter().any(|it| it.text == "payment" && it.state != CellState::Gone)
         };
-        let is_called_lost = figure.arrows.iter().any(|it| it.text == "was told ok");
+        let is_called_lost = figure.arrows.iter().any(|it| it.text == "but lost");
         assert!(!(is_called_lost && figure.tiles.iter().flat_map(|it| &it.parts).any(is_there)));
     }
 }
@@ -94,9 +94,9 @@ fn an_unclean_election_shows_the_truncated_record_and_the_former_watermark() {
         (vec![("payment", "truncated")], CellState::Gone)
     );
     assert_eq!(texts(leading), ["never had it"]);
-    let arrows: Vec<_> =
-        last.arrows.iter().map(|it| (it.at, it.to, &*it.text, &*it.note)).collect();
-    assert_eq!(arrows, [(2, 1, "empty log", ""), (1000, 1000, "was told ok", "append payment")]);
+    let arrows: Vec<_> = last.arrows.iter().map(|it| (it.at, it.to, &*it.text)).collect();
+    assert_eq!(arrows, [(2, 1, "empty log"), (1000, 1000, "but lost")]);
+    assert_eq!(last.requests, ["append payment"]);
     assert_eq!(
         last.tiles.iter().map(|tile| tile.tier).collect::<Vec<_>>(),
         [0, 0, 1],
@@ -112,7 +112,7 @@ fn a_copy_of_a_committed_record_is_solid_although_its_node_has_not_heard_so() {
     };
     assert_eq!(states(2), [CellState::Settled, CellState::Settled, CellState::Open]);
     assert_eq!(states(3), [CellState::Settled]);
-    assert_eq!(figure.parts[1].note, "← committed · not committed →");
+    assert_eq!(texts(&figure.parts[1]), ["← committed", "not committed →"]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-"""Reliable broadcast among liars: what the first node says is taken by all honest nodes, or by none."""
+"""Byzantine reliable broadcast: what the first node says is taken by all honest nodes, or by none."""
 
 disk(role = "honest", said = None, ready = None, taken = None, echoes = set(), readies = set())
 

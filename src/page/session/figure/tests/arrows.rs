@@ -13,9 +13,9 @@ fn arrows_after(text: &str) -> Vec<String> {
 #[test]
 fn lost_commits_and_the_blocked_read_are_seen_after_the_crash() {
     let expected = [
-        "n1 → n2 T1 commit (Gone)",
-        "n1 → n3 T1 commit (Gone)",
-        "n3 → n2 T1 in doubt (Settled)",
+        "n1 → n2 commit (Gone)",
+        "n1 → n3 commit (Gone)",
+        "n3 → n2 in doubt (Settled)",
         "B → n2 blocked (Bad)",
     ];
     shows("two_phase_commit/coordinator-crash-blocks", 18, &expected);
@@ -89,4 +89,23 @@ fn an_answer_is_stale_only_if_it_missed_an_acknowledged_write() {
 fn shared_memory_shows_who_is_inside_who_spins_and_a_torn_answer() {
     shows("shared_memory/with-a-lock", 10, &["critical section[n2]", "n3 → n1 locked out (Bad)"]);
     shows("shared_memory/torn-read", 12, &["B → B torn (Bad)"]);
+}
+
+#[test]
+fn traces_name_their_transaction_only_beside_another() {
+    let text = "protocol two_phase_commit\nclients 2\npace by-hand\ndisk n2 a=100\ndisk n3 b=50\n\
+                invoke A transfer a b 30 to n1\ndeliver A->n1 Request\ndeliver n1->n2 Prepare\n\
+                deliver n1->n3 Prepare\n";
+    assert_eq!(arrows_after(text)[0], "n1 → n3 prepare (Settled)");
+    let second =
+        "settle\ninvoke B transfer a b 1 to n1\ndeliver B->n1 Request\ndeliver n1->n2 Prepare\n";
+    let arrows = arrows_after(&format!("{text}{second}"));
+    assert_eq!(arrows[0], "n1 → n2 T2 prepare (Settled)", "n3 still shows T1");
+}
+
+#[test]
+fn a_vote_is_late_only_once_its_receiver_leads() {
+    let run = "protocol raft\nclients 0\nseed 34\nwithout pre-vote\nstep ";
+    assert_eq!(arrows_after(&format!("{run}6\n")), [""; 0]);
+    assert!(arrows_after(&format!("{run}7\n")).contains(&"n2 → n1 late vote (Open)".to_owned()));
 }
