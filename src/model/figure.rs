@@ -29,6 +29,8 @@ pub struct Figure {
     pub(crate) requests: Vec<String>,
     /// The kinds of message that are beside the point at this step. They are drawn small, without labels.
     pub(crate) background: Vec<u16>,
+    /// The clients that are beside the point at this step. They are shown as unused ones are.
+    pub(crate) bystanders: Vec<u16>,
     /// The Byzantine nodes.
     pub(crate) byzantine: Vec<u16>,
     /// The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
@@ -68,6 +70,9 @@ pub(crate) struct Tile {
     pub status: Option<String>,
     /// The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
     pub chip: Option<String>,
+    /// That label in more words, for a card that has the room; or else empty.
+    #[serde(rename = "longChip")]
+    pub long_chip: String,
     /// The period whose colour that label has. So has its lane, or the head of its row if it has no label.
     pub colour: u64,
     /// True if it is drawn as the leader; `None` to go by the shape of the node's role.

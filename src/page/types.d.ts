@@ -681,6 +681,10 @@ requests: Array<string>,
  */
 background: Array<number>,
 /**
+ * The clients that are beside the point at this step. They are shown as unused ones are.
+ */
+bystanders: Array<number>,
+/**
  * The Byzantine nodes.
  */
 byzantine: Array<number>,
@@ -2127,6 +2131,10 @@ status: string | null,
  * The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
  */
 chip: string | null,
+/**
+ * That label in more words, for a card that has the room; or else empty.
+ */
+longChip: string,
 /**
  * The period whose colour that label has. So has its lane, or the head of its row if it has no label.
  */

@@ -4,9 +4,12 @@
 use std::any::Any;
 use std::marker::PhantomData;
 
-use crate::model::history::History;
+use crate::model::history::{History, OperationRecord};
 use crate::model::ids::{MessageId, NodeId, RuleSet, TimerId};
 use crate::protocol::{Opaque, Protocol, seen};
+
+/// After so many steps, what a client has asked or heard is no news.
+const QUIET_STEPS: usize = 4;
 
 /// A cluster at one step, before the protocol's types are known.
 pub(crate) trait Observed {
@@ -145,6 +148,21 @@ impl<'a, P: Protocol> Observation<'a, P> {
     /// The clients' operations so far.
     pub(crate) fn history(&self) -> &'a History {
         self.present.history()
+    }
+
+    /// The clients whose latest operation is of some kind, and has not changed in the last steps.
+    pub(crate) fn quiet_clients(&self, is_of_kind: fn(&OperationRecord) -> bool) -> Vec<u16> {
+        let Some(past) = self.backwards().nth(QUIET_STEPS) else { return Vec::new() };
+        let (mut met, mut quiet) = (Vec::new(), Vec::new());
+        for (place, record) in self.history().records().iter().enumerate().rev() {
+            if !met.contains(&record.client) {
+                met.push(record.client);
+                if is_of_kind(record) && past.history().records().get(place) == Some(record) {
+                    quiet.push(record.client.0.into());
+                }
+            }
+        }
+        quiet
     }
 
     /// The time of this step, in milliseconds.

@@ -19,6 +19,7 @@ test("the landing run explains a crash of its leader, and leads on to the lesson
   await page.locator("#panel-inspector").waitFor();
   await idle(page);
   await act(page, { type: "crash", node: 0 });
+  await page.locator("#panel-inspector").waitFor({ state: "hidden" });
   const sentence = page.locator("#sentence");
   await sentence.getByText(/No node leads\./).waitFor();
   const offer = page.getByRole("button", { name: "Open the Raft lesson" });

@@ -436,7 +436,7 @@ test("the rows on the smaller side of a partition are marked, whether it is one 
     playground.seek(0, 4);
     playground.act({ type: "partition", side });
     const { pen } = draw(playground, LAPTOP);
-    return pen.drawn.filter(({ attributes }) => attributes.fill === colours.bad && !attributes["font-size"]).length;
+    return pen.drawn.filter(({ attributes }) => attributes["stroke-dasharray"] === "6 5").length;
   };
   assert.equal(bars([1, 3]), bars([0, 1]));
   assert.equal(bars([0, 1]) - bars([0]), 1);

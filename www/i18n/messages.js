@@ -57,6 +57,7 @@ export const FOR_PEOPLE = {
     "summary",
     "tiles.status",
     "tiles.chip",
+    "tiles.longChip",
     "arrows.text",
     ...within("tiles.parts", PART),
     ...within("parts", PART),

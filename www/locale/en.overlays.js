@@ -130,7 +130,7 @@ export default {
 
   "partition.title": "Partition the cluster",
   "partition.how":
-    "Messages between the two sides no longer arrive. You can also drag a node out of the ring to cut it off, or from one node to another to cut that one direction.",
+    "Messages between the two sides no longer arrive. You can also drag a node away from the others to cut it off, or from one node to another to cut that one direction.",
   "partition.side": "Cut off from the rest:",
   "partition.cut": "Cut",
   "partition.draw": "Draw a line",

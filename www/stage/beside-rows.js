@@ -66,7 +66,7 @@ export const labelIn =
     const arriving = placed.filter(({ lost }) => !lost);
     const isFew = arriving.length <= LABELS_MAX;
     const named = arriving.filter(({ id, isNext }) => isFew || isNext || input.wanted.has(id));
-    const others = placed.filter((one) => !named.includes(one)).map((one) => pillOf({ ...one, w: 6, h: 6 }));
+    const others = placed.filter((one) => !named.includes(one)).map((one) => pillOf({ ...one, w: 18, h: 18 }));
     const kept = input.obstacles.filter((rect) => !input.layout.reserved?.includes(rect));
     const obstacles = [...kept, ...dots.map(({ rect }) => rect)];
     // A label covers a dot only where it has no other place.

@@ -26,6 +26,7 @@ export function tileOf({ card: { tally, cells, skipped } }, node) {
     tier: 0,
     status: null,
     chip: null,
+    longChip: "",
     colour: 0,
     leads: null,
     parts,

@@ -45,14 +45,16 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     ),
     ...clients.flatMap(({ open, last, contact }, client) =>
       // A client beside its node stays joined to it once it has its answer.
-      open || (last?.outcome && layout.clients[client]?.side)
+      !figure?.bystanders.includes(client) && (open || (last?.outcome && layout.clients[client]?.side))
         ? { at: CLIENT_BASE + client, to: contact, text: "", colour: -1, state: /** @type {const} */ ("open") }
         : [],
     ),
   ];
+  /** @type {(kind: number, from: number, to: number) => number[]} */
+  const portsOf = (kind, from, to) => [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
   const lines = placed.flatMap(({ from, to, kind, lost, part, isFaint }) => {
     const path = !isFaint && pathBetween(layout, from, to, kind);
-    return path ? { from, to, path, end: lost ? part : path.end, isNews: true } : [];
+    return path ? { from, to, path, own: portsOf(kind, from, to), end: lost ? part : path.end, isNews: true } : [];
   });
   const chord = (/** @type {{path: import("./paths.js").Path, end: number}} */ { path, end }) =>
     /** @type {const} */ ([pointAt(path, path.start), pointAt(path, end)]);
@@ -71,12 +73,19 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     if (!path || (state === "settled" && nodes[from]?.status === "down")) return [];
     // Beside rows, crosses alone stand for what a node does not get.
     if (state === "gone" && layout.isRows && placed.some(({ lost, isFaint }) => lost && isFaint)) return [];
-    const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
+    const own = portsOf(kind, from, to);
     const isNear = (/** @type {number} */ tile) =>
       crosses(path, /** @type {import("./paths.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);
     if (!layout.drawNodes && layout.nodes.some((_, tile) => !own.includes(tile) && isNear(tile))) return [];
     if (!path.way && layout.drawNodes && layout.reserved?.some((rect) => crosses(path, outlineOf(rect), 0))) return [];
-    const line = { from, to, path, end: partOf(path, state === "gone" ? LOST_REACH : 1), isNews: state === "gone" };
+    const line = {
+      from,
+      to,
+      path,
+      own,
+      end: partOf(path, state === "gone" ? LOST_REACH : 1),
+      isNews: state === "gone",
+    };
     const isTrace = state === "settled" || state === "gone";
     /** @param {typeof line} other */
     const givesWayTo = (other) => {
@@ -87,7 +96,7 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
       // Straight paths share their pieces, on which a trace would be taken for a message.
       if (isTrace && path.way && other.path.way && other.isNews) return true;
       // What was asked is no news beside its answer.
-      if (other.from === to && other.to === from) return state === "settled" && other.isNews;
+      if (other.own[0] === own[1] && other.own[1] === own[0]) return state === "settled" && other.isNews;
       return isTrace && other.from < CLIENT_BASE && meet(...chord(line), ...chord(other));
     };
     if ((isTrace && count >= LINES_MAX[layout.narrow ? "narrow" : "wide"]) || lines.some(givesWayTo)) return [];
@@ -110,6 +119,8 @@ export function drawArrows(pen, scene) {
   taken.push(...annotations.map(({ rect }) => rect), ...placed.map((message) => pillOf(message)));
   const labels = arrows.map(({ at, text, colour: kind, state, path, end }) => {
     const isLost = state === "gone";
+    // An answer may have come from another node than the one that was asked, so its line has no direction.
+    const isAnswered = state === "open" && !scene.frame.clients[at - CLIENT_BASE]?.open;
     const isCounted = kind < 0 && at < CLIENT_BASE;
     const usual = state === "now" ? colours.append : isCounted ? colours.ok : colours.soft;
     const colour = isLost || state === "bad" ? colours.bad : usual;
@@ -121,7 +132,7 @@ export function drawArrows(pen, scene) {
     if (isLost) {
       drawIcon(pen, "cross", tip.x, tip.y, layout.narrow ? 22 : 32, colour, 3);
       taken.push(pillOf({ ...tip, w: 14, h: 14 }));
-    } else if (!path.isDrawn) drawTip(pen, path);
+    } else if (!path.isDrawn && !isAnswered) drawTip(pen, path);
     return () => {
       // A client's own words say that it is blocked.
       if (text === "" || (at >= CLIENT_BASE && state === "bad")) return;

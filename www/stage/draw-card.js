@@ -50,14 +50,15 @@ export function drawCard(pen, tile, { x, y, w, h, isFlat }, scene, partsCode) {
     return;
   }
   const shown = partsWithin(tile, lines);
-  const head = { ...box, h: Math.min(h, headHeight({ em, lines, isFlat })), isFlat };
+  const hasKey = tile.colour > 0 && Boolean(partOfKind(scene.figure, "ring"));
+  const head = { ...box, h: Math.min(h, headHeight({ em, lines, isFlat })), isFlat, hasKey };
   const tally = partOfKind(tile, "tally");
   drawOutline(pen, tile, box, scene);
   drawHead(pen, tile, head, scene, shown.some(({ part }) => part === tally) ? undefined : tally);
   const pad = w < 11 * em ? 4 : PAD * em;
   let top = box.y + head.h + 0.15 * em;
   for (const { part, lines: count } of shown) {
-    const room = { x: box.x + pad, y: top, w: w - 2 * pad, h: (count * HEIGHTS.line - 0.2) * em };
+    const room = { x: box.x + pad, y: top, w: w - 2 * pad, h: (count * HEIGHTS.line - 0.3) * em };
     top += count * HEIGHTS.line * em;
     if (part.kind === "tally") drawTally(pen, part, room, scene);
     else if (part.cells.length === 0) continue;
@@ -83,7 +84,10 @@ export function drawOutline(pen, { node }, { x, y, w, h }, { frame, colours, loo
   outline();
   paint(pen, isDown ? colours.bg : colours.panel);
   if (isDown) {
+    // Words stand on it.
+    pen.globalAlpha = 0.6;
     hatch(pen, { x, y, w, h }, colours.line);
+    pen.globalAlpha = 1;
     outline();
   }
   const ink = isBad ? colours.bad : isDown ? colours.soft : colours.ink;
@@ -99,7 +103,7 @@ export const nextTimer = ({ status, timers }) =>
  * head is inverted, and that of a Byzantine node is red.
  * @param {Context} pen
  * @param {Tile} tile
- * @param {Rect & {isFlat?: boolean}} box
+ * @param {Rect & {isFlat?: boolean, hasKey?: boolean}} box
  * @param {Scene} scene
  * @param {Part} [tally] to be shown beside the status
  */
@@ -136,6 +140,12 @@ export function drawHead(pen, tile, box, scene, tally) {
 
   const name = isWinner ? `${node.name} ${node.view.role}` : node.name;
   const room = isWinner ? right - left - 4.2 * em : right - left;
+  if (box.hasKey && !isDown && !isFilled) {
+    // The key to the colours of entries and arcs lies behind the name.
+    const side = Math.min(pad - 3, 0.4 * em);
+    roundRect(pen, left - side, rowY(0) - 0.8 * em, textWidth(pen, name, font(1.2 * em, 700)) + 2 * side, 1.6 * em, em);
+    paint(pen, colourOfPeriod(colours, tile.colour));
+  }
   let x = left + write(pen, name, left, rowY(0), { size: em * (isWinner ? 1.3 : 1.2), weight: 700, colour: ink, room });
   const sign = (/** @type {string} */ name, colour = ink, size = 1.1 * em) => {
     if (x + 1.3 * em > right) return;
@@ -152,7 +162,9 @@ export function drawHead(pen, tile, box, scene, tally) {
   const { period } = node.view;
   const chips = tile.chip ?? (words.period && [`${words.period} ${period}`, `${words.periodLetter}${period}`]);
   const fits = (/** @type {string} */ text, /** @type {number} */ room) => textWidth(pen, text, font(small)) <= room;
-  const chip = [chips].flat().find((text) => text && fits(text, right - (rows === 3 ? left : x + 4) - 10));
+  // The long one leaves room for the word "crashed".
+  const long = fits(tile.longChip, right - x - (box.isFlat ? 5.5 * em : 14)) && tile.longChip;
+  const chip = long || [chips].flat().find((text) => text && fits(text, right - (rows === 3 ? left : x + 4) - 10));
   let end = right;
   if (chip) {
     const [w, y] = [textWidth(pen, chip, font(small)) + 10, rowY(rows === 3 ? 2 : 0)];
@@ -167,7 +179,7 @@ export function drawHead(pen, tile, box, scene, tally) {
   const counted = tally && !isEnough(tally) && !isDown ? `${tally.cells.length}/${tally.size}` : "";
   // Where no time passes, a timer matters only if it is the next to run out, or the user looks for it.
   const isRunning = !look.isManual || [look.nextNode, look.hoveredNode, look.selectedNode].includes(tile.node);
-  const start = box.isFlat ? x + 0.45 * em : left;
+  const start = box.isFlat ? x + (box.hasKey ? 0.75 : 0.45) * em : left;
   if (counted) {
     end -= write(pen, counted, end, rowY(1), { size: small, weight: 700, colour: ink, align: "right" }) + 6;
   } else if (first && isRunning && !isTimed && box.w >= 9 * em) {
@@ -254,7 +266,9 @@ function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colou
   const fitting = (/** @type {number} */ each) => counts.find((text) => wide(text, 700) + 4 + empty * each <= room);
   const count = hasNames ? (fitting(0.85 * named) ?? fitting(10) ?? "") : counts[1];
   let left = x + write(pen, name, x, middle, { size: small, colour: colours.soft, room: w * 0.6 }) + 6;
-  const right = x + w - write(pen, count, x + w, middle, { size: small, weight: 700, colour, align: "right" }) - 4;
+  // On a wide card the count stays beside what it counts.
+  const end = Math.min(x + w, left + places * named + wide(count, 700) + small);
+  const right = end - write(pen, count, end, middle, { size: small, weight: 700, colour, align: "right" }) - 4;
   const ink = colours[inkOfMembers(cells)] ?? colour;
   const r = isWide ? Math.min(named / 2 - 1.7, h / 2 - 2) : named / 2 - 1;
   if (hasNames && isWide && isEnough(tally)) {

@@ -18,7 +18,8 @@ export function drawClients(pen, { frame, layout, colours, look, stage, moving =
     !isBegun || layout.narrow || layout.plot || (stage && (isTouch() || stage.area.matches(":hover, :focus-within")));
   frame.clients.forEach(({ name, open, last }, index) => {
     const isIdle = !open && !last;
-    if (!moving.clients[index] || (isIdle && look.selectedClient !== index && !areAllShown())) return;
+    const isAside = isIdle || frame.figure?.bystanders.includes(index);
+    if (!moving.clients[index] || (isAside && look.selectedClient !== index && !areAllShown())) return;
     const { x, y, r, w, h } = moving.clients[index];
     // A seat has room for larger letters, unless the words are long.
     const request = frame.figure?.requests[index] || (open ?? last)?.text || "";

@@ -69,7 +69,7 @@ export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout:
     .slice(0, rows)
     .forEach((cell, row) => {
       const box = { x, y: y + row * apart, w, h: apart - GAP };
-      const colour = drawCell(pen, cell, box, colours);
+      const colour = drawCell(pen, cell, box, colours, true);
       const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" || state === "now" ? 400 : 700];
       const noteWeight = (state === "now" && cell.state !== "missing") || STRESSED.includes(cell.state) ? 700 : 400;
       const pad = w < 10 * small ? 4 : 7;
@@ -87,12 +87,13 @@ export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout:
       const wide = textWidth(pen, cell.text, font(small, weight));
       const hasNote = note > 0 && wide * CLOSEST + note * CLOSEST + sign + 6 <= right - left;
       const squeeze = hasNote ? Math.min(1, (right - left - sign - 6) / (wide + note)) : 1;
-      write(pen, cell.text, left, middle, {
+      const written = write(pen, cell.text, left, middle, {
         size: small,
         weight,
         colour,
         room: hasNote ? wide * squeeze : right - left,
       });
+      if (cell.state === "gone") strike(pen, left - 2, left + written + 2, middle, small, colour);
       const remark = {
         size: small,
         paper: colours.bg,
@@ -101,6 +102,17 @@ export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout:
       };
       if (hasNote) write(pen, cell.note, right, middle, { ...remark, weight: noteWeight, align: "right" });
     });
+}
+
+/**
+ * Strikes out a text of a size.
+ * @param {Context} pen @param {number} from @param {number} to @param {number} y @param {number} size @param {string} colour
+ */
+export function strike(pen, from, to, y, size, colour) {
+  pen.beginPath();
+  pen.moveTo(from, y + 0.06 * size);
+  pen.lineTo(to, y + 0.06 * size);
+  paint(pen, null, colour, Math.max(1.2, size / 16));
 }
 
 /** @param {Context} pen @param {number} x its middle @param {number} y @param {number} size @param {string} colour */

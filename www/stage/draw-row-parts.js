@@ -1,6 +1,6 @@
 // Draws what stands in one row: the entries of its log, the arcs between them, and its result.
 
-import { drawCell } from "./draw-parts.js";
+import { drawCell, strike } from "./draw-parts.js";
 import { drawTip } from "./draw-tip.js";
 import { isInConflict, overlaps } from "./log-columns.js";
 import { font, paint, roundRect, textWidth, write } from "./pen.js";
@@ -65,10 +65,7 @@ export function drawColumn(pen, log, column, room, { layout: { small, em }, colo
     const wide = write(pen, text, x, middle, { ...style, size, weight: cell.state === "missing" ? 400 : 700 });
     if (cell.state === "gone") {
       const half = Math.min(wide / 2 + 0.3 * size, w / 2 - 2);
-      pen.beginPath();
-      pen.moveTo(x - half, middle + 0.06 * size);
-      pen.lineTo(x + half, middle + 0.06 * size);
-      paint(pen, null, colour, Math.max(1.2, size / 16));
+      strike(pen, x - half, x + half, middle, size, colour);
     }
     below.forEach((note, at) => write(pen, note, x, top + 1.2 * size + (at + 0.5) * line, { ...style, size: small }));
   });

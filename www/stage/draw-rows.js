@@ -25,7 +25,7 @@ import { wordsOf } from "./row-words.js";
 
 const INSET = 6;
 /** Between the rows and the bracket of a group. */
-export const BRACKET = 17;
+export const BRACKET = 13;
 /** The height of a result below its log, in em. */
 export const RESULT_UNDER = 3;
 
@@ -220,10 +220,10 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
       while (isMember[end + 1]) end++;
       const [top, bottom] = [rectOf(layout, order[first]), rectOf(layout, order[end])];
       roundRect(pen, x, top.y - away, w, bottom.y + bottom.h - top.y + 2 * away, columns ? 8 : 10 + away);
-      pen.globalAlpha = columns ? 0.14 : 0.24;
+      pen.globalAlpha = columns && w > 6 * layout.small ? 0.14 : 0.24;
       paint(pen, colour);
       pen.globalAlpha = 1;
-      paint(pen, null, colour, columns ? 1.6 : 2.5);
+      paint(pen, null, colour, columns && w > 6 * layout.small ? 1.8 : 3);
       bands.push([top.y, bottom.y + bottom.h]);
     }
     if (rows.hasBracket) drawBracket(pen, bands, rows.x + rows.w + BRACKET, colour);
@@ -242,9 +242,16 @@ function drawBracket(pen, bands, x, colour) {
     pen.beginPath();
     pen.moveTo(x - 6, top);
     pen.quadraticCurveTo(x, top, x, top + 6);
+    // The longest band points at the group's name.
+    if (bands.every(([from, to]) => to - from <= bottom - top)) {
+      const middle = (top + bottom) / 2;
+      pen.lineTo(x, middle - 9);
+      pen.quadraticCurveTo(x, middle, x + 9, middle);
+      pen.quadraticCurveTo(x, middle, x, middle + 9);
+    }
     pen.lineTo(x, bottom - 6);
     pen.quadraticCurveTo(x, bottom, x - 6, bottom);
-    paint(pen, null, colour, 2.5);
+    paint(pen, null, colour, 3);
     if (place === 0) return;
     pen.beginPath();
     pen.moveTo(x, bands[place - 1][1]);

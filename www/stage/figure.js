@@ -22,7 +22,16 @@ export function figureOf({ figure, nodes }, view, partsCode) {
   if (!figure?.tiles.length) {
     const code = nodes.length <= CARDS_MAX && partsCode?.();
     const tiles = code ? nodes.map(code.tileOf) : [];
-    const none = { tiers: [], parts: [], routes: [], arrows: [], requests: [], background: [], byzantine: [] };
+    const none = {
+      tiers: [],
+      parts: [],
+      routes: [],
+      arrows: [],
+      requests: [],
+      background: [],
+      bystanders: [],
+      byzantine: [],
+    };
     figure = { arrangement: "circle", tiles, summary: "", ...none };
   }
   if (
@@ -45,7 +54,7 @@ export function figureOf({ figure, nodes }, view, partsCode) {
 export const partOfKind = ({ parts }, kind) => parts.find((part) => part.kind === kind);
 
 /** The heights on a card, in em. */
-export const HEIGHTS = Object.freeze({ edge: 0.35, title: 1.7, status: 1.35, line: 1.95 });
+export const HEIGHTS = Object.freeze({ edge: 0.35, title: 1.7, status: 1.35, line: 2.02 });
 
 /** The lines that a part wants. @param {Part} part */
 const linesOf = ({ kind, size }) => (kind === "table" ? size : 1);
@@ -111,8 +120,12 @@ export function cardHeight(tile, size) {
   return Math.round(headHeight(size) + (used * HEIGHTS.line + (used > 0 ? (size.isFlat ? 0.6 : 0.3) : 0)) * em);
 }
 
-/** Of a role that a node does not play, only a small place is kept. @param {number} width @param {{em: number}} layout */
-export const isPlaceholder = (width, { em }) => width < 4 * em;
+/**
+ * Of a role that a node does not play, only a small place is kept. The head of a lane may be as small, and is none.
+ * @param {number} width
+ * @param {{em: number, plot?: object}} layout
+ */
+export const isPlaceholder = (width, { em, plot }) => width < 4 * em && !plot;
 
 /** True if a tile is drawn as the leader's. @param {Tile} tile @param {import("../core/types.js").NodeState} node */
 export const isLeader = ({ leads }, { status, view }) => status !== "down" && (leads ?? view.shape === "double");

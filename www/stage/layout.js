@@ -67,8 +67,6 @@ const EDGE = 13;
 const NARROW = 640;
 /** The smallest font; the larger one is for a stage that fills a laptop's screen with up to five nodes. */
 const LEAST = { px: 12, slidePx: 14, slide: { width: 1200, height: 480, nodes: 5 } };
-/** The most that a client takes of its row: its ways begin at the middle of that. */
-const CLIENT_WIDTH = 176;
 const EM = { narrow: 13.5, most: 18.5 };
 
 /**
@@ -212,7 +210,7 @@ function clientRows(count, width, height) {
   const clients = Array.from({ length: count }, (_, place) => {
     const left = EDGE + (place % across) * slot;
     const y = height - 4 - (down - Math.floor(place / across) - 0.5) * high;
-    return { x: left + 13, y, r: 13, left, top: y - h / 2, w: Math.min(slot - 6, CLIENT_WIDTH), h };
+    return { x: left + 13, y, r: 13, left, top: y - h / 2, w: slot - 6, h };
   });
   return { clients, box: { left: 8, right: width - 8, top: 8, bottom: height - (down ? 26 : 8) - down * high } };
 }

@@ -67,7 +67,7 @@ function amidClients(room) {
   const { box, width, height, clients } = room;
   const wide = aroundRing({ ...room, box: { ...box, left: width - box.right } });
   const isClear = (/** @type {import("./layout.js").Place} */ { x, y, w, h }) =>
-    x - w / 2 >= box.left || Math.abs(y - height / 2) - h / 2 > (clients * CLIENT_HEIGHT) / 2 + 20;
+    x - w / 2 >= box.left || Math.abs(y - height / 2) - h / 2 > (clients * CLIENT_HEIGHT) / 2 + 8;
   return wide?.nodes.every(isClear) ? wide : aroundRing(room);
 }
 

@@ -34,6 +34,8 @@ export const AIR = 7;
 const MARGIN = 9;
 /** A straight way ends so far inside a card, clear of its round corners. */
 const INSET = 9;
+/** The width of a client with its words beside it, in em. */
+const CLIENT_WIDTH = 9;
 /** Half the size of a usual label, in em. */
 const LABEL = { w: 2.6, h: 0.85 };
 
@@ -67,6 +69,11 @@ export function pathBetween(layout, from, to, kind = -1) {
   if (known) return known;
   const [a, b] = [from, to].map((end) => {
     const [box, client] = [endpointBox(layout, end), layout.clients[end - CLIENT_BASE]];
+    // In a row of its own, a client has more room than its words take.
+    if (box && client?.w > CLIENT_WIDTH * layout.em && layout.narrow && !layout.isDots) {
+      box.halfW = (CLIENT_WIDTH * layout.em) / 2;
+      box.x = client.left + box.halfW;
+    }
     // Where a client's words stand below its circle, its ways begin above them.
     return box && client?.h > 3 * client?.r
       ? { x: box.x + (client.side ?? 1) * 0.15 * box.halfW, y: client.y, halfW: 0.15 * box.halfW, halfH: client.r }

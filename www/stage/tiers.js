@@ -124,18 +124,19 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
   for (const [tier, band] of bands.entries()) {
     const { tiles, rows, h, isFlat, title } = band;
     const perRow = Math.ceil(tiles.length / rows);
-    // Between the tiers above and below, messages need a way through the middle.
+    // Between the tiers above and below, messages need a way past the cards.
     const isParted = perRow === 2 && tier > 0 && tier < bands.length - 1;
     const slot = (wide + gap) / perRow;
     // Neighbours send each other messages, too.
     const usual = Math.min(slot - gap, (isFlat ? FLAT_WIDTH : isParted && narrow ? WIDTH.least : WIDTH.usual) * em);
     const most = isParted ? WIDTH.usual + 2 : tiles.length === 1 ? WIDTH.alone : WIDTH.most;
     const w = Math.round(Math.min(most * em, Math.max(slot - 8 * em, usual)));
+    const second = Math.min(wide - w / 2, Math.max(wide / 2, 1.5 * w + 4 * em));
     tiles.forEach((tile, place) => {
       const row = Math.floor(place / perRow);
       const missing = perRow - Math.min(perRow, tiles.length - row * perRow);
       const middle = left - gap / 2 + ((place % perRow) + 0.5 + missing / 2) * slot;
-      const x = Math.round(isParted ? left + (place % 2 === 0 ? w / 2 : wide - w / 2) : middle);
+      const x = Math.round(isParted ? left + (place % 2 === 0 ? w / 2 : second) : middle);
       const y = Math.round(top + title + row * (h + 1.3 * em) + h / 2);
       const isUnused = tile.status === "" && figure.tiles.some((other) => other !== tile && other.node === tile.node);
       nodes[figure.tiles.indexOf(tile)] = isUnused

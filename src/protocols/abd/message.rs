@@ -71,7 +71,7 @@ impl Message {
             Message::QueryReply { round, version, known } => {
                 let (short, mut fields) = match version {
                     None => ("none".to_owned(), vec![Field::new("tag", "none")]),
-                    Some(version) => (version.tag.to_string(), version_fields(version)),
+                    Some(version) => (worded!("tag {0}", version.tag), version_fields(version)),
                 };
                 if let Some(known) = known {
                     fields.push(Field::new("session's last put", known.tag));

@@ -10,9 +10,9 @@ use crate::protocols::parts::{self, row};
 use stdx::worded;
 
 /// The tier of n1.
-pub const COORDINATOR_TIER: u16 = 0;
+const COORDINATOR_TIER: u16 = 0;
 /// The tier of the shards.
-pub const PARTICIPANTS_TIER: u16 = 1;
+const PARTICIPANTS_TIER: u16 = 1;
 
 /// A step of a track.
 pub type Step = (&'static str, CellState);

@@ -7,30 +7,33 @@ use super::{Ballot, Message, PaxosCommit};
 use crate::model::figure::{Cell, CellState, Figure, Tile};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::observation::Observation;
-use crate::protocols::bank::figure::{self as bank, COORDINATOR_TIER, PARTICIPANTS_TIER};
+use crate::protocols::bank::figure as bank;
 use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, participants_of_a_transfer};
 use crate::protocols::parts::{self, row};
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, PaxosCommit>;
 
+/// The leader stands between the two tiers that it talks to.
+const PARTICIPANTS_TIER: u16 = 0;
+const LEADER_TIER: u16 = 1;
 const ACCEPTORS_TIER: u16 = 2;
 /// The most instances that a tile has a line for.
 const INSTANCES_MAX: u32 = 3;
 /// The colour of the new leader's label, which the first transactions do not have.
 const NEW_LEADER_COLOUR: u64 = 5;
-/// A node without a tile in the first tier sends and receives there as a participant.
+/// A node without a tile as the leader sends and receives there as a participant.
 const ROUTES: &[[u16; 2]] = &[
-    [COORDINATOR_TIER, PARTICIPANTS_TIER],
-    [COORDINATOR_TIER, ACCEPTORS_TIER],
-    [ACCEPTORS_TIER, COORDINATOR_TIER],
-    [COORDINATOR_TIER, ACCEPTORS_TIER],
-    [ACCEPTORS_TIER, COORDINATOR_TIER],
-    [COORDINATOR_TIER, PARTICIPANTS_TIER],
+    [LEADER_TIER, PARTICIPANTS_TIER],
+    [LEADER_TIER, ACCEPTORS_TIER],
+    [ACCEPTORS_TIER, LEADER_TIER],
+    [LEADER_TIER, ACCEPTORS_TIER],
+    [ACCEPTORS_TIER, LEADER_TIER],
+    [LEADER_TIER, PARTICIPANTS_TIER],
 ];
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
-    let mut figure = parts::tiers(&["Leader", "Participants", "Acceptors"], ROUTES);
+    let mut figure = parts::tiers(&["Participants", "Leader", "Acceptors"], ROUTES);
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     let lines = participants_of_a_transfer(seen.node_count(), seen.settings()).min(INSTANCES_MAX);
     let acceptors = NodeSet::all(acceptor_count(seen.settings()) as u16);
@@ -59,7 +62,6 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     if let Some((id, tx)) = successor.zip(tx) {
         let shown = shards[id.index()].records.get(&tx).map(|record| (tx, record));
         figure.tiles.push(Tile {
-            tier: COORDINATOR_TIER,
             chip: Some("new leader".to_owned()),
             colour: NEW_LEADER_COLOUR,
             leads: Some(true),
@@ -124,12 +126,15 @@ fn leader(
             tallies.push(parts::tally(&vote_of(instance, vote.map(|it| it.is_ok())), majority, by));
         }
     }
+    if seen.node(id).is_none() && tallies.iter().all(|tally| tally.cells.is_empty()) {
+        tallies.clear();
+    }
     tallies.resize(lines, parts::no_tally());
     let status = match record.filter(|record| record.state.is_decided()) {
         Some(record) => record.state.word().to_owned(),
         None => leads(seen, id, tx).unwrap_or_else(|| bank::purpose(record)),
     };
-    bank::tile(id, tx, &status, tallies)
+    Tile { tier: LEADER_TIER, ..bank::tile(id, tx, &status, tallies) }
 }
 
 /// One that leads says so here, unless it has a tile as the leader.
@@ -138,9 +143,12 @@ fn participant(seen: &Seen<'_>, id: NodeId, is_successor: bool) -> Tile {
     let (tx, record) = bank::shown(shard).unzip();
     let leads = leads(seen, id, tx).filter(|_| !is_successor);
     let status = leads.as_deref().unwrap_or(bank::status(seen.node(id).map(|node| &node.reads)));
-    let parts =
-        vec![bank::track(record, id, seen.node_count(), false), bank::accounts(shard, seen.keys())];
-    Tile { leads: Some(leads.is_some()), ..bank::tile(id, tx, status, parts) }
+    let parts = vec![bank::track(record, id, seen.node_count(), false)];
+    Tile {
+        tier: PARTICIPANTS_TIER,
+        leads: Some(leads.is_some()),
+        ..bank::tile(id, tx, status, parts)
+    }
 }
 
 /// What an acceptor holds in one instance. It is drawn solid once a majority has held it in one ballot,

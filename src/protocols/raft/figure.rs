@@ -67,18 +67,25 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         return figure;
     }
     figure.arrangement = Arrangement::Rows;
+    let former = leading.and_then(|leader| former_majority(seen, leader));
+    if let Some(group) = &former {
+        // The group says what becomes of these entries, and clients that have long waited have no part in it.
+        let cells = figure.tiles.iter_mut().flat_map(|tile| &mut tile.parts[1].cells);
+        for cell in cells.filter(|it| it.at == group.size && it.state == CellState::Conflict) {
+            cell.state = CellState::Open;
+        }
+        figure.bystanders = seen.quiet_clients(|record| record.completion.is_none());
+    }
     let mark = worded!("commit index {0}", commit);
     let mut cells = figure.tiles.iter().flat_map(|tile| &tile.parts[1].cells);
     let has_conflict = cells.any(|cell| cell.state == CellState::Conflict);
     figure.parts.push(Part::mark(&mark, commit, &LEGENDS[usize::from(!has_conflict)..]));
-    if let Some(leader) = leading {
-        match former_majority(seen, leader) {
-            Some(group) => figure.parts.push(group),
-            None if leader.disk.log.last_index() > commit => {
-                copies(seen, leader, &mut figure.parts)
-            }
-            None => {}
+    match (former, leading) {
+        (Some(group), _) => figure.parts.push(group),
+        (None, Some(leader)) if leader.disk.log.last_index() > commit => {
+            copies(seen, leader, &mut figure.parts)
         }
+        _ => {}
     }
     figure
 }

@@ -115,7 +115,12 @@ fn thread(seen: &Seen<'_>, id: NodeId, has_counter: bool, words: u64) -> Tile {
         Some((_, Work::Mend)) => "recovers".to_owned(),
     };
     let rows = node.and_then(|node| value(node, words)).into_iter().collect();
-    let parts = vec![track(seen, id, task, has_counter, words), parts::table(1, rows)];
+    let mut parts = vec![track(seen, id, task, has_counter, words), parts::table(1, rows)];
+    // While others are at work, a thread that has had none stays small.
+    let is_unused = task.is_none() && node.is_some_and(|node| node.answered.is_none());
+    if is_unused && seen.history().records().len() > 1 && id != WRITER {
+        parts.clear();
+    }
     let role = if id == WRITER { "writer" } else { "reader" };
     Tile { chip: Some(role.to_owned()), leads: Some(false), ..parts::tile(id, 1, &status, parts) }
 }

@@ -1,15 +1,19 @@
-//! The figure of three-phase commit: every site's way through the three phases, and who counts whom.
+//! The figure of three-phase commit: the three phases, every site's state, and who counts whom.
 
 use super::state::sites;
 use super::{Message, Quorums, ThreePhaseCommit, rules};
-use crate::model::figure::CellState::{Missing, Now, Settled};
-use crate::model::figure::{Figure, Part, PartKind, Tile};
+use crate::model::figure::CellState::{Missing, Now, Open, Settled};
+use crate::model::figure::{Cell, Figure, Part, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::observation::Observation;
 use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, figure as bank};
 use crate::protocols::parts;
 
 type Seen<'a> = Observation<'a, ThreePhaseCommit>;
+
+/// The colours of the two sides.
+const COMMIT_COLOUR: u64 = 3;
+const ABORT_COLOUR: u64 = 5;
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
@@ -52,24 +56,17 @@ fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
     let shown = bank::shown(shard);
     let (tx, record) = shown.unzip();
     let state = record.map(|record| record.state);
-    let mut first = match id {
-        COORDINATOR => ("votes", if record.is_some() { Settled } else { Missing }),
-        _ => bank::vote(record, id, seen.node_count()),
-    };
-    if matches!(state, Some(State::Begun | State::Prepared)) {
-        first.1 = Now;
-    }
-    let track = parts::track(&[first, side(seen, id, tx), bank::outcome(record)]);
+    let own = parts::fields(vec![state_row(state)]);
     let heard = shown.and_then(|(tx, record)| heard(seen, id, tx, record));
     if id == COORDINATOR {
         let counted = heard.or_else(|| shown.and_then(|(tx, record)| votes(seen, tx, record)));
-        let parts = vec![track, counted.unwrap_or_else(parts::no_tally)];
+        let parts = vec![own, counted.unwrap_or_else(parts::no_tally)];
         return bank::tile(id, tx, &bank::purpose(record), parts);
     }
     let has_counted = heard.is_some() && state.is_some_and(State::is_decided);
     let mut heard = heard.unwrap_or_else(parts::no_tally);
     if has_counted {
-        heard.state = Now; // It needs no more answers.
+        heard.size = heard.cells.len() as u64; // It needs no more answers.
     }
     let takes_over = node.is_some_and(|node| !node.heard.is_empty());
     let status = match (takes_over, has_counted) {
@@ -78,8 +75,21 @@ fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
         (false, false) => bank::status(node.map(|node| &node.reads)),
     };
     let leads = (takes_over || has_counted) && seen.node(COORDINATOR).is_none();
-    let parts = vec![track, bank::accounts(shard, seen.keys()), heard];
+    let parts = vec![own, bank::accounts(shard, seen.keys()), heard];
     Tile { leads: leads.then_some(true), ..bank::tile(id, tx, status, parts) }
+}
+
+/// A site's state, in the paper's words. The track above the tiers has the order of the states.
+fn state_row(state: Option<State>) -> Cell {
+    let Some(state) = state else { return parts::row("state", "initial", 0, Missing) };
+    let (colour, look) = match state {
+        State::Begun | State::Prepared => (0, Open),
+        State::PreCommitted => (COMMIT_COLOUR, Open),
+        State::PreAborted => (ABORT_COLOUR, Open),
+        State::Committed => (COMMIT_COLOUR, Settled),
+        State::Aborted => (ABORT_COLOUR, Settled),
+    };
+    parts::row("state", state.word(), colour, look)
 }
 
 /// The second phase. A decision overwrites the side that a site took, and may come without one.

@@ -9,6 +9,7 @@ use crate::model::operation::Outcome;
 use crate::protocol::observation::Observation;
 use crate::protocols::bank::{COORDINATOR, Shard, State, figure as bank};
 use crate::protocols::parts;
+use stdx::worded;
 
 type Seen<'a> = Observation<'a, TwoPhaseCommit>;
 
@@ -45,8 +46,9 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
         .or_else(|| commits.keys().next().copied())
         .or_else(|| Some(seen.latest(first_voting)?.0));
     let mut steps = [("prepare", Missing), ("decision", Missing), ("acks", Missing)];
-    let (mut status, mut votes) = ("idle".to_owned(), parts::no_tally());
+    let mut votes = parts::no_tally();
     let found = seen.latest(|past| past.node(COORDINATOR)?.voting.get(&tx?));
+    let purpose = found.as_ref().map(|(voting, _)| bank::in_words(&voting.request.operation));
     if let Some((tx, (voting, after))) = tx.zip(found) {
         let mut yes = voting.yes;
         match after {
@@ -68,11 +70,10 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
                 }
             }
         }
-        status = bank::in_words(&voting.request.operation);
         votes = parts::tally("yes votes", voting.participants.len(), yes);
-    } else if tx.is_some() {
-        status = "waits for acks".to_owned();
     }
+    let otherwise = if tx.is_some() { "waits for acks" } else { "idle" };
+    let mut status = purpose.clone().unwrap_or_else(|| otherwise.to_owned());
     // Without their rules, a crash or the decision itself takes the record away.
     let logged = seen.latest(|past| past.disk(COORDINATOR).commits.get(&tx?));
     let last = logged.and_then(|(_, after)| after?.received(COORDINATOR));
@@ -85,7 +86,12 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
         "log erased after all acks".clone_into(&mut status);
     }
     let parts = vec![votes, parts::track(&steps)];
-    bank::tile(COORDINATOR, tx, &status, parts)
+    let mut tile = bank::tile(COORDINATOR, tx, &status, parts);
+    // A crash takes the place of the status.
+    if let (Some(tx), Some(purpose), None) = (tx, purpose, seen.node(COORDINATOR)) {
+        tile.long_chip = worded!("{0}: {1}", tx, purpose);
+    }
+    tile
 }
 
 fn participant(seen: &Seen<'_>, id: NodeId) -> Tile {

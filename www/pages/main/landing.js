@@ -17,7 +17,10 @@ export function offerLessonAfterCrash(app) {
   let hasCrashed = false;
   app.on("closing", () => (hasCrashed = false));
   app.on("act", () => {
-    hasCrashed ||= app.run.scenarioId === DEFAULT_SCENARIO && app.undo.last?.action.type === "crash";
+    if (hasCrashed || app.run.scenarioId !== DEFAULT_SCENARIO || app.undo.last?.action.type !== "crash") return;
+    hasCrashed = true;
+    // The panel would take the room of the timers, which explain who leads next.
+    app.panels.show("");
   });
   const off = app.on("change", () => {
     if (!hasCrashed || !app.undo.last) return;

@@ -176,7 +176,9 @@ export function alongPhases(board, record, now, frame) {
     board.width(mark.cell.note, 600),
   ]);
   const last = outcomes.length === 0 ? 0 : plot.isDown ? 3.6 * small : Math.min(9 * em, Math.max(...widths) + 1.4 * em);
-  const found = columnsOf(board, record, plot.end - last);
+  // Until a node has an outcome, there may be phases that no message has told of.
+  const unknown = last > 0 && !record.marks.some((mark) => outcomes.includes(mark)) ? 2.4 * em : 0;
+  const found = columnsOf(board, record, plot.end - last - unknown);
   if (!found) return null;
   const { columns, lead, title } = found;
   const columnOf = (/** @type {number | undefined} */ at) => columns.find(({ phase }) => phase.at === at);
@@ -190,7 +192,8 @@ export function alongPhases(board, record, now, frame) {
     }
     addRemark(board, column, [...new Set(sent.flatMap(({ phase }) => (phase?.at === at ? phase.note : [])))]);
   });
-  const end = columns[columns.length - 1].to;
+  const end = columns[columns.length - 1].to + unknown;
+  if (unknown > 0) addBand(board, { from: end - unknown, to: end, colour: "soft" }, "…");
   if (last > 0) addBand(board, { from: end, to: end + last, colour: "ok" }, outcomes[0].name);
 
   for (const mark of tallies) {

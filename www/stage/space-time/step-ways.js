@@ -1,6 +1,7 @@
 // The ways of messages between the events at which they are sent and taken.
 
 import { CLIENT_BASE } from "../../core/types.js";
+import { inkOfMembers } from "../figure.js";
 import { toEdge } from "./arrows.js";
 import { spotOf } from "./board.js";
 import { crossingOf, sideOfCut } from "./regions.js";
@@ -60,24 +61,19 @@ function stubOf({ point, em }, [u, v], side, rank, edge) {
 }
 
 /**
- * The messages whose round has ended without them. An answer belongs to the round of what it answers.
+ * The round of each message between nodes. An answer belongs to the round of what it answers.
  * @param {Record} record
- * @param {number} now
  */
-function lateOnes({ marks, arrows, events }, now) {
+function roundsOf({ marks, arrows, events }) {
   const rounds = marks.filter(({ kind, numbers }) => kind === "span" && numbers.length > 0);
   /** @type {Map<number | null, import("./record.js").Mark | undefined>} */
   const roundOf = new Map();
-  /** @type {Set<number>} */
-  const late = new Set();
-  for (const { id, from, to, sent, ended } of rounds.length > 0 ? arrows.values() : []) {
+  for (const { id, from, to, sent } of rounds.length > 0 ? arrows.values() : []) {
     const asked = roundOf.get(events[sent].taken);
     const own = () => rounds.find(({ node, step, until }) => node === from && step <= sent && sent < until);
-    const round = asked?.node === to ? asked : to < CLIENT_BASE ? own() : undefined;
-    roundOf.set(id, round);
-    if (round && round.until <= now && round.until < ended) late.add(id);
+    roundOf.set(id, asked?.node === to ? asked : to < CLIENT_BASE ? own() : undefined);
   }
-  return late;
+  return roundOf;
 }
 
 /**
@@ -119,7 +115,7 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
   const waiting = [...record.arrows.values()].filter(({ ended }) => ended === Infinity);
   const boxed = record.arrows.size > BENDS_MAX ? [] : record.marks.filter(isBoxed);
   const refusals = new Set(record.marks.filter(isRefusal).map(({ step, node }) => spotOf(step, node)));
-  const [late, tints] = [lateOnes(record, now), overtakings(record, now)];
+  const [rounds, tints] = [roundsOf(record), overtakings(record, now)];
   const crashes = record.marks.filter(({ kind }) => kind === "fault");
   /** In a row of boxes, a message arrives at the first, and leaves after the last. */
   const endOfRow = (/** @type {number} */ step, /** @type {number} */ node, /** @type {1 | -1} */ side) => {
@@ -177,7 +173,9 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
           ? crossingOf(board, cuts, us, [start, a], [arrival, b])
           : undefined;
       const isMarker = cuts.some(({ node, step }) => node === arrow.from && step === sent);
-      const colour = /** @type {"vote" | "ink"} */ (isMarker ? "vote" : "ink");
+      // A round's bar names its messages, which have its colour. Only an answer that brings a version has a label.
+      const round = rounds.get(arrow.id);
+      const colour = isMarker ? "vote" : round ? inkOfMembers([round.cell]) : "ink";
       return {
         arrow,
         from: anchor(sent, arrow.from, from, bend ?? to, meetsFault),
@@ -189,10 +187,10 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
         isFaint: sent === 0 && record.first > 0 && ended < now,
         isMarker,
         meetsFault,
-        isLate: late.has(arrow.id),
+        isLate: round && round.until <= now && round.until < ended,
         tint: tints.get(arrow.id),
         isStressed: tints.has(arrow.id),
-        isPlain: tints.size > 0 && !tints.has(arrow.id),
+        isPlain: round ? arrow.from === round.node || !arrow.period : tints.size > 0 && !tints.has(arrow.id),
         colour,
         crossing,
       };

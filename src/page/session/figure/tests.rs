@@ -240,14 +240,14 @@ fn a_site_that_takes_over_goes_through_the_pre_commit() {
     shows(
         "three_phase_commit/crash-after-pre-commit",
         7,
-        &["n2 | T1 | participant | [voted yes, pre-commit (Now), outcome (Missing)] | [a = 100 \
+        &["n2 | T1 | participant |  (Now)[state pre-committed (Open)] | [a = 100 \
              locked by T1 (Locked)]"],
     );
     shows(
         "three_phase_commit/crash-after-pre-commit",
         13,
         &[
-            "n3 | T1 | took over | [voted yes, pre-commit, committed] | [b = 80] | states (Now)[n2, n3] of 3",
+            "n3 | T1 | took over |  (Now)[state committed] | [b = 80] | states[n2, n3] of 2",
             "[vote as in 2PC, pre-commit spreads that all voted yes, \
              outcome another site can take over (Now)]",
         ],

@@ -72,6 +72,11 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         }
         _ => {}
     }
+    // While keys move, the writes that once stored them are history.
+    if matches!(&panel[..], [_, moved, _, _] if !moved.cells.is_empty()) {
+        figure.bystanders =
+            seen.quiet_clients(|it| it.completion.is_some() && !it.operation.is_read());
+    }
     if !panel.is_empty() {
         panel::chips(&panel, &mut figure.tiles);
         (figure.arrangement, figure.parts) = (Arrangement::Panel, panel);

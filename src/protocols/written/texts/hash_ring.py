@@ -128,7 +128,7 @@ def held(nodes):
         if key in values and holder == me:
             rows.append(("%s = %s" % (key, values[key]), "", "", colour(me)))
         elif key in values:
-            rows.append((key, ("now {}’s", "n%d" % (holder + 1)), "open", colour(holder)))
+            rows.append((key, ("now {}’s", "n%d" % (holder + 1)), "gone", colour(me)))
         elif holder == me:
             rows.append((key, "not here" if my.ready else "not here yet", "missing"))
     return rows if me != 0 else None
