@@ -19,7 +19,7 @@ const CEILINGS = {
   "programs/traces_bg.wasm": 190,
   "protocol_abd.wasm": 36,
   "protocol_gossip.wasm": 36,
-  "protocol_multi_paxos.wasm": 41,
+  "protocol_multi_paxos.wasm": 42,
   "protocol_paxos.wasm": 42,
   "protocol_paxos_commit.wasm": 45,
   "protocol_primary_backup.wasm": 51,

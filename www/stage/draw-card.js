@@ -36,7 +36,7 @@ const DIAL_POINTS = 12,
  * @param {Scene} scene
  * @param {() => typeof import("./parts.js").default | null | undefined} partsCode asked for only if the card needs it
  */
-export function drawCard(pen, tile, { x, y, w, h, isFlat }, scene, partsCode) {
+export function drawCard(pen, tile, { x, y, w, h, isFlat, air = 0 }, scene, partsCode) {
   const { em, lines } = scene.layout;
   const box = { x: x - w / 2, y: y - h / 2, w, h };
   if (isPlaceholder(w, scene.layout)) {
@@ -59,7 +59,7 @@ export function drawCard(pen, tile, { x, y, w, h, isFlat }, scene, partsCode) {
   let top = box.y + head.h + 0.15 * em;
   for (const { part, lines: count } of shown) {
     const room = { x: box.x + pad, y: top, w: w - 2 * pad, h: (count * HEIGHTS.line - 0.3) * em };
-    top += count * HEIGHTS.line * em;
+    top += count * HEIGHTS.line * em + air * (shown.length / Math.max(1, shown.length - 1));
     if (part.kind === "tally") drawTally(pen, part, room, scene);
     else if (part.cells.length === 0) continue;
     else if (part.kind === "table") partsCode()?.drawTable(pen, part, room, scene, count);

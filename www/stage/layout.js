@@ -8,7 +8,8 @@ import { STEP_SIGNS } from "./pen.js";
 
 /**
  * @typedef {{x: number, y: number, w: number, h: number}} Place `x` and `y` are its middle
- * @typedef {Place & {nameX?: number, nameY?: number, isNamed?: boolean, isFlat?: boolean}} NodePlace
+ * @typedef {Place & {nameX?: number, nameY?: number, isNamed?: boolean, isFlat?: boolean, air?: number}} NodePlace
+ *   `air` is its further height for each part, which goes between them
  * @typedef {{x: number, y: number, r: number, left: number, top: number, w: number, h: number, side?: number}} ClientPlace
  *   `x`, `y` and `r` are its circle's; the box holds its words, too; one beside its node has a `side`, which is -1 if its
  *   ways begin on its left
@@ -43,6 +44,7 @@ import { STEP_SIGNS } from "./pen.js";
  * @property {(tile: number) => Rect} [belowTile] the room that is kept for the name of a tile's group
  * @property {boolean} [isRows] each node is a row, and messages share the ways round them
  * @property {number} [rowsEnd] where the rows end, and the caption of a partition belongs
+ * @property {boolean} [isMirrored] the figure is symmetric, and so are its ways
  * @property {Box} [cutBox] where a partition's lines run
  * @property {Place[]} [cutPlaces] what they run between, in place of the nodes
  * @property {ClientPlace[]} [clients] in place of the usual ones

@@ -166,11 +166,14 @@ function freePath(layout, a, b, from, to) {
   const angle = Math.atan2(b.y - a.y, b.x - a.x);
   // Above or below each other they begin near the edges that face, and those of several cards fan out there.
   const isUpright = Math.abs(a.y - b.y) > 1.2 * (a.halfH + b.halfH);
+  // Between tiers, the ways to the right are the mirror images of those to the left.
+  const hand = layout.isMirrored && isUpright && (b.x - a.x) * (b.y - a.y) > 0 ? -1 : 1;
+  const apart = hand * APART;
   const aside = (/** @type {Outline} */ box) => {
     const way = isUpright ? (box === a ? 1 : -1) : 0;
-    const across = (APART * Math.sin(angle) + way * FAN * Math.cos(angle)) * Math.min(box.halfW, layout.width / 8);
+    const across = (apart * Math.sin(angle) + way * FAN * Math.cos(angle)) * Math.min(box.halfW, layout.width / 8);
     const down = isUpright ? way * Math.sign(b.y - a.y) * FAN : 0;
-    return { ...box, x: box.x + across, y: box.y + (down - 1.35 * APART * Math.cos(angle)) * box.halfH };
+    return { ...box, x: box.x + across, y: box.y + (down - 1.35 * apart * Math.cos(angle)) * box.halfH };
   };
   /** There may be a thousand to try, within one frame. @param {Path[]} some */
   const firstTwo = (some) => {
@@ -178,7 +181,7 @@ function freePath(layout, a, b, from, to) {
     for (const path of some) if (isRoomy(path) && isFree(path) && found.push(path) > 1) break;
     return found;
   };
-  let paths = [bowed(aside(a), aside(b), -bend / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))];
+  let paths = [bowed(aside(a), aside(b), (-hand * bend) / 2), ...DETOURS.map((times) => bowed(a, b, bend * times))];
   let roomy = firstTwo(paths);
   if (roomy.length === 0) {
     const bent = bentPaths(layout, anchors(a, from), anchors(b, to));

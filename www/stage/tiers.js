@@ -19,6 +19,8 @@ const BETWEEN = { least: 3.4, most: 10, mostNarrow: 15 };
 const EMS_CROWDED = [13, 12];
 const NAME = { beside: 8, above: 1.5, below: 3.5 };
 const EDGE = 16;
+/** So many px are shared out between the parts of a card that has the room. */
+const AIR = 10;
 /** How far a tier's name stands higher, clear of the outlines of groups. */
 const GROUP_EDGE = 9;
 
@@ -139,9 +141,11 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
       const x = Math.round(isParted ? left + (place % 2 === 0 ? w / 2 : second) : middle);
       const y = Math.round(top + title + row * (h + 1.3 * em) + h / 2);
       const isUnused = tile.status === "" && figure.tiles.some((other) => other !== tile && other.node === tile.node);
+      // A card alone in its tier may reach into the tier's margin.
+      const air = tiles.length === 1 && isFlat && between > 6 * em ? AIR / Math.max(2, tile.parts.length) : 0;
       nodes[figure.tiles.indexOf(tile)] = isUnused
         ? { x, y, w: Math.round(WIDTH.unused * em), h: cardHeight(null, { em, lines: -1 }) }
-        : { x, y, w, h: cardHeight(tile, { em, lines, isFlat }), isFlat };
+        : { x, y, w, h: cardHeight(tile, { em, lines, isFlat }) + air * tile.parts.length, isFlat, air };
     });
     band.top = top;
     top += band.high + between;
@@ -178,7 +182,7 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
   };
   /** @type {Arranged["belowTile"]} */
   const belowTile = (tile) => ({ x: nodes[tile].x, y: nodes[tile].y + nodes[tile].h / 2 + 2.4 * em, w: 0, h: 0 });
-  return { nodes, em, lines, reserved, drawBehind, belowTile: hasFoot ? belowTile : undefined };
+  return { nodes, em, lines, reserved, drawBehind, isMirrored: !narrow, belowTile: hasFoot ? belowTile : undefined };
 }
 
 export default { arrange };
