@@ -39,16 +39,7 @@ const DIAL_POINTS = 12,
 export function drawCard(pen, tile, { x, y, w, h, isFlat, air = 0 }, scene, partsCode) {
   const { em, lines } = scene.layout;
   const box = { x: x - w / 2, y: y - h / 2, w, h };
-  if (isPlaceholder(w, scene.layout)) {
-    const { frame, layout, colours, placed, figure, look } = scene;
-    const ends = [...placed, ...figure.arrows.map(({ to, colour }) => ({ to, kind: colour }))];
-    const isEnd = ends.some(({ kind, to }) => figure.tiles[layout.ports(kind, 1, to)] === tile);
-    if (!isEnd && look.hoveredNode !== tile.node && look.selectedNode !== tile.node) return;
-    roundRect(pen, box.x, box.y, w, h, RADIUS);
-    paint(pen, null, colours.line, 1.4, [2, 4]);
-    write(pen, frame.nodes[tile.node].name, x, y, { size: layout.small, colour: colours.soft, align: "center" });
-    return;
-  }
+  if (isPlaceholder(w, scene.layout)) return partsCode()?.drawPlaceholder(pen, tile, { x, y, w, h }, scene);
   const shown = partsWithin(tile, lines);
   const hasKey = tile.colour > 0 && Boolean(partOfKind(scene.figure, "ring"));
   const head = { ...box, h: Math.min(h, headHeight({ em, lines, isFlat })), isFlat, hasKey };

@@ -7,10 +7,12 @@ import { drawArrows } from "./draw-arrows.js";
 import { drawClients } from "./draw-clients.js";
 import { drawGroups, groupLabels } from "./draw-groups.js";
 import { drawLog, drawTable, drawTrack } from "./draw-parts.js";
+import { drawPlaceholder } from "./draw-placeholder.js";
 import { drawQuorums } from "./draw-quorums.js";
 import { seatClients } from "./seats.js";
 
 export default {
+  drawPlaceholder,
   tileOf,
   cutAt,
   cutShapes,
