@@ -119,7 +119,7 @@ pub(crate) enum PartKind {
     /// A set of nodes. Between rows it is drawn around the index `size`, unless that is zero. One without a
     /// name keeps room below the tiers for the names of the others.
     Group,
-    /// A line across all rows, after the index `size`. Its cells explain the entries: one with `at` zero those
+    /// A line across all rows, after the index `size`. Its cells explain the entries: one at zero those
     /// before the line, and the first other one that has room those behind it.
     Mark,
     /// A timer of each node, armed `at` and due `to`, as they stood at the time `size`; zero for now.
