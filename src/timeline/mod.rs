@@ -83,6 +83,9 @@ pub struct Timeline {
     branches: Vec<Branch>,
     cursor: Moment,
     world: World,
+    /// The world from which the run last played on, with its branch. The page asks about the steps just
+    /// played in every frame, and the last checkpoint is up to hundreds of actions away.
+    recent: Option<(BranchId, World)>,
     /// For each step of the scenario, the actions it unfolded to on the first branch.
     ranges: Vec<(u64, u64)>,
     expectations: Vec<ExpectationResult>,
@@ -114,6 +117,7 @@ impl Timeline {
             branches: vec![first],
             cursor: Moment { branch: BranchId(0), index: 0 },
             world,
+            recent: None,
             ranges: Vec::new(),
             expectations: Vec::new(),
             moment_ms: 0,
@@ -364,13 +368,14 @@ impl Timeline {
             let Some((parent, at)) = holder.parent else { break };
             (id, bound) = (parent, bound.min(at));
         }
-        // The present world serves as well, where it lies on the path and nearer.
-        let present = self.cursor;
-        let is_on_path = present.index <= index
-            && self.owner(branch, present.index.saturating_sub(1))
-                == self.owner(present.branch, present.index.saturating_sub(1));
-        if is_on_path && present.index > start.0 {
-            start = (present.index, &self.world);
+        // The present world and the recent one serve as well, where they lie on the path and nearer.
+        let recent = self.recent.as_ref().map(|(on, world)| (*on, world));
+        for (on, world) in recent.into_iter().chain([(self.cursor.branch, &self.world)]) {
+            let at = world.step();
+            let is_nearer = start.0 < at && at <= index;
+            if is_nearer && self.owner(branch, at - 1) == self.owner(on, at - 1) {
+                start = (at, world);
+            }
         }
         let mut world = start.1.clone();
         for place in start.0..index {
@@ -397,8 +402,11 @@ impl Timeline {
         if self.scenario.pace == Pace::AtRandom {
             return u64::from(self.forward());
         }
-        while let Some(next) = self.next() {
-            if next.at_ms > until_ms || self.act(&next).is_err() {
+        while let Some(next) = self.next().filter(|next| next.at_ms <= until_ms) {
+            if applied == 0 {
+                self.recent = Some((self.cursor.branch, self.world.clone()));
+            }
+            if self.act(&next).is_err() {
                 break;
             }
             applied += 1;

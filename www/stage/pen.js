@@ -24,12 +24,17 @@ const SIGN_MORE = 8;
 /** Between the lines of a hatching. */
 const HATCH = 11;
 
+/** A long string that is built anew for each text costs more than writing the text. @type {Record<number, string>} */
+const fonts = {};
+
 /**
  * @param {number} px
  * @param {number} [weight]
  */
-export const font = (px, weight = 400) =>
-  `${weight === 400 ? "" : `${weight} `}${Math.max(SMALLEST, Math.round(px * 2) / 2)}px ${FAMILY}`;
+export function font(px, weight = 400) {
+  const size = Math.max(SMALLEST, Math.round(px * 2) / 2);
+  return (fonts[2000 * size + weight] ??= `${weight === 400 ? "" : `${weight} `}${size}px ${FAMILY}`);
+}
 
 export const FONT = {
   name: font(14, 650),
@@ -37,7 +42,7 @@ export const FONT = {
   small: font(12),
 };
 
-/** @type {Map<string, number>} */
+/** By font and text. @type {Map<string, Map<string, number>>} */
 const widths = new Map();
 
 /**
@@ -47,13 +52,13 @@ const widths = new Map();
  * @param {string} font
  */
 export function textWidth(context, text, font) {
-  const key = font + text;
-  const known = widths.get(key);
-  if (known !== undefined) return known;
-  if (widths.size > 4000) widths.clear();
-  context.font = font;
-  const width = context.measureText(text).width + (STEP_SIGNS.includes(text[0]) ? SIGN_MORE : 0);
-  widths.set(key, width);
+  let known = widths.get(font);
+  if (!known || known.size > 2000) widths.set(font, (known = new Map()));
+  let width = known.get(text);
+  if (width === undefined) {
+    context.font = font;
+    known.set(text, (width = context.measureText(text).width + (STEP_SIGNS.includes(text[0]) ? SIGN_MORE : 0)));
+  }
   return width;
 }
 
@@ -117,7 +122,7 @@ export function write(context, text, x, y, { size, colour, weight, align = "left
  * @param {number} [width]
  * @param {number[]} [dash]
  */
-export function paint(context, fill, stroke, width = 1, dash = []) {
+export function paint(context, fill, stroke, width = 1, dash) {
   if (fill) {
     context.fillStyle = fill;
     context.fill();
@@ -125,9 +130,9 @@ export function paint(context, fill, stroke, width = 1, dash = []) {
   if (!stroke) return;
   context.strokeStyle = stroke;
   context.lineWidth = width;
-  context.setLineDash(dash);
+  if (dash?.length) context.setLineDash(dash);
   context.stroke();
-  context.setLineDash([]);
+  if (dash?.length) context.setLineDash([]);
 }
 
 /**
