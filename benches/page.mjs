@@ -149,6 +149,17 @@ async function frames() {
   await measure(page, session, "frame, 100 nodes and 2,000 messages");
   await page.evaluate(showCrowd, { nodes: 100, messages: 2000, fresh: true });
   await measure(page, session, "frame, the same, all of it new each time");
+  for (const [name, query] of [
+    ["Raft's figure", "?protocol=raft&nodes=9"],
+    ["Raft in lanes", "?protocol=raft&nodes=9&view=lanes"],
+    ["long logs", "?scenario=raft/nine-nodes"],
+  ]) {
+    await page.goto(address + query);
+    await page.waitForSelector("body.ready");
+    await page.waitForLoadState("networkidle");
+    await page.evaluate(() => /** @type {any} */ (globalThis).consensusPlayground.playback.play());
+    await measure(page, session, `frame, nine nodes, ${name}`, 4 * FRAMES);
+  }
   await browser.close();
 }
 
@@ -167,17 +178,18 @@ function fifty() {
  * @param {import("playwright-core").Page} page
  * @param {import("playwright-core").CDPSession} session
  * @param {string} name
+ * @param {number} [count] of frames
  */
-async function measure(page, session, name) {
+async function measure(page, session, name, count = FRAMES) {
   await page.evaluate(() => /** @type {any} */ (globalThis).nextFrames(20));
   const before = await processorSeconds(session);
-  const times = await page.evaluate((count) => /** @type {any} */ (globalThis).nextFrames(count), FRAMES);
-  const whole = (((await processorSeconds(session)) - before) * 1000) / FRAMES;
+  const times = await page.evaluate((some) => /** @type {any} */ (globalThis).nextFrames(some), count);
+  const whole = (((await processorSeconds(session)) - before) * 1000) / count;
   print(
     `${name}, median`,
     median(times),
     "ms",
-    `script; with style and painting ${whole.toFixed(1)} ms on average; ${FRAMES} frames`,
+    `script; with style and painting ${whole.toFixed(1)} ms on average; ${count} frames`,
   );
   print(`${name}, 95 of 100`, quantile(times, 0.95), "ms", "script");
 }

@@ -65,8 +65,8 @@ pub(crate) struct Tile {
     pub node: u16,
     /// Its tier. Between rows, 1 marks a hub: a node that talks to all others, as a leader does.
     pub tier: u16,
-    /// The words below its name; `None` for the activity on the node's card. If they are empty and the
-    /// node stands in another tier too, the tile is drawn small.
+    /// The words below its name; `None` for the activity on the node's card. A node that stands in
+    /// several tiers may have none in one; if its parts are empty there too, the tile is drawn small.
     pub status: Option<String>,
     /// The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
     pub chip: Option<String>,
@@ -105,7 +105,7 @@ pub(crate) struct Part {
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum PartKind {
     /// Entries by index, from `at` to `to`, which are counted from 1. Their headings are lower by `size`.
-    /// A note sums the log up.
+    /// A note sums the log up. One that belongs to no node holds the headings, and in its notes short ones.
     Log,
     /// Arrows in the log of the node `size`, each from the index `at` to the index `to`.
     Arcs,

@@ -53,6 +53,16 @@ impl History {
         &self.records
     }
 
+    /// The latest record of each client with its place, the newest first.
+    pub(crate) fn latest_records(&self) -> impl Iterator<Item = (usize, &OperationRecord)> {
+        let mut met = Vec::new();
+        self.records().iter().enumerate().rev().filter(move |(_, record)| {
+            let is_latest = !met.contains(&record.client);
+            met.extend(is_latest.then_some(record.client));
+            is_latest
+        })
+    }
+
     /// True if it is the very same history, of which nothing was copied.
     pub(crate) fn is_same(&self, other: &History) -> bool {
         Arc::ptr_eq(&self.records, &other.records)

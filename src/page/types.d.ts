@@ -2123,8 +2123,8 @@ node: number,
  */
 tier: number,
 /**
- * The words below its name; `None` for the activity on the node's card. If they are empty and the
- * node stands in another tier too, the tile is drawn small.
+ * The words below its name; `None` for the activity on the node's card. A node that stands in
+ * several tiers may have none in one; if its parts are empty there too, the tile is drawn small.
  */
 status: string | null,
 /**

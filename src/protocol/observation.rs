@@ -153,13 +153,10 @@ impl<'a, P: Protocol> Observation<'a, P> {
     /// The clients whose latest operation is of some kind, and has not changed in the last steps.
     pub(crate) fn quiet_clients(&self, is_of_kind: fn(&OperationRecord) -> bool) -> Vec<u16> {
         let Some(past) = self.backwards().nth(QUIET_STEPS) else { return Vec::new() };
-        let (mut met, mut quiet) = (Vec::new(), Vec::new());
-        for (place, record) in self.history().records().iter().enumerate().rev() {
-            if !met.contains(&record.client) {
-                met.push(record.client);
-                if is_of_kind(record) && past.history().records().get(place) == Some(record) {
-                    quiet.push(record.client.0.into());
-                }
+        let mut quiet = Vec::new();
+        for (place, record) in self.history().latest_records() {
+            if is_of_kind(record) && past.history().records().get(place) == Some(record) {
+                quiet.push(record.client.0.into());
             }
         }
         quiet

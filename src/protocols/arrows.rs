@@ -95,16 +95,20 @@ pub fn with_chosen<P: Protocol>(
 
 /// The latest operation of each client, where its arguments in a row would be a riddle.
 fn requests(history: &History, keys: u64) -> Vec<String> {
-    let clients = history.records().iter().map(|record| record.client.0 + 1).max().unwrap_or(0);
-    let words = |client| match latest(history, ClientId(client)).map(|record| &record.operation) {
-        Some(Operation::Transfer { payer, payee, amount }) => {
-            format!("transfer {amount} {payer}→{payee}")
-        }
-        Some(Operation::Append { value, .. }) if keys <= 1 => format!("append {value}"),
-        Some(Operation::Append { key, value }) => format!("{key}: append {value}"),
-        _ => String::new(),
-    };
-    (0..clients).map(words).collect()
+    let mut requests = Vec::new();
+    for (_, record) in history.latest_records() {
+        let client = usize::from(record.client.0);
+        requests.resize(requests.len().max(client + 1), String::new());
+        requests[client] = match &record.operation {
+            Operation::Transfer { payer, payee, amount } => {
+                format!("transfer {amount} {payer}→{payee}")
+            }
+            Operation::Append { value, .. } if keys <= 1 => format!("append {value}"),
+            Operation::Append { key, value } => format!("{key}: append {value}"),
+            _ => continue,
+        };
+    }
+    requests
 }
 
 /// Adds the last message of each way while it is news, the lost ones first. `gone` has the latest first.
@@ -131,12 +135,7 @@ fn add_traces(arrows: &mut Vec<Cell>, gone: &[(usize, Cell)]) {
 
 /// Marks the clients whose last read missed a write that had been acknowledged before.
 fn add_stale(arrows: &mut Vec<Cell>, history: &History) {
-    let mut seen: Vec<ClientId> = Vec::new();
-    for read in history.records().iter().rev() {
-        if seen.contains(&read.client) {
-            continue;
-        }
-        seen.push(read.client);
+    for (_, read) in history.latest_records() {
         let (Operation::Get { key }, Some(done)) = (&read.operation, &read.completion) else {
             continue;
         };

@@ -93,7 +93,8 @@ function faultsOfRows(pen, { figure, layout, annotations, frame }) {
   const found = [];
   const [top, lower] = [rectOf(layout, rows[0].node), partOfKind(rows[0], "log").size];
   const headings = pen.drawn.flatMap(({ text = "", attributes: { x, y } }) => {
-    const [, at, to = at] = /^(?:[a-z]+ )?(\d+)(?:–(\d+))?$/.exec(text) ?? [];
+    const given = partOfKind(figure, "log")?.cells.find((cell) => cell.text === text || cell.note === text);
+    const [, at = given?.at, to = at] = /^(?:[a-z]+ )?(\d+)(?:–(\d+))?$/.exec(text) ?? [];
     const isHeading = at && x > top.x && x < top.x + top.w && y < top.y && y > top.y - 1.5 * layout.em;
     return isHeading ? { x, at: Number(at) + lower, to: Number(to) + lower } : [];
   });

@@ -157,9 +157,10 @@ test("a count on a label stands for messages to one receiver", () => {
 
 test("a figure says what its idea turns on, and no more than a node knows", () => {
   for (const [id, index, said, unsaid = /undefined/] of [
-    ["paxos_commit/commit", 8, /n2: yes accepted|accepted n2: yes/, /chosen/],
-    ["paxos_commit/leader-crash", 5, /accepted/, /chosen/],
-    ["paxos_commit/leader-crash", 14, /every vote is chosen/],
+    ["paxos_commit/leader-crash", 5, /n2’s vote n3’s vote.*each vote needs a majority/, /is chosen/],
+    ["paxos_commit/leader-crash", 14, /every yes is chosen: commit/],
+    ["paxos_commit/one-no-aborts", 9, /a no is chosen: abort/, /every yes/],
+    ["paxos/chosen-but-nobody-knows", 11, /crashed in phase 2/, /acceptor\b|propose tea/],
     ["raft/who-leads", 7, /3 of 5/],
     ["paxos_commit/leader-crash", 14, /new leader/],
     ["three_phase_commit/commit", 7, /commit quorum/],
@@ -376,7 +377,8 @@ test("traces and clients' arrows show why two-phase commit blocks", () => {
 });
 
 test("a trace gives way to messages in flight, and a client's arrow to its request", () => {
-  assert.deepEqual(arrowsAt("paxos/chosen-but-nobody-knows", 11), ["1→0 gone", "1000→0 open"]);
+  assert.deepEqual(arrowsAt("paxos/chosen-but-nobody-knows", 11), ["1→0 gone"]);
+  assert.deepEqual(arrowsAt("paxos/chosen-but-nobody-knows", 3).at(-1), "1000→0 open");
   assert.deepEqual(arrowsAt("paxos/chosen-but-nobody-knows", 1), []);
 });
 

@@ -1,7 +1,16 @@
 // Draws a node's card: its outline, its head with name, period, status and timer, and its parts.
 
 import { colourOfPeriod } from "../lib/theme.js";
-import { headHeight, HEIGHTS, inkOfMembers, isLeader, isPlaceholder, partOfKind, partsWithin } from "./figure.js";
+import {
+  hasTwin,
+  headHeight,
+  HEIGHTS,
+  inkOfMembers,
+  isLeader,
+  isPlaceholder,
+  partOfKind,
+  partsWithin,
+} from "./figure.js";
 import { CLOSEST, circle, drawIcon, font, hatch, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
@@ -179,13 +188,14 @@ export function drawHead(pen, tile, box, scene, tally) {
   }
   const rate = node.clockRate === 1000 ? "" : ` ×${node.clockRate / 1000}`;
   const said = tile.status ?? node.card.activity;
-  const downs = said.includes(words.down) ? [said, words.down] : [words.down];
-  const texts = isDown ? downs : node.status === "paused" ? [words.paused] : [said + rate, said, node.view.role];
+  // A node's role is not that of each of its tiers.
+  const role = hasTwin(scene.figure, tile) ? "" : node.view.role || said;
+  const texts = isDown ? [words.down] : node.status === "paused" ? [words.paused] : [said + rate, said, role];
   const weight = isDown ? 700 : 400;
   const fitting = texts.find(
     (text) => text.trim() && textWidth(pen, text, font(small, weight)) * CLOSEST <= end - start,
   );
-  const status = fitting ?? (isDown ? words.down : node.view.role || said);
+  const status = fitting ?? (isDown ? words.down : role);
   const colour = isDown ? colours.bad : isFilled ? ink : colours.soft;
   write(pen, status, start, rowY(1), { size: small, weight, colour, room: end - start });
 }

@@ -12,9 +12,8 @@ import { isInside, rectOf } from "./place.js";
  */
 
 const COLOURS = /** @type {const} */ (["append", "vote", "client"]);
-/** Between a card and the hull of the first group; each further one lies outside it. */
-const MARGIN = 5,
-  MARGIN_STEP = 3;
+/** Between a card and the hull of the first group, and from there to each further one. */
+const MARGIN = { usual: [12, 8], tight: [5, 3] };
 
 /** @param {Figure} figure @param {Layout} layout */
 function groupsOf({ parts, tiles }, layout) {
@@ -92,7 +91,8 @@ export function groupLabels(figure, layout, inBoth) {
 export function drawGroups(pen, { figure, layout, colours }) {
   const groups = groupsOf(figure, layout);
   for (const { members, place, colour } of groups) {
-    const away = (MARGIN + place * MARGIN_STEP) * (layout.narrow || layout.count > 5 ? 1 : 2);
+    const [first, step] = MARGIN[layout.narrow || layout.count > 5 ? "tight" : "usual"];
+    const away = first + place * step;
     const boxes = members.map((tile) => rectOf(layout, tile));
     const outline = hull(boxes.flatMap((box) => corners(box, away)));
     const fill = () => {

@@ -63,12 +63,13 @@ export function drawCell(pen, { colour, state }, { x, y, w, h }, colours, isStru
  * @param {number} rows how many there is room for, of the last `size` ones
  */
 export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout: { small }, colours }, rows) {
-  const apart = (h + GAP) / rows;
+  const gap = h / rows > 28 ? GAP + 2 : GAP;
+  const apart = (h + gap) / rows;
   cells
     .slice(-size)
     .slice(0, rows)
     .forEach((cell, row) => {
-      const box = { x, y: y + row * apart, w, h: apart - GAP };
+      const box = { x, y: y + row * apart, w, h: apart - gap };
       const colour = drawCell(pen, cell, box, colours, true);
       const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" || state === "now" ? 400 : 700];
       const noteWeight = (state === "now" && cell.state !== "missing") || STRESSED.includes(cell.state) ? 700 : 400;

@@ -3,7 +3,7 @@
 import { drawCell, strike } from "./draw-parts.js";
 import { drawTip } from "./draw-tip.js";
 import { isInConflict, overlaps } from "./log-columns.js";
-import { font, paint, roundRect, textWidth, write } from "./pen.js";
+import { CLOSEST, font, paint, roundRect, textWidth, write } from "./pen.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
@@ -110,19 +110,31 @@ export function drawArcs(pen, { name, cells }, columns, box, { layout: { small }
  * @param {Cell} cell
  * @param {Rect} box
  * @param {Scene} scene
+ * @param {string} longest of all rows' results, which are written in one size
  * @param {boolean} [isUnder] below the log and on one line with its note, instead of beside it
  */
-export function drawResult(pen, { text, note }, { x, y, w, h }, { layout: { small, em }, colours }, isUnder) {
+export function drawResult(
+  pen,
+  { text, note: whole },
+  { x, y, w, h },
+  { layout: { small, em }, colours },
+  longest,
+  isUnder,
+) {
   pen.beginPath();
   pen.moveTo(isUnder ? x + 6 : x, isUnder ? y : y + 6);
   pen.lineTo(isUnder ? x + w - 6 : x, isUnder ? y : y + h - 6);
   paint(pen, null, colours.line, 1.5);
-  const before = isUnder ? write(pen, note, x + 6, y + h / 2, { size: small, colour: colours.soft, room: w / 2 }) : 0;
+  const most = isUnder ? w / 2 : w - 1.5 * em;
+  const notes = [whole, ...whole.split(" · ").reverse()];
+  const note = notes.find((one) => textWidth(pen, one, font(small)) * CLOSEST <= most) ?? whole;
+  const before = isUnder ? write(pen, note, x + 6, y + h / 2, { size: small, colour: colours.soft, room: most }) : 0;
   const [left, room] = [x + before + em, w - before - 1.5 * em];
   const above = h >= 3.2 * small && note && !isUnder ? 1.4 * small : 0;
   const fits = (/** @type {string} */ some, /** @type {number} */ size) =>
     textWidth(pen, some, font(size, 600)) <= room;
-  const size = [3.2 * em, 2.2 * em, 1.5 * em].find((one) => one * 1.3 + above <= h && fits(text, one)) ?? small;
+  const size =
+    [3.2 * em, 2.2 * em, 1.5 * em, 1.2 * em].find((one) => one * 1.3 + above <= h && fits(longest, one)) ?? small;
   let shown = text;
   while (shown.length > 2 && !fits(shown, size)) shown = `…${shown.slice(2)}`;
   const top = y + (h - above - 1.15 * size) / 2;

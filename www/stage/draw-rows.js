@@ -95,7 +95,10 @@ export function drawRows(pen, scene, rows) {
     paint(pen, null, scene.colours.append, 3.5);
     drawPanel(pen, scene, rows.panel);
   }
-  drawBands(pen, scene, rows, columns);
+  const results = tiles.map((tile) => partOfKind(tile, "table")?.cells[0]?.text ?? "");
+  const [longest] = results.sort((a, b) => textWidth(pen, b, font(small)) - textWidth(pen, a, font(small)));
+  // A band would run through the results below the logs.
+  if (hasResults || longest === "") drawBands(pen, scene, rows, columns);
   tiles.forEach((tile, row) => {
     const whole = rectOf(layout, tile.node);
     const said = partOfKind(tile, "table")?.cells[0];
@@ -104,8 +107,8 @@ export function drawRows(pen, scene, rows) {
     // A result that has no room of its own takes that of the status.
     const head = said && !hasResults && !under ? { ...tile, status: `${said.note} ${said.text}`.trim() } : tile;
     drawRowHead(pen, head, { ...box, w: rows.head }, scene, rows);
-    if (said && hasResults) drawResult(pen, said, { ...box, x: box.x + box.w - result, w: result }, scene);
-    if (said && under) drawResult(pen, said, { ...box, y: box.y + box.h, h: under }, scene, true);
+    if (said && hasResults) drawResult(pen, said, { ...box, x: box.x + box.w - result, w: result }, scene, longest);
+    if (said && under) drawResult(pen, said, { ...box, y: box.y + box.h, h: under }, scene, longest, true);
     const arcs = figure.parts.find(({ kind, size }) => kind === "arcs" && size === tile.node);
     const inset = box.h > 6 * em ? 12 : box.h > 3 * em ? INSET + 1 : box.h > 2.3 * em ? 5 : 3;
     const above = arcs && box.h > 3.4 * em ? box.h * 0.3 : 0;
@@ -265,18 +268,21 @@ function drawHeadings(pen, { figure, layout: { small, em, narrow }, colours }, r
   const log = figure.tiles.map((tile) => partOfKind(tile, "log")).find(Boolean);
   if (!log?.name) return;
   const { name, size: lower } = log;
-  const fits = (/** @type {Column} */ { at, to, w }) =>
-    at === to && textWidth(pen, `${name} ${to}`, font(small)) + 8 <= w;
+  const given = (/** @type {Column} */ { at, to }) => partOfKind(figure, "log")?.cells[at === to ? at - 1 : -1];
+  const inWords = (/** @type {Column} */ column) => given(column)?.text ?? `${name} ${column.to - lower}`;
+  const fits = (/** @type {Column} */ column) =>
+    column.at === column.to && textWidth(pen, inWords(column), font(small)) + 8 <= column.w;
   const hasWords = columns.every(fits);
   const [y, style] = [
     rows.y - 0.55 * em - Math.min(narrow ? 4 : 8, rows.gap / 2),
     { size: small, colour: colours.soft },
   ];
   if (!hasWords) write(pen, name, rows.x + rows.head - 4, y, { ...style, align: "right" });
-  for (const { at, to, x, w } of columns) {
-    const numbers = at === to ? String(to - lower) : `${at - lower}–${to - lower}`;
+  for (const column of columns) {
+    const { at, to, x, w } = column;
+    const numbers = at === to ? (given(column)?.note ?? String(to - lower)) : `${at - lower}–${to - lower}`;
     const isSlim = to > at && textWidth(pen, numbers, font(small)) * CLOSEST > w - 2;
-    write(pen, isSlim ? "…" : hasWords ? `${name} ${numbers}` : numbers, x + w / 2, y, {
+    write(pen, isSlim ? "…" : hasWords ? inWords(column) : numbers, x + w / 2, y, {
       ...style,
       align: "center",
       room: w - 2,

@@ -127,6 +127,9 @@ export function cardHeight(tile, size) {
  */
 export const isPlaceholder = (width, { em, plot }) => width < 4 * em && !plot;
 
+/** True if a tile's node stands in another tier too. @param {Figure} figure @param {Tile} tile */
+export const hasTwin = ({ tiles }, { node, tier }) => tiles.some((other) => other.node === node && other.tier !== tier);
+
 /** True if a tile is drawn as the leader's. @param {Tile} tile @param {import("../core/types.js").NodeState} node */
 export const isLeader = ({ leads }, { status, view }) => status !== "down" && (leads ?? view.shape === "double");
 

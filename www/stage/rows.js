@@ -49,7 +49,8 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
   const hasMargin = given.right - given.left >= 1000 && !hasResults;
   const hasPanel = hasMargin && high >= 380 && !apart && isMany && count + clients <= PANEL.most;
   // The logs get the clients' column: those stand under the node apart, or else in the corner above the ways.
-  const isWhole = hasMargin && !hasPanel && clients <= CLIENTS.most && (!apart || high >= 440);
+  const isTable = given.right - given.left >= 1000 && !apart && Boolean(partOfKind(figure, "log"));
+  const isWhole = (hasMargin || isTable) && !hasPanel && clients <= CLIENTS.most && (!apart || high >= 440);
   const isCardRight = isWhole && apart !== undefined;
   const box = isWhole ? { ...given, left: width - given.right } : given;
   const wide = box.right - box.left;
@@ -107,7 +108,8 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
       ? { x: cardX, y: cardTop + (card - 14) / 2, w: cardW, h: card - 14 }
       : { x: (left + right) / 2, y: Math.round(top + listed.indexOf(tile) * (h + gap) + h / 2), w: right - left, h },
   );
-  const head = (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults ? 8.4 : panel ? 8.2 : wide < 800 ? 9 : 10) * em;
+  const head =
+    (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults && !isTable ? 8.4 : panel ? 8.2 : wide < 800 ? 9 : 10) * em;
   const corner = { x: box.left, y: top - headings, w: gutter + head - CLIENTS.mark * em };
   const placeClients = () =>
     apart ? clientsUnder(clients, nodes[apart.node], box.bottom) : clientsAcross(clients, corner);

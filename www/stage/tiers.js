@@ -1,7 +1,7 @@
 // The arrangement in tiers: one band for each role. A node with two roles stands in two bands. Tiers without names
 // below a track of steps run from left to right, as the steps do.
 
-import { cardHeight, FLAT_WIDTH, linesWanted, partOfKind } from "./figure.js";
+import { cardHeight, FLAT_WIDTH, hasTwin, linesWanted, partOfKind } from "./figure.js";
 import { paint, write } from "./pen.js";
 
 /**
@@ -17,7 +17,7 @@ const WIDTH = { alone: 22, most: 19, usual: 14.5, least: 12, narrow: 9.4, bare: 
 const BETWEEN = { least: 3.4, most: 10, mostNarrow: 15 };
 /** Further font sizes for more than five nodes. */
 const EMS_CROWDED = [13, 12];
-const NAME = { beside: 8, above: 1.5, below: 3.5 };
+const NAME = { beside: 8, above: 1.5, below: 4 };
 const EDGE = 16;
 /** So many px are shared out between the parts of a card that has the room. */
 const AIR = 10;
@@ -140,7 +140,7 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
       const middle = left - gap / 2 + ((place % perRow) + 0.5 + missing / 2) * slot;
       const x = Math.round(isParted ? left + (place % 2 === 0 ? w / 2 : second) : middle);
       const y = Math.round(top + title + row * (h + 1.3 * em) + h / 2);
-      const isUnused = tile.status === "" && figure.tiles.some((other) => other !== tile && other.node === tile.node);
+      const isUnused = tile.status === "" && hasTwin(figure, tile) && tile.parts.every(({ cells }) => !cells.length);
       // A card alone in its tier may reach into the tier's margin.
       const air = tiles.length === 1 && isFlat && between > 6 * em ? AIR / Math.max(2, tile.parts.length) : 0;
       nodes[figure.tiles.indexOf(tile)] = isUnused
@@ -181,8 +181,20 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
     named.forEach(({ name }, at) => write(pen, name, edge, reserved[at].y + 0.65 * em, style));
   };
   /** @type {Arranged["belowTile"]} */
-  const belowTile = (tile) => ({ x: nodes[tile].x, y: nodes[tile].y + nodes[tile].h / 2 + 2.4 * em, w: 0, h: 0 });
-  return { nodes, em, lines, reserved, drawBehind, isMirrored: !narrow, belowTile: hasFoot ? belowTile : undefined };
+  const belowTile = (tile) => ({ x: nodes[tile].x, y: nodes[tile].y + nodes[tile].h / 2 + 2.85 * em, w: 0, h: 0 });
+  // On a phone, messages between neighbours arch over their cards. A group's name may stand there, but no callout.
+  const last = bands[bands.length - 1];
+  const arches = { x: (box.left + box.right) / 2 - 3 * em, y: last.top - 3.5 * em, w: 6 * em, h: 5 * em };
+  return {
+    nodes,
+    em,
+    lines,
+    reserved,
+    drawBehind,
+    isMirrored: !narrow,
+    belowTile: hasFoot ? belowTile : undefined,
+    ways: narrow && !partOfKind(figure, "group") ? arches : undefined,
+  };
 }
 
 export default { arrange };

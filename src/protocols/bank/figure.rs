@@ -1,6 +1,6 @@
 //! What the figures of the commit protocols share: a participant's tile, and the state of a transaction.
 
-use super::{Record, Shard, State, Tx, accounts_of, shard_of};
+use super::{Record, Shard, State, Tx};
 use crate::model::figure::{Cell, CellState, Part, Tile};
 use crate::model::history::History;
 use crate::model::ids::{NodeId, NodeSet};
@@ -13,9 +13,6 @@ use stdx::worded;
 const COORDINATOR_TIER: u16 = 0;
 /// The tier of the shards.
 const PARTICIPANTS_TIER: u16 = 1;
-
-/// A step of a track.
-pub type Step = (&'static str, CellState);
 
 /// The transaction that a tile shows: the oldest one that is undecided here, or else the last.
 pub fn shown(shard: &Shard) -> Option<(Tx, &Record)> {
@@ -43,41 +40,10 @@ pub fn purpose(record: Option<&Record>) -> String {
 pub fn in_words(operation: &Operation) -> String {
     match operation {
         Operation::Transfer { payer, payee, amount } => {
-            worded!("move {0} from {1} to {2}", amount, payer, payee)
+            worded!("transfer {0} from {1} to {2}", amount, payer, payee)
         }
         other => other.to_string(),
     }
-}
-
-/// A participant's vote. A shard without an account in the transaction has no reason to say no.
-pub fn vote(record: Option<&Record>, id: NodeId, nodes: u16) -> Step {
-    let Some(record) = record else { return ("vote", CellState::Missing) };
-    let Some(request) = &record.request else { return ("no vote", CellState::Missing) };
-    let is_involved = accounts_of(&request.operation).iter().any(|it| shard_of(it, nodes) == id);
-    (
-        if record.writes.is_empty() && is_involved { "voted no" } else { "voted yes" },
-        CellState::Settled,
-    )
-}
-
-/// The last step of a track.
-pub fn outcome(record: Option<&Record>) -> Step {
-    match record.map(|record| record.state).filter(|state| state.is_decided()) {
-        Some(state) => (state.word(), CellState::Settled),
-        None => ("outcome", CellState::Missing),
-    }
-}
-
-/// A participant's track where it is prepared between its vote and the outcome.
-pub fn track(record: Option<&Record>, id: NodeId, nodes: u16, is_in_doubt: bool) -> Part {
-    let (vote, outcome) = (vote(record, id, nodes), outcome(record));
-    let between = match (vote.0, outcome.1) {
-        ("voted yes", CellState::Settled) => ("prepared", CellState::Settled),
-        ("voted yes", _) if is_in_doubt => ("in doubt", CellState::Bad),
-        ("voted yes", _) => ("prepared", CellState::Now),
-        _ => ("prepared", CellState::Missing),
-    };
-    parts::track(&[vote, between, outcome])
 }
 
 /// A shard's accounts, the locked ones last. A scenario with many `keys` gets room for two.

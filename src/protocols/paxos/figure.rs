@@ -23,15 +23,16 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         figure.tiles.push(if id.0 < sizes.proposers {
             proposer(seen, id, sizes)
         } else if sizes.is_acceptor(id) {
-            acceptor(seen, id, &learned(seen.node(id), "acceptor"))
+            acceptor(seen, id, &learned(seen.node(id), ""))
         } else {
             parts::tile(id, PROPOSERS, &learned(seen.node(id), "learner"), Vec::new())
         });
     }
     for id in sizes.acceptors().take(sizes.proposers.into()) {
-        figure.tiles.push(acceptor(seen, id, &learned(seen.node(id), "acceptor")));
+        figure.tiles.push(acceptor(seen, id, &learned(seen.node(id), "")));
     }
     add_quorums(&mut figure, seen, sizes);
+    figure.bystanders = seen.quiet_clients(|record| record.completion.is_none());
     figure.parts.push(Part::new(PartKind::Group, "", ACCEPTORS.into(), Vec::new()));
     figure
 }
@@ -70,13 +71,12 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
             tile.parts[1] = tally("accepted", sizes.phase_2, nodes);
         }
         // Of a crashed proposer, only the phase in which it stopped matters.
-        if node.is_none() && tile.parts[1].size > 0 {
-            tile.parts = vec![tile.parts.remove(1), parts::no_tally()];
-        }
-        // One that had its quorum was done with that phase.
-        if node.is_none() && (tile.parts[0].cells.len() as u64) < tile.parts[0].size {
-            let phase = if tile.parts[0].name == "promises" { 1 } else { 2 };
-            tile.status = Some(worded!("crashed, phase {0}", phase));
+        if node.is_none() {
+            let phase = usize::from(tile.parts[1].size > 0);
+            let name = worded!("in phase {0}", phase + 1);
+            let last = tile.parts.swap_remove(phase);
+            let name = if last.size > 0 { name } else { String::new() };
+            tile.parts = vec![Part { name, ..last }, parts::no_tally()];
         }
     }
     tile

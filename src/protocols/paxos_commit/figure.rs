@@ -1,77 +1,71 @@
-//! The figure of Paxos Commit: the leader, the participants, and the acceptors with one instance of Paxos for
-//! each participant's vote.
+//! The figure of Paxos Commit: a row for each node, a column for each participant's vote, which is one
+//! instance of Paxos, and at the end of each row what the node knows of the transaction.
 
 use super::message::{PHASE_2A, PHASE_2B};
 use super::state::acceptor_count;
-use super::{Ballot, Message, PaxosCommit};
-use crate::model::figure::{Cell, CellState, Figure, Tile};
+use super::{Ballot, PaxosCommit};
+use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::observation::Observation;
 use crate::protocols::bank::figure as bank;
-use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, participants_of_a_transfer};
+use crate::protocols::bank::{COORDINATOR, Shard, State, Tx, Vote, participants_of_a_transfer};
 use crate::protocols::parts::{self, row};
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, PaxosCommit>;
 
-/// The leader stands between the two tiers that it talks to.
-const PARTICIPANTS_TIER: u16 = 0;
-const LEADER_TIER: u16 = 1;
-const ACCEPTORS_TIER: u16 = 2;
-/// The most instances that a tile has a line for.
-const INSTANCES_MAX: u32 = 3;
-/// The colour of the new leader's label, which the first transactions do not have.
-const NEW_LEADER_COLOUR: u64 = 5;
-/// A node without a tile as the leader sends and receives there as a participant.
-const ROUTES: &[[u16; 2]] = &[
-    [LEADER_TIER, PARTICIPANTS_TIER],
-    [LEADER_TIER, ACCEPTORS_TIER],
-    [ACCEPTORS_TIER, LEADER_TIER],
-    [LEADER_TIER, ACCEPTORS_TIER],
-    [ACCEPTORS_TIER, LEADER_TIER],
-    [LEADER_TIER, PARTICIPANTS_TIER],
-];
+/// The Paxos instance of one participant's vote.
+struct Instance {
+    tx: Tx,
+    participant: NodeId,
+    /// The vote that a majority has held in one ballot. No single acceptor knows it.
+    chosen: Option<Vote>,
+}
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
-    let mut figure = parts::tiers(&["Participants", "Leader", "Acceptors"], ROUTES);
+    let mut figure = Figure { arrangement: Arrangement::Rows, ..Figure::default() };
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
-    let lines = participants_of_a_transfer(seen.node_count(), seen.settings()).min(INSTANCES_MAX);
     let acceptors = NodeSet::all(acceptor_count(seen.settings()) as u16);
-    let majority = acceptors.len() / 2 + 1;
     let tx = bank::present(&shards);
+    let instances = tx.map_or_else(Vec::new, |tx| instances(seen, &shards, acceptors, tx));
+    let columns = match instances.len() {
+        0 => participants_of_a_transfer(seen.node_count(), seen.settings()).into(),
+        count => count as u64,
+    };
     let successor = tx.and_then(|tx| successor(seen, tx));
-    figure.tiles.push(leader(seen, COORDINATOR, bank::shown(shards[0]), lines as usize, majority));
-    figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id, successor == Some(id))));
-    let records = shards.iter().filter_map(|shard| shard.records.get(&tx?));
-    let instances = records.fold(NodeSet::default(), |all, record| all.union(record.participants));
-    let mut witnesses = NodeSet::default();
-    for id in acceptors.iter() {
-        let row = |instance| Some(accepted(seen, acceptors, id, (tx?, instance)));
-        let mut rows: Vec<Cell> = instances.iter().filter_map(row).collect();
-        if !rows.is_empty() && rows.iter().all(|row| row.state == CellState::Settled) {
-            witnesses.insert(id);
-        }
-        rows.truncate(lines as usize);
-        let promised = tx.and_then(|tx| seen.disk(id).acceptors.get(&tx)).map(|it| it.promised);
-        let promised = promised.filter(|ballot| *ballot != Ballot::ZERO);
-        let status =
-            promised.map_or_else(|| "acceptor".to_owned(), |it| worded!("promised ballot {0}", it));
-        let tile = bank::tile(id, tx, &status, vec![parts::table(lines.into(), rows)]);
-        figure.tiles.push(Tile { tier: ACCEPTORS_TIER, leads: Some(false), ..tile });
-    }
-    if let Some((id, tx)) = successor.zip(tx) {
-        let shown = shards[id.index()].records.get(&tx).map(|record| (tx, record));
-        figure.tiles.push(Tile {
-            chip: Some("new leader".to_owned()),
-            colour: NEW_LEADER_COLOUR,
-            leads: Some(true),
-            ..leader(seen, id, shown, lines as usize, majority)
+    for id in seen.ids() {
+        let entry = |index| match instances.get(index as usize - 1) {
+            Some(instance) => accepted(seen, id, instance, index),
+            None => no_vote(index),
+        };
+        let cells = (1..=columns).filter(|_| acceptors.contains(id)).map(entry).collect();
+        let own = vec![Part::new(PartKind::Log, "vote", 0, cells), outcome(seen, id, tx)];
+        let leads = successor == Some(id) || id == COORDINATOR;
+        let votes = instances.is_empty() || instances.iter().any(|it| it.participant == id);
+        let status = leadership(seen, id, tx, successor).unwrap_or_else(|| {
+            let reads = seen.node(id).map(|node| &node.reads);
+            if votes || !acceptors.contains(id) { bank::status(reads) } else { "acceptor" }
+                .to_owned()
         });
+        let tile = parts::tile(id, leads.into(), &status, own);
+        // "Crashed" takes the place of its status.
+        let chip = if id == COORDINATOR && seen.node(id).is_none() { "leader" } else { "" };
+        figure.tiles.push(Tile { leads: Some(leads), chip: Some(chip.to_owned()), ..tile });
     }
-    if witnesses.len() >= majority {
-        let name = "every vote is chosen";
-        figure.parts.push(parts::quorum(name, ACCEPTORS_TIER.into(), witnesses, majority, ""));
+    let mut headings = Vec::new();
+    for (index, instance) in (1..).zip(&instances) {
+        let name = worded!("{0}’s vote", instance.participant);
+        let heading = Cell::entry(index, name, 0, CellState::Settled);
+        headings.push(Cell { note: instance.participant.to_string(), ..heading });
+        let holds =
+            |id: &NodeId| held(seen, *id, instance).is_some_and(|it| Some(it.1) == instance.chosen);
+        let holders: NodeSet = acceptors.iter().filter(holds).collect();
+        if !holders.is_empty() {
+            figure.parts.push(Part::of_nodes(PartKind::Group, "", index, holders));
+        }
     }
+    figure.parts.push(Part::new(PartKind::Log, "", 0, headings));
+    figure.parts.extend(verdict(&instances));
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
     }
@@ -83,10 +77,41 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     figure
 }
 
-/// The words for a node that leads a transaction in a ballot of its own.
-fn leads(seen: &Seen<'_>, id: NodeId, tx: Option<Tx>) -> Option<String> {
-    let ballot = seen.node(id)?.leading.get(&tx?)?.ballot;
-    (id != COORDINATOR || ballot != Ballot::ZERO).then(|| worded!("leads ballot {0}", ballot))
+fn instances(seen: &Seen<'_>, shards: &[&Shard], acceptors: NodeSet, tx: Tx) -> Vec<Instance> {
+    let records = shards.iter().filter_map(|shard| shard.records.get(&tx));
+    let participants = records.fold(NodeSet::default(), |all, it| all.union(it.participants));
+    let instance = |participant| {
+        let open = Instance { tx, participant, chosen: None };
+        let chosen = seen.backwards().find_map(|step| {
+            let all = || acceptors.iter().filter_map(|id| held(&step, id, &open));
+            all()
+                .find(|one| all().filter(|other| other == one).count() as u32 > acceptors.len() / 2)
+        });
+        Instance { chosen: chosen.map(|(_, vote)| vote), ..open }
+    };
+    participants.iter().map(instance).collect()
+}
+
+fn held(seen: &Seen<'_>, id: NodeId, instance: &Instance) -> Option<(Ballot, Vote)> {
+    seen.disk(id).acceptors.get(&instance.tx)?.accepted.get(&instance.participant).copied()
+}
+
+/// The line behind the votes, which says what follows from them.
+fn verdict(instances: &[Instance]) -> Option<Part> {
+    let votes = || instances.iter().filter_map(|instance| instance.chosen);
+    let (name, state) = match (votes().any(|vote| vote.is_err()), votes().count()) {
+        _ if instances.is_empty() => return None,
+        (true, _) => ("a no is chosen: abort", CellState::Bad),
+        (false, count) if count == instances.len() => {
+            ("every yes is chosen: commit", CellState::Settled)
+        }
+        (false, _) => ("each vote needs a majority", CellState::Open),
+    };
+    let mut mark = Part::mark(name, instances.len() as u64, &["dashed: not chosen"]);
+    if state == CellState::Settled {
+        mark.cells.push(Cell::entry(0, "each accepted by a majority".to_owned(), 0, state));
+    }
+    Some(Part { state, ..mark })
 }
 
 /// The participant that leads a transaction in the highest ballot, or has led it until it knew the outcome.
@@ -99,83 +124,57 @@ fn successor(seen: &Seen<'_>, tx: Tx) -> Option<NodeId> {
     after.is_none_or(has_ended).then_some(id)
 }
 
-/// A leader, with the acceptances that it has counted in each instance.
-fn leader(
+/// The status of a node that leads.
+fn leadership(
     seen: &Seen<'_>,
     id: NodeId,
-    shown: Option<(Tx, &Record)>,
-    lines: usize,
-    majority: u32,
-) -> Tile {
-    let (tx, record) = shown.unzip();
-    let mut tallies = Vec::new();
-    let found = seen.latest(|past| past.node(id)?.leading.get(&tx?));
-    if let Some((record, (leading, after))) = record.zip(found) {
-        let last = match after.and_then(|after| after.received(id)) {
-            Some((from, Message::Phase2b { instance, vote, .. })) => Some((from, *instance, *vote)),
-            Some((_, Message::Phase2a { instance, vote, .. })) => Some((id, *instance, *vote)),
-            _ => None,
-        };
-        for instance in record.participants.iter() {
-            let (mut vote, by) = leading.accepted.get(&instance).copied().unzip();
-            let mut by = by.unwrap_or_default();
-            if let Some((from, _, last)) = last.filter(|(_, of, _)| *of == instance) {
-                vote = Some(last);
-                by.insert(from);
-            }
-            tallies.push(parts::tally(&vote_of(instance, vote.map(|it| it.is_ok())), majority, by));
-        }
+    tx: Option<Tx>,
+    successor: Option<NodeId>,
+) -> Option<String> {
+    let ballot = || Some(seen.node(id)?.leading.get(&tx?)?.ballot).filter(|it| *it != Ballot::ZERO);
+    match ballot() {
+        Some(ballot) => Some(worded!("leads ballot {0}", ballot)),
+        None if successor == Some(id) => Some("new leader".to_owned()),
+        None => (id == COORDINATOR).then(|| "leader".to_owned()),
     }
-    if seen.node(id).is_none() && tallies.iter().all(|tally| tally.cells.is_empty()) {
-        tallies.clear();
-    }
-    tallies.resize(lines, parts::no_tally());
-    let status = match record.filter(|record| record.state.is_decided()) {
-        Some(record) => record.state.word().to_owned(),
-        None => leads(seen, id, tx).unwrap_or_else(|| bank::purpose(record)),
-    };
-    Tile { tier: LEADER_TIER, ..bank::tile(id, tx, &status, tallies) }
 }
 
-/// One that leads says so here, unless it has a tile as the leader.
-fn participant(seen: &Seen<'_>, id: NodeId, is_successor: bool) -> Tile {
+/// The state of the transaction at a node, below its name and the node's latest account.
+fn outcome(seen: &Seen<'_>, id: NodeId, tx: Option<Tx>) -> Part {
     let shard = &seen.disk(id).shard;
-    let (tx, record) = bank::shown(shard).unzip();
-    let leads = leads(seen, id, tx).filter(|_| !is_successor);
-    let status = leads.as_deref().unwrap_or(bank::status(seen.node(id).map(|node| &node.reads)));
-    let parts = vec![bank::track(record, id, seen.node_count(), false)];
-    Tile {
-        tier: PARTICIPANTS_TIER,
-        leads: Some(leads.is_some()),
-        ..bank::tile(id, tx, status, parts)
-    }
-}
-
-/// What an acceptor holds in one instance. It is drawn solid once a majority has held it in one ballot,
-/// which the acceptor itself does not know.
-fn accepted<'a>(
-    seen: &Seen<'a>,
-    acceptors: NodeSet,
-    id: NodeId,
-    (tx, instance): (Tx, NodeId),
-) -> Cell {
-    let held = |step: &Seen<'a>, id| step.disk(id).acceptors.get(&tx)?.accepted.get(&instance);
-    let Some((_, vote)) = held(seen, id) else {
-        return row(&vote_of(instance, None), "nothing", 0, CellState::Missing);
-    };
-    let is_chosen = seen.backwards().any(|step| {
-        let all = || acceptors.iter().filter_map(|id| held(&step, id)).filter(|(_, it)| it == vote);
-        all().any(|one| all().filter(|other| *other == one).count() as u32 > acceptors.len() / 2)
+    let account = bank::accounts(shard, 1).cells.pop().and_then(|it| match it.state {
+        CellState::Locked => Some(worded!("{0}, locked", it.text)),
+        CellState::Missing if tx.is_some() => None,
+        _ => Some(it.text),
     });
-    let state = if is_chosen { CellState::Settled } else { CellState::Open };
-    row(&vote_of(instance, Some(vote.is_ok())), "accepted", tx.0.into(), state)
+    let about: Vec<String> = tx.map(|tx| tx.to_string()).into_iter().chain(account).collect();
+    let state = tx.and_then(|tx| shard.state(tx)).map_or("idle", State::word);
+    parts::table(1, vec![row(state, &about.join(" · "), 0, CellState::Settled)])
 }
 
-/// A participant's vote, as far as it is known.
-fn vote_of(instance: NodeId, is_yes: Option<bool>) -> String {
-    match is_yes {
-        Some(true) => worded!("{0}: yes", instance),
-        Some(false) => worded!("{0}: no", instance),
-        None => format!("{instance}: ?"),
-    }
+fn no_vote(index: u64) -> Cell {
+    Cell::entry(index, "nothing".to_owned(), 0, CellState::Missing)
+}
+
+/// What an acceptor holds in one instance, and a promise that it has given since.
+fn accepted(seen: &Seen<'_>, id: NodeId, instance: &Instance, index: u64) -> Cell {
+    let own = held(seen, id, instance);
+    let mut notes: Vec<String> =
+        own.iter().map(|(ballot, _)| worded!("ballot {0}", ballot)).collect();
+    let promised = seen.disk(id).acceptors.get(&instance.tx).map(|it| it.promised);
+    let promised = promised.filter(|it| *it > own.map_or(Ballot::ZERO, |(ballot, _)| ballot));
+    notes.extend(promised.map(|it| worded!("promised {0}", it)));
+    let cell = own.map_or_else(
+        || no_vote(index),
+        |(_, vote)| {
+            let state = match instance.chosen {
+                None => CellState::Open,
+                Some(chosen) if chosen == vote => CellState::Settled,
+                Some(_) => CellState::Conflict,
+            };
+            let text = if vote.is_ok() { "yes" } else { "no" };
+            Cell::entry(index, text.to_owned(), instance.tx.0.into(), state)
+        },
+    );
+    Cell { note: notes.join(" · "), ..cell }
 }

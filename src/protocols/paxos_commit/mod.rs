@@ -265,7 +265,7 @@ impl Protocol for PaxosCommit {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
-        // The acceptors' tiles and the leader's show what Paxos has brought about.
+        // The rows show what Paxos has brought about.
         super::arrows::with_chosen(figure::figure(seen), seen, |_, message, has_arrived| {
             !has_arrived || matches!(message, Message::Prepare { .. } | Message::Decision { .. })
         })

@@ -1,7 +1,7 @@
 //! The figure of three-phase commit: the three phases, every site's state, and who counts whom.
 
 use super::state::sites;
-use super::{Message, Quorums, ThreePhaseCommit, rules};
+use super::{Message, Quorums, ThreePhaseCommit};
 use crate::model::figure::CellState::{Missing, Now, Open, Settled};
 use crate::model::figure::{Cell, Figure, Part, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
@@ -11,7 +11,8 @@ use crate::protocols::parts;
 
 type Seen<'a> = Observation<'a, ThreePhaseCommit>;
 
-/// The colours of the two sides.
+/// The colours of a side that is only taken, and of the two outcomes.
+const SIDE_COLOUR: u64 = 2;
 const COMMIT_COLOUR: u64 = 3;
 const ABORT_COLOUR: u64 = 5;
 
@@ -31,18 +32,23 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
 fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     let state = |id| seen.disk(id).shard.state(tx?);
     let is_decided = |id| state(id).is_some_and(State::is_decided);
-    let took_side =
-        |name| seen.ids().any(|id| matches!(side(seen, id, tx), (it, Now | Settled) if it == name));
+    // A decision overwrites the side that a site took.
+    let was_taken = |side| {
+        let has = |past: Seen<'_>| {
+            past.ids().any(|id| tx.and_then(|tx| past.disk(id).shard.state(tx)) == Some(side))
+        };
+        seen.backwards().any(has)
+    };
     let has_ended = seen.ids().any(is_decided);
     let is_over = has_ended && seen.ids().all(|id| state(id).is_none() || is_decided(id));
     let sides = [("pre-commit", "spreads that all voted yes"), ("pre-abort", "prepares an abort")];
-    let second = sides.into_iter().find(|(name, _)| took_side(*name));
+    let second = [State::PreCommitted, State::PreAborted].into_iter().position(was_taken);
     let reached = |has_begun, is_done| match (has_begun, is_done) {
         (false, _) => Missing,
         (true, false) => Now,
         (true, true) => Settled,
     };
-    let (name, note) = second.unwrap_or(sides[0]);
+    let (name, note) = sides[second.unwrap_or(0)];
     let cells = vec![
         parts::row("vote", "as in 2PC", 0, reached(tx.is_some(), has_ended || second.is_some())),
         parts::row(name, note, 0, reached(second.is_some(), has_ended)),
@@ -84,34 +90,11 @@ fn state_row(state: Option<State>) -> Cell {
     let Some(state) = state else { return parts::row("state", "initial", 0, Missing) };
     let (colour, look) = match state {
         State::Begun | State::Prepared => (0, Open),
-        State::PreCommitted => (COMMIT_COLOUR, Open),
-        State::PreAborted => (ABORT_COLOUR, Open),
+        State::PreCommitted | State::PreAborted => (SIDE_COLOUR, Open),
         State::Committed => (COMMIT_COLOUR, Settled),
         State::Aborted => (ABORT_COLOUR, Settled),
     };
     parts::row("state", state.word(), colour, look)
-}
-
-/// The second phase. A decision overwrites the side that a site took, and may come without one.
-fn side(seen: &Seen<'_>, id: NodeId, tx: Option<Tx>) -> bank::Step {
-    let Some(tx) = tx else { return ("pre-commit", Missing) };
-    let undecided = |past: &Seen<'_>| {
-        Some(past.disk(id).shard.state(tx)).filter(|state| !state.is_some_and(State::is_decided))
-    };
-    let Some((state, after)) = seen.latest(undecided) else { return ("…", Settled) };
-    let progress = if after.is_some() { Settled } else { Now };
-    // A site that completes the quorum itself takes its side and decides in one step.
-    let counted = after.filter(|after| {
-        let counts =
-            after.before().and_then(|it| it.node(id)).is_some_and(|it| it.heard.contains_key(&tx));
-        let is_told = matches!(after.received(id), Some((_, Message::Decision { .. })));
-        counts && !is_told && after.rules(id).contains(rules::QUORUM_TERMINATION)
-    });
-    match counted.map_or(state, |after| after.disk(id).shard.state(tx)) {
-        Some(State::PreCommitted | State::Committed) => ("pre-commit", progress),
-        Some(State::PreAborted | State::Aborted) => ("pre-abort", progress),
-        _ => ("pre-commit", Missing),
-    }
 }
 
 fn votes(seen: &Seen<'_>, tx: Tx, record: &Record) -> Option<Part> {
@@ -138,7 +121,7 @@ fn heard(seen: &Seen<'_>, id: NodeId, tx: Tx, record: &Record) -> Option<Part> {
     let (name, needed) = match own {
         State::PreCommitted => ("commit quorum", quorums.commit),
         State::PreAborted => ("abort quorum", quorums.abort),
-        _ => ("states", quorums.sites),
+        _ => ("heard from", quorums.sites),
     };
     let counts = |state: State| state == own || matches!(own, State::Begun | State::Prepared);
     let mut nodes: NodeSet =

@@ -3,11 +3,13 @@
 
 use super::{Message, TwoPhaseCommit};
 use crate::model::figure::CellState::{Bad, Missing, Now, Settled};
-use crate::model::figure::{Figure, Tile};
+use crate::model::figure::{CellState, Figure, Part, Tile};
 use crate::model::ids::NodeId;
 use crate::model::operation::Outcome;
 use crate::protocol::observation::Observation;
-use crate::protocols::bank::{COORDINATOR, Shard, State, figure as bank};
+use crate::protocols::bank::{
+    COORDINATOR, Record, Shard, State, accounts_of, figure as bank, shard_of,
+};
 use crate::protocols::parts;
 use stdx::worded;
 
@@ -102,6 +104,37 @@ fn participant(seen: &Seen<'_>, id: NodeId) -> Tile {
         Some(_) => "ended by an operator",
         None => bank::status(node.map(|node| &node.reads)),
     };
-    let track = bank::track(record, id, seen.node_count(), is_in_doubt);
+    let track = track(record, id, seen.node_count(), is_in_doubt);
     bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())])
+}
+
+/// A step of a track.
+type Step = (&'static str, CellState);
+
+/// A participant's vote. A shard without an account in the transaction has no reason to say no.
+fn vote(record: Option<&Record>, id: NodeId, nodes: u16) -> Step {
+    let Some(record) = record else { return ("vote", Missing) };
+    let Some(request) = &record.request else { return ("no vote", Missing) };
+    let is_involved = accounts_of(&request.operation).iter().any(|it| shard_of(it, nodes) == id);
+    (if record.writes.is_empty() && is_involved { "voted no" } else { "voted yes" }, Settled)
+}
+
+/// The last step of a track.
+fn outcome(record: Option<&Record>) -> Step {
+    match record.map(|record| record.state).filter(|state| state.is_decided()) {
+        Some(state) => (state.word(), Settled),
+        None => ("outcome", Missing),
+    }
+}
+
+/// A participant's track where it is prepared between its vote and the outcome.
+fn track(record: Option<&Record>, id: NodeId, nodes: u16, is_in_doubt: bool) -> Part {
+    let (vote, outcome) = (vote(record, id, nodes), outcome(record));
+    let between = match (vote.0, outcome.1) {
+        ("voted yes", Settled) => ("prepared", Settled),
+        ("voted yes", _) if is_in_doubt => ("in doubt", Bad),
+        ("voted yes", _) => ("prepared", Now),
+        _ => ("prepared", Missing),
+    };
+    parts::track(&[vote, between, outcome])
 }

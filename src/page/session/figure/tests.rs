@@ -187,8 +187,8 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         "paxos/chosen-but-nobody-knows",
         11,
         &[
-            "n1 | ballot 11 | crashed, phase 2 | accepted[n1] of 2",
-            "n2 | acceptor |  (Now)[promised 13, accepted 11: tea]",
+            "n1 | ballot 11 | crashed | in phase 2[n1] of 2",
+            "n2 |  (Now)[promised 13, accepted 11: tea]",
             "ballot 11 chose “tea” quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
         ],
@@ -207,7 +207,7 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/coordinator-crash-blocks",
         18,
         &[
-            "n1 | T1 | move 30 from a to b | yes votes[n2, n3] of 2 | [prepare, commit logged (Now), \
+            "n1 | T1 | transfer 30 from a to b | yes votes[n2, n3] of 2 | [prepare, commit logged (Now), \
              acks (Missing)]",
             "n2 | T1 | a read is blocked | [voted yes, in doubt (Bad), outcome (Missing)] | [a = \
              100 locked by T1 (Locked)]",
@@ -217,7 +217,7 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/one-no-aborts",
         6,
         &[
-            "n1 | T1 | move 300 from a to b | yes votes[n3] of 2 | [prepare, abort, acks (Missing)]",
+            "n1 | T1 | transfer 300 from a to b | yes votes[n3] of 2 | [prepare, abort, acks (Missing)]",
             "n2 | T1 | participant | [voted no, prepared (Missing), aborted] | [a = 100]",
         ],
     );
@@ -247,7 +247,7 @@ fn a_site_that_takes_over_goes_through_the_pre_commit() {
         "three_phase_commit/crash-after-pre-commit",
         13,
         &[
-            "n3 | T1 | took over |  (Now)[state committed] | [b = 80] | states[n2, n3] of 2",
+            "n3 | T1 | took over |  (Now)[state committed] | [b = 80] | heard from[n2, n3] of 2",
             "[vote as in 2PC, pre-commit spreads that all voted yes, \
              outcome another site can take over (Now)]",
         ],
@@ -259,17 +259,35 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
     shows(
         "paxos_commit/leader-crash",
         5,
-        &["n3 | T1 | acceptor | [n2: yes accepted, n3: yes accepted (Open)]"],
+        &[
+            "n3 | participant | vote[yes ballot 0, yes ballot 0 (Open)] | [prepared T1 · b = 50, locked]",
+            "each vote needs a majority (Open)[dashed: not chosen (Open)]",
+        ],
     );
     shows(
         "paxos_commit/leader-crash",
         10,
-        &["n2 | T1 | promised ballot 1.n2 | [n2: yes accepted, n3: yes accepted]"],
+        &["n2 | leads ballot 1.n2 | vote[yes ballot 1.n2, yes ballot 1.n2] | \
+           [prepared T1 · a = 100, locked]"],
     );
     shows(
         "paxos_commit/leader-crash",
         14,
-        &["n2 | new leader | committed | n2: yes[n2, n3] of 2 | n3: yes[n2, n3] of 2"],
+        &["n2 | new leader | vote[yes ballot 1.n2, yes ballot 1.n2] | [committed T1 · a = 70]"],
+    );
+}
+
+#[test]
+fn a_leader_that_commits_too_early_has_no_chosen_vote() {
+    shows(
+        "paxos_commit/one-acceptor-is-enough",
+        6,
+        &[
+            "n1 | leader | vote[yes ballot 0 (Open), yes ballot 0 (Open)] | [committed T1]",
+            "n2 | acceptor | vote[nothing (Missing), nothing (Missing)] | [idle T1]",
+            "n4 | participant | vote[] | [prepared T1 · c = 100, locked]",
+            "[n4’s vote n4, n5’s vote n5]",
+        ],
     );
 }
 

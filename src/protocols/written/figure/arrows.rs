@@ -56,12 +56,7 @@ fn keep_one_trace(figure: &mut Figure) {
 /// Marks each client whose last operation is an acknowledged write of a value that is struck out wherever a
 /// log had it.
 fn mark_lost_writes(figure: &mut Figure, seen: &Seen<'_>) {
-    let mut clients = Vec::new();
-    for record in seen.history().records().iter().rev() {
-        if clients.contains(&record.client) {
-            continue;
-        }
-        clients.push(record.client);
+    for (_, record) in seen.history().latest_records() {
         let (Operation::Append { value, .. } | Operation::Put { value, .. }) = &record.operation
         else {
             continue;
