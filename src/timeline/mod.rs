@@ -83,8 +83,8 @@ pub struct Timeline {
     branches: Vec<Branch>,
     cursor: Moment,
     world: World,
-    /// The world from which the run last played on, with its branch. The page asks about the steps just
-    /// played in every frame, and the last checkpoint is up to hundreds of actions away.
+    /// A world from shortly before the last seek or play ended, with its branch. The page then asks about
+    /// the latest steps, and the last checkpoint is up to hundreds of actions away.
     recent: Option<(BranchId, World)>,
     /// For each step of the scenario, the actions it unfolded to on the first branch.
     ranges: Vec<(u64, u64)>,
@@ -341,8 +341,10 @@ impl Timeline {
     pub fn seek(&mut self, branch: BranchId, index: u64) {
         let branch = if (branch.0 as usize) < self.branches.len() { branch } else { BranchId(0) };
         let index = index.min(self.length(branch));
-        let world = self.world_at(branch, index);
-        self.world = world;
+        if let Some(before) = index.checked_sub(1) {
+            self.recent = Some((branch, self.world_at(branch, before)));
+        }
+        self.world = self.world_at(branch, index);
         self.cursor = Moment { branch, index };
         self.moment_ms = 0;
     }

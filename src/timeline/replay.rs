@@ -14,6 +14,9 @@ const ACTIONS_TRIED_MAX: u64 = 200_000;
 /// The most units of work for the same. The page waits for it.
 const WORK_TRIED_MAX: u64 = 4_000_000;
 
+/// The actions for which a trial goes on by itself: a late rule may only put the violation off.
+const AFTERMATH: u32 = 200;
+
 /// A world that takes no action beyond so much work: with one more rule a run may be far more costly.
 struct Trial {
     world: World,
@@ -80,7 +83,7 @@ impl Timeline {
         let missed = self.missed(Moment { branch, index: broken });
         let crashes = self.status_changes(branch, broken);
         let deeds = self.deeds(branch, 0);
-        let mut tries = (ACTIONS_TRIED_MAX / (deeds.len() as u64).max(1)).max(1);
+        let mut tries = (ACTIONS_TRIED_MAX / (deeds.len() as u64 + u64::from(AFTERMATH))).max(1);
         let mut found: Vec<Prevention> = Vec::new();
         'rules: for rule in rules.iter() {
             let applies = missed.iter().rev().filter(|(_, rules)| rules.contains(rule));
@@ -92,6 +95,8 @@ impl Timeline {
                 moments.extend(crashes.iter().rev().map(|at| (at - 1, None)));
             }
             moments.push((0, first.flatten()));
+            // A moment that saves only the recorded run gives way to one that saves its aftermath too.
+            let mut has_one = false;
             for (from, at) in moments {
                 if tries == 0 {
                     break 'rules;
@@ -105,12 +110,23 @@ impl Timeline {
                 let mut trial = Trial { work_max: world.work() + work_left, world };
                 perform(&mut trial, self.scenario.pace, rule, &deeds[from as usize..]);
                 // A trial that was cut short shows nothing.
-                let Some(left) = trial.work_max.checked_sub(trial.world.work()) else {
+                if trial.world.work() > trial.work_max {
                     break 'rules;
-                };
-                work_left = left;
-                if trial.world.violations().iter().all(|one| one.invariant != invariant) {
+                }
+                let holds =
+                    |world: &World| world.violations().iter().all(|it| it.invariant != invariant);
+                let saves_the_run = holds(&trial.world);
+                if saves_the_run {
+                    let _ = run::step(&mut trial, Pace::ByTime, &Step::Steps(AFTERMATH));
+                }
+                work_left = trial.work_max.saturating_sub(trial.world.work());
+                let lasts = holds(&trial.world);
+                if lasts || (saves_the_run && !has_one) {
+                    found.truncate(found.len() - usize::from(has_one));
                     found.push(Prevention { rule, from, at });
+                    has_one = true;
+                }
+                if lasts {
                     break;
                 }
             }

@@ -25,18 +25,6 @@ export async function addLag(context) {
   if (LAG_MS) await context.addInitScript(lag, LAG_MS);
 }
 
-function laggingBrowser(browser) {
-  if (!LAG_MS) return browser;
-  const newContext = browser.newContext.bind(browser);
-  // `newPage` makes its context by this method too.
-  browser.newContext = async (options) => {
-    const context = await newContext(options);
-    await context.addInitScript(lag, LAG_MS);
-    return context;
-  };
-  return browser;
-}
-
 function lag(ms) {
   const { setTimeout, requestAnimationFrame } = globalThis;
   const { postMessage } = Worker.prototype;

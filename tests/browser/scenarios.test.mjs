@@ -7,7 +7,9 @@ import { browser, open, server, useBrowser } from "./lib.mjs";
 useBrowser();
 
 test("every shipped scenario opens and goes to its end without an error", async () => {
-  const { page, complaints } = await open(browser, server.address);
+  // Painting is most of the work, and the pictures' geometry has its own test.
+  const small = { viewport: { width: 900, height: 600 }, reducedMotion: "reduce" };
+  const { page, complaints } = await open(browser, server.address, "", small);
   const ids = (await (await fetch(`${server.address}pkg/scenarios.json`)).json()).map(({ id }) => id);
   assert.ok(ids.length > 200, `${ids.length} scenarios`);
   for (const id of ids) {

@@ -2,7 +2,7 @@
 //! branch that keeps it.
 
 use consensus_playground::page::session::{CheckState, Session};
-use consensus_playground::scenario::presets;
+use consensus_playground::scenario::{Pace, presets};
 use consensus_playground::timeline::BranchId;
 
 /// The shipped runs that break a promise although every rule is on: disks are lost, clocks run apart,
@@ -56,6 +56,22 @@ fn shipped_runs_keep_the_promise_with_the_rule_on() {
     beyond.sort_unstable();
     assert!(broken > 100, "{broken}");
     assert_eq!(beyond, BEYOND_RULES);
+}
+
+#[test]
+fn a_rule_is_switched_on_early_enough_not_only_to_put_the_violation_off() {
+    let preset = presets::find("paxos_commit/one-acceptor-is-enough").unwrap();
+    let mut session = Session::from_text(preset.text).unwrap();
+    let checks = at_the_end_of(0, &mut session);
+    let invariant = checks.iter().find(|check| check.violated.is_some()).unwrap().id;
+    let prevention = session.preventions(invariant).remove(0);
+    assert_eq!(prevention.at, Some(6), "the first leader commits at that step");
+    session.replay_with(prevention.rule, prevention.from).unwrap();
+    at_the_end_of(1, &mut session);
+    let timeline = session.timeline_mut();
+    timeline.set_pace(Pace::ByTime);
+    assert!(timeline.run_until(5000) > 10);
+    assert_eq!(timeline.world().violations(), []);
 }
 
 #[test]

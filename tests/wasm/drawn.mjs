@@ -69,6 +69,11 @@ export function faults(pen, scene) {
       )
         found.push(`the way ${from} → ${to} goes under ${tile}`);
   }
+  for (const { attributes } of layout.width < LAPTOP[0] ? [] : pen.drawn) {
+    const isHull = attributes["fill-opacity"] === 0.13 && attributes.d;
+    const heights = isHull ? [...attributes.d.matchAll(/ (-?[\d.]+)/g)].map(([, y]) => Number(y)) : [];
+    if (heights.some((y) => y < 0 || y > layout.height)) found.push("a group's outline leaves the stage");
+  }
   const texts = pen.drawn.filter(({ tag }) => tag === "text");
   const least = layout.width === LAPTOP[0] && layout.count <= 5 ? 14 : 12;
   for (const one of texts) {
@@ -117,11 +122,11 @@ function faultsOfRows(pen, { figure, layout, annotations, frame }) {
 export const colours = coloursOf("light");
 const t = (key, values) => translate("en", key, values);
 
-/** Draws the present step of a playground. */
-export function draw(playground, [width, height], known) {
-  const frame = frameOf(playground);
+/** Draws the present step of a playground. What is `known` is not asked for again. */
+export function draw(playground, [width, height], known = {}) {
+  const { frame = frameOf(playground), about = playground.about(), sheet = playground.sheet() } = known;
   const nowMs = (frame.cursor.nowMs + (playground.nextMs() ?? frame.cursor.nowMs)) / 2;
-  const moment = momentOf(playground, frame, { about: playground.about(), sheet: playground.sheet(), nowMs, ...known });
+  const moment = momentOf(playground, frame, { about, sheet, nowMs, ...known });
   const pen = new SvgPen(measure);
   const { scene } = sceneOf(pen, moment, { width, height, colours, t, language: "en" });
   drawScene(pen, scene);

@@ -159,6 +159,7 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
   for (const [id, index, said, unsaid = /undefined/] of [
     ["paxos_commit/leader-crash", 5, /n2’s vote n3’s vote.*each vote needs a majority/, /is chosen/],
     ["paxos_commit/leader-crash", 14, /every yes is chosen: commit/],
+    ["paxos_commit/forgetful-acceptor", 12, /acceptors hold:/, /lags behind/],
     ["paxos_commit/one-no-aborts", 9, /a no is chosen: abort/, /every yes/],
     ["paxos/chosen-but-nobody-knows", 11, /crashed in phase 2/, /acceptor\b|propose tea/],
     ["raft/who-leads", 7, /3 of 5/],
@@ -422,6 +423,13 @@ test("labels say the accepted value, the number of a step, and that an answer is
   const ofRead = at("primary_backup/five-steps", 38).scene.placed.map(({ text }) => text);
   assert.ok(ofRead.includes("still?"), "a read notifies nobody");
   assert.ok(at("gossip/one-write-spreads", 18).texts.includes("→ absent, stale"));
+});
+
+test("Paxos Commit shows both outcomes of a violation at any size, that of a crashed node too", () => {
+  for (const size of [LAPTOP, PHONE, [885, 508]]) {
+    const { texts } = at("paxos_commit/one-acceptor-is-enough", 19, size);
+    assert.ok(texts.includes("committed") && texts.includes("aborted"), `${size}: ${texts}`);
+  }
 });
 
 test("Paxos's acceptors stay where they are while proposers come and go", () => {

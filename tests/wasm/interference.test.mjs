@@ -36,6 +36,7 @@ test("every subject stays legible with one to nine nodes while the user interfer
     for (let nodes = 1; nodes <= 9; nodes++) {
       const playground = begun(picture.scenario, nodes);
       if (!playground) continue;
+      const known = { about: playground.about(), sheet: playground.sheet() };
       for (let round = 0; round < 8; round++) {
         for (let step = below(3 * nodes); step >= 0; step--) playground.forward();
         const { messages } = frameOf(playground);
@@ -51,8 +52,9 @@ test("every subject stays legible with one to nine nodes while the user interfer
           playground.act(action);
           faultsDone++;
         }
+        known.frame = frameOf(playground);
         for (const size of [LAPTOP, PHONE]) {
-          const { pen, scene } = draw(playground, size);
+          const { pen, scene } = draw(playground, size, known);
           pictures++;
           for (const fault of faults(pen, scene)) {
             const key = `${picture.scenario} at ${size.join("×")}: ${fault.replace(/\d+/g, "N")}`;

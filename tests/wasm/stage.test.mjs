@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { pictureOf } from "../../www/stage/space-time/picture.js";
+import { frameOf } from "../../www/core/frame.js";
 import { MESSAGE_STRIDE } from "../../www/core/types.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { IS_QUICK, sample, scaled } from "./sample.mjs";
@@ -29,6 +30,7 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
     const stride = known.about.nodes > 24 ? Math.ceil(length / 3) : 1;
     for (let index = 0; index <= length; index += stride) {
       playground.seek(0, index);
+      known.frame = frameOf(playground);
       const other = index % OTHER_EVERY === OTHER_EVERY / 2 ? [OTHER_SIZES[Math.floor(index / OTHER_EVERY) % 2]] : [];
       for (const size of [LAPTOP, PHONE, ...other]) {
         const { pen, scene } = draw(playground, size, known);

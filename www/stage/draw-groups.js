@@ -13,7 +13,7 @@ import { isInside, rectOf } from "./place.js";
 
 const COLOURS = /** @type {const} */ (["append", "vote", "client"]);
 /** Between a card and the hull of the first group, and from there to each further one. */
-const MARGIN = { usual: [12, 8], tight: [5, 3] };
+const MARGIN = { wide: [12, 8], usual: [10, 5], tight: [5, 3] };
 
 /** @param {Figure} figure @param {Layout} layout */
 function groupsOf({ parts, tiles }, layout) {
@@ -90,8 +90,10 @@ export function groupLabels(figure, layout, inBoth) {
 /** @type {import("./layout.js").Draw} */
 export function drawGroups(pen, { figure, layout, colours }) {
   const groups = groupsOf(figure, layout);
+  // These layouts keep room below their cards.
+  const isRoomy = layout.belowTile || layout.hasTop;
+  const [first, step] = MARGIN[layout.narrow || layout.count > 5 ? "tight" : isRoomy ? "wide" : "usual"];
   for (const { members, place, colour } of groups) {
-    const [first, step] = MARGIN[layout.narrow || layout.count > 5 ? "tight" : "usual"];
     const away = first + place * step;
     const boxes = members.map((tile) => rectOf(layout, tile));
     const outline = hull(boxes.flatMap((box) => corners(box, away)));

@@ -84,6 +84,7 @@ export function drawRows(pen, scene, rows) {
   const result = resultWidth(figure, rows, em);
   const hasResults = result > 0;
   const t = wordsOf(scene);
+  const isTable = Boolean(partOfKind(figure, "log"));
   const buttons = scene.stage && RowButtons.of(scene.stage);
   const columns = columnsOf(figure, layout, rows, (text) => textWidth(pen, text, font(small)), buttons?.opened);
   const settled = Math.max(0, ...marks.map(({ size, state }) => (state === "settled" ? size : 0)));
@@ -104,8 +105,9 @@ export function drawRows(pen, scene, rows) {
     const said = partOfKind(tile, "table")?.cells[0];
     const under = said && !hasResults && whole.h >= (RESULT_UNDER + 5) * em ? RESULT_UNDER * em : 0;
     const box = { ...whole, h: whole.h - under };
-    // A result that has no room of its own takes that of the status.
-    const head = said && !hasResults && !under ? { ...tile, status: `${said.note} ${said.text}`.trim() } : tile;
+    // A result that has no room of its own takes that of the status; in a table that of the chip, which a crash leaves.
+    const inHead = said && (isTable ? { chip: said.text } : { status: `${said.note} ${said.text}`.trim() });
+    const head = hasResults || under ? tile : { ...tile, ...inHead };
     drawRowHead(pen, head, { ...box, w: rows.head }, scene, rows);
     if (said && hasResults) drawResult(pen, said, { ...box, x: box.x + box.w - result, w: result }, scene, longest);
     if (said && under) drawResult(pen, said, { ...box, y: box.y + box.h, h: under }, scene, longest, true);
@@ -126,7 +128,7 @@ export function drawRows(pen, scene, rows) {
       };
       (isFold ? drawFold : drawColumn)(pen, logs[row], column, room, scene);
       // Among large cells, an empty outline shows the first entry that a hub or a mark has and this node lacks.
-      if (column !== lacked || isFold || column.w < 3.5 * small) continue;
+      if (column !== lacked || isTable || isFold || column.w < 3.5 * small) continue;
       const colour = drawCell(pen, { colour: 0, state: "missing" }, room, scene.colours);
       const lags = t("rows.lags");
       if (column.to <= settled && textWidth(pen, lags, font(small)) < room.w - 6)
@@ -268,7 +270,8 @@ function drawHeadings(pen, { figure, layout: { small, em, narrow }, colours }, r
   const log = figure.tiles.map((tile) => partOfKind(tile, "log")).find(Boolean);
   if (!log?.name) return;
   const { name, size: lower } = log;
-  const given = (/** @type {Column} */ { at, to }) => partOfKind(figure, "log")?.cells[at === to ? at - 1 : -1];
+  const headings = partOfKind(figure, "log");
+  const given = (/** @type {Column} */ { at, to }) => headings?.cells[at === to ? at - 1 : -1];
   const inWords = (/** @type {Column} */ column) => given(column)?.text ?? `${name} ${column.to - lower}`;
   const fits = (/** @type {Column} */ column) =>
     column.at === column.to && textWidth(pen, inWords(column), font(small)) + 8 <= column.w;
@@ -277,11 +280,13 @@ function drawHeadings(pen, { figure, layout: { small, em, narrow }, colours }, r
     rows.y - 0.55 * em - Math.min(narrow ? 4 : 8, rows.gap / 2),
     { size: small, colour: colours.soft },
   ];
-  if (!hasWords) write(pen, name, rows.x + rows.head - 4, y, { ...style, align: "right" });
+  const lead = hasWords ? (headings?.name ?? "") : name;
+  write(pen, lead, rows.x + rows.head - 4, y, { ...style, align: "right" });
   for (const column of columns) {
     const { at, to, x, w } = column;
     const numbers = at === to ? (given(column)?.note ?? String(to - lower)) : `${at - lower}–${to - lower}`;
     const isSlim = to > at && textWidth(pen, numbers, font(small)) * CLOSEST > w - 2;
+    if (headings?.cells.length && at > headings.cells.length) break;
     write(pen, isSlim ? "…" : hasWords ? inWords(column) : numbers, x + w / 2, y, {
       ...style,
       align: "center",

@@ -34,6 +34,8 @@ const WIDE = { gutter: 13, shared: 15.4, left: 9.4, right: 8.8, card: 10 };
 const CLIENTS = { most: 3, mark: 5 };
 /** On the right of rows with results, for the caption of a partition. */
 const CAPTION = 160;
+/** From this width on, rows with headings of their own take the clients' column, so that their results have room. */
+const TABLE = 600;
 
 /**
  * @param {import("./layout.js").Room} room
@@ -49,7 +51,7 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
   const hasMargin = given.right - given.left >= 1000 && !hasResults;
   const hasPanel = hasMargin && high >= 380 && !apart && isMany && count + clients <= PANEL.most;
   // The logs get the clients' column: those stand under the node apart, or else in the corner above the ways.
-  const isTable = given.right - given.left >= 1000 && !apart && Boolean(partOfKind(figure, "log"));
+  const isTable = given.right - given.left >= TABLE && !apart && Boolean(partOfKind(figure, "log"));
   const isWhole = (hasMargin || isTable) && !hasPanel && clients <= CLIENTS.most && (!apart || high >= 440);
   const isCardRight = isWhole && apart !== undefined;
   const box = isWhole ? { ...given, left: width - given.right } : given;

@@ -20,6 +20,10 @@ struct Instance {
     participant: NodeId,
     /// The vote that a majority has held in one ballot. No single acceptor knows it.
     chosen: Option<Vote>,
+    /// True if another vote was chosen before.
+    is_overturned: bool,
+    /// The acceptors that hold the chosen vote now.
+    holders: NodeSet,
 }
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
@@ -40,7 +44,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         };
         let cells = (1..=columns).filter(|_| acceptors.contains(id)).map(entry).collect();
         let own = vec![Part::new(PartKind::Log, "vote", 0, cells), outcome(seen, id, tx)];
-        let leads = successor == Some(id) || id == COORDINATOR;
+        let leads = successor.unwrap_or(COORDINATOR) == id;
         let votes = instances.is_empty() || instances.iter().any(|it| it.participant == id);
         let status = leadership(seen, id, tx, successor).unwrap_or_else(|| {
             let reads = seen.node(id).map(|node| &node.reads);
@@ -57,15 +61,12 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let name = worded!("{0}’s vote", instance.participant);
         let heading = Cell::entry(index, name, 0, CellState::Settled);
         headings.push(Cell { note: instance.participant.to_string(), ..heading });
-        let holds =
-            |id: &NodeId| held(seen, *id, instance).is_some_and(|it| Some(it.1) == instance.chosen);
-        let holders: NodeSet = acceptors.iter().filter(holds).collect();
-        if !holders.is_empty() {
-            figure.parts.push(Part::of_nodes(PartKind::Group, "", index, holders));
+        if !instance.holders.is_empty() {
+            figure.parts.push(Part::of_nodes(PartKind::Group, "", index, instance.holders));
         }
     }
-    figure.parts.push(Part::new(PartKind::Log, "", 0, headings));
-    figure.parts.extend(verdict(&instances));
+    figure.parts.push(Part::new(PartKind::Log, "acceptors hold:", 0, headings));
+    figure.parts.extend(verdict(&instances, acceptors));
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
     }
@@ -81,37 +82,42 @@ fn instances(seen: &Seen<'_>, shards: &[&Shard], acceptors: NodeSet, tx: Tx) -> 
     let records = shards.iter().filter_map(|shard| shard.records.get(&tx));
     let participants = records.fold(NodeSet::default(), |all, it| all.union(it.participants));
     let instance = |participant| {
-        let open = Instance { tx, participant, chosen: None };
-        let chosen = seen.backwards().find_map(|step| {
-            let all = || acceptors.iter().filter_map(|id| held(&step, id, &open));
+        let mut choices = seen.backwards().filter_map(|step| {
+            let all = || acceptors.iter().filter_map(|id| held(&step, id, tx, participant));
             all()
                 .find(|one| all().filter(|other| other == one).count() as u32 > acceptors.len() / 2)
         });
-        Instance { chosen: chosen.map(|(_, vote)| vote), ..open }
+        let chosen = choices.next().map(|(_, vote)| vote);
+        let is_overturned =
+            choices.any(|(_, vote)| Some(vote.is_ok()) != chosen.map(|it| it.is_ok()));
+        let holds =
+            |id: &NodeId| held(seen, *id, tx, participant).is_some_and(|it| Some(it.1) == chosen);
+        let holders = acceptors.iter().filter(holds).collect();
+        Instance { tx, participant, chosen, is_overturned, holders }
     };
     participants.iter().map(instance).collect()
 }
 
-fn held(seen: &Seen<'_>, id: NodeId, instance: &Instance) -> Option<(Ballot, Vote)> {
-    seen.disk(id).acceptors.get(&instance.tx)?.accepted.get(&instance.participant).copied()
+fn held(seen: &Seen<'_>, id: NodeId, tx: Tx, participant: NodeId) -> Option<(Ballot, Vote)> {
+    seen.disk(id).acceptors.get(&tx)?.accepted.get(&participant).copied()
 }
 
 /// The line behind the votes, which says what follows from them.
-fn verdict(instances: &[Instance]) -> Option<Part> {
-    let votes = || instances.iter().filter_map(|instance| instance.chosen);
-    let (name, state) = match (votes().any(|vote| vote.is_err()), votes().count()) {
-        _ if instances.is_empty() => return None,
-        (true, _) => ("a no is chosen: abort", CellState::Bad),
-        (false, count) if count == instances.len() => {
-            ("every yes is chosen: commit", CellState::Settled)
-        }
-        (false, _) => ("each vote needs a majority", CellState::Open),
+fn verdict(instances: &[Instance], acceptors: NodeSet) -> Option<Part> {
+    let any = |is: &dyn Fn(&Instance) -> bool| instances.iter().any(is);
+    let (name, state) = if any(&|it| it.is_overturned) {
+        ("both yes and no were chosen", CellState::Bad)
+    } else if any(&|it| it.chosen.is_some() && it.holders.len() <= acceptors.len() / 2) {
+        ("a chosen vote is forgotten", CellState::Bad)
+    } else if any(&|it| it.chosen.is_some_and(|vote| vote.is_err())) {
+        ("a no is chosen: abort", CellState::Bad)
+    } else if any(&|it| it.chosen.is_none()) {
+        ("each vote needs a majority", CellState::Open)
+    } else {
+        ("every yes is chosen: commit", CellState::Settled)
     };
-    let mut mark = Part::mark(name, instances.len() as u64, &["dashed: not chosen"]);
-    if state == CellState::Settled {
-        mark.cells.push(Cell::entry(0, "each accepted by a majority".to_owned(), 0, state));
-    }
-    Some(Part { state, ..mark })
+    let mark = Part::mark(name, instances.len() as u64, &["dashed: not chosen"]);
+    (!instances.is_empty()).then_some(Part { state, ..mark })
 }
 
 /// The participant that leads a transaction in the highest ballot, or has led it until it knew the outcome.
@@ -135,7 +141,8 @@ fn leadership(
     match ballot() {
         Some(ballot) => Some(worded!("leads ballot {0}", ballot)),
         None if successor == Some(id) => Some("new leader".to_owned()),
-        None => (id == COORDINATOR).then(|| "leader".to_owned()),
+        None if id != COORDINATOR => None,
+        None => Some(if successor.is_some() { "old leader" } else { "leader" }.to_owned()),
     }
 }
 
@@ -148,7 +155,7 @@ fn outcome(seen: &Seen<'_>, id: NodeId, tx: Option<Tx>) -> Part {
         _ => Some(it.text),
     });
     let about: Vec<String> = tx.map(|tx| tx.to_string()).into_iter().chain(account).collect();
-    let state = tx.and_then(|tx| shard.state(tx)).map_or("idle", State::word);
+    let state = tx.map_or("idle", |tx| shard.state(tx).map_or("–", State::word));
     parts::table(1, vec![row(state, &about.join(" · "), 0, CellState::Settled)])
 }
 
@@ -158,7 +165,7 @@ fn no_vote(index: u64) -> Cell {
 
 /// What an acceptor holds in one instance, and a promise that it has given since.
 fn accepted(seen: &Seen<'_>, id: NodeId, instance: &Instance, index: u64) -> Cell {
-    let own = held(seen, id, instance);
+    let own = held(seen, id, instance.tx, instance.participant);
     let mut notes: Vec<String> =
         own.iter().map(|(ballot, _)| worded!("ballot {0}", ballot)).collect();
     let promised = seen.disk(id).acceptors.get(&instance.tx).map(|it| it.promised);

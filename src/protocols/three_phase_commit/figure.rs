@@ -66,6 +66,8 @@ fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
     let heard = shown.and_then(|(tx, record)| heard(seen, id, tx, record));
     if id == COORDINATOR {
         let counted = heard.or_else(|| shown.and_then(|(tx, record)| votes(seen, tx, record)));
+        // What it had counted is gone with its crash.
+        let counted = counted.filter(|_| node.is_some());
         let parts = vec![own, counted.unwrap_or_else(parts::no_tally)];
         return bank::tile(id, tx, &bank::purpose(record), parts);
     }

@@ -14,8 +14,8 @@ const POINTS = 720;
 const FULLNESS = [2, 2.4, 3, 4];
 /** In px: between a card and its arrows, between any two things, and what a sign leaves of its arrow's ends. */
 const [OFF_CARD, APART, ARROW_END] = [5, 4, 10];
-/** The directions from a sign in which its label is tried, in turns from the one that points out of the ring. */
-const TURNS = [0, 0.5, 0.06, -0.06, 0.44, -0.44, 0.12, -0.12, 0.38, -0.38];
+/** The directions from a sign in which its label is tried, in turns from the one that points out of the ring, or in. */
+const TURNS = [0, 0.03, -0.03, 0.06, -0.06, 0.09, -0.09, 0.12, -0.12];
 const LABEL_AWAY = [0, 8, 16, 26];
 
 /** @param {Box} box @param {Point & Partial<Size>} other @param {number} [apart] */
@@ -137,9 +137,11 @@ function labelled({ cards, arrows, middle }, sizes, room) {
 function besideSign(sign, arrow, size) {
   const [from, to] = [arrow[0], arrow[arrow.length - 1]];
   const outwards = Math.atan2(from.x - to.x, to.y - from.y);
-  return LABEL_AWAY.flatMap((away) =>
+  // Inside the ring a label could be read as a part of the cycle's name.
+  const tries = [outwards, outwards + Math.PI].flatMap((side) => LABEL_AWAY.map((away) => [side, away]));
+  return tries.flatMap(([side, away]) =>
     TURNS.map((turn) => {
-      const [x, y] = [Math.cos(outwards + 2 * Math.PI * turn), Math.sin(outwards + 2 * Math.PI * turn)];
+      const [x, y] = [Math.cos(side + 2 * Math.PI * turn), Math.sin(side + 2 * Math.PI * turn)];
       const [wide, high] = [(sign.w + size.w) / 2 + 2 * APART, (sign.h + size.h) / 2 + APART];
       const far = Math.min(wide / Math.abs(x), high / Math.abs(y)) + 1 + away;
       return { ...size, x: sign.x + far * x, y: sign.y + far * y };

@@ -58,7 +58,7 @@ function bend(cycle, room) {
   );
   for (const line of all("svg")) line.remove();
   const height = Math.min(room.h, HEIGHT.least + HEIGHT.card * cards.length);
-  for (const look of room.w < RING_FROM ? [] : ["large", "small", "terse"]) {
+  for (const look of room.w < RING_FROM ? [] : ["largest", "large", "small", "terse"]) {
     cycle.dataset.ring = look;
     const sizes = {
       cards: cards.map(sizeOf),

@@ -55,7 +55,8 @@ export function createCard(host, app) {
   function dismiss(plays) {
     dismissed = step();
     update();
-    if (plays) app.playback.play();
+    // At the end of a manual run, playing would start it again.
+    if (plays && (!app.run.byHand || app.run.next)) app.playback.play();
   }
 
   /** @param {import("../../locale/keys.js").Key} key @param {string} look @param {() => void} onclick @param {string} [iconName] */

@@ -278,15 +278,22 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
 }
 
 #[test]
+fn a_vote_that_acceptors_have_lost_is_not_said_to_be_chosen() {
+    let id = "paxos_commit/forgetful-acceptor";
+    shows(id, 19, &["a chosen vote is forgotten (Bad)[dashed: not chosen (Open)]"]);
+    shows(id, 27, &["both yes and no were chosen (Bad)[dashed: not chosen (Open)]"]);
+}
+
+#[test]
 fn a_leader_that_commits_too_early_has_no_chosen_vote() {
     shows(
         "paxos_commit/one-acceptor-is-enough",
         6,
         &[
             "n1 | leader | vote[yes ballot 0 (Open), yes ballot 0 (Open)] | [committed T1]",
-            "n2 | acceptor | vote[nothing (Missing), nothing (Missing)] | [idle T1]",
+            "n2 | acceptor | vote[nothing (Missing), nothing (Missing)] | [– T1]",
             "n4 | participant | vote[] | [prepared T1 · c = 100, locked]",
-            "[n4’s vote n4, n5’s vote n5]",
+            "acceptors hold:[n4’s vote n4, n5’s vote n5]",
         ],
     );
 }
