@@ -1,1 +1,1 @@
-import{h as o}from"./shared.js";var n=null;function c(){return n??=e("words/terms.json"),n.catch(()=>n=null),n}async function e(t){let r=await o(t);if(r===null)throw new Error(`${t} is missing`);return JSON.parse(r)}var i=({id:t,protocol:r})=>t===r?"":t;export{c as a,e as b,i as c};
+import{a as t}from"./shared-compare-editor-forms-overlays.js";var o=null;function c(){return o??=t("words/terms.json"),o.catch(()=>o=null),o}var l=({id:r,protocol:n})=>r===n?"":r;export{c as a,l as b};

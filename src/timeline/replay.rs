@@ -116,10 +116,13 @@ impl Timeline {
                 let holds =
                     |world: &World| world.violations().iter().all(|it| it.invariant != invariant);
                 let saves_the_run = holds(&trial.world);
+                let work_max = trial.work_max;
                 if saves_the_run {
+                    // Most of the work is kept for the rules that are still to be tried.
+                    trial.work_max = work_max.min(trial.world.work() + work_left / 16);
                     let _ = run::step(&mut trial, Pace::ByTime, &Step::Steps(AFTERMATH));
                 }
-                work_left = trial.work_max.saturating_sub(trial.world.work());
+                work_left = work_max.saturating_sub(trial.world.work());
                 let lasts = holds(&trial.world);
                 if lasts || (saves_the_run && !has_one) {
                     found.truncate(found.len() - usize::from(has_one));

@@ -158,7 +158,7 @@ test("a count on a label stands for messages to one receiver", () => {
 test("a figure says what its idea turns on, and no more than a node knows", () => {
   for (const [id, index, said, unsaid = /undefined/] of [
     ["paxos_commit/leader-crash", 5, /n2’s vote n3’s vote.*each vote needs a majority/, /is chosen/],
-    ["paxos_commit/leader-crash", 14, /every yes is chosen: commit/],
+    ["paxos_commit/leader-crash", 14, /old leader.*every yes is chosen: commit.*a majority of acceptors/],
     ["paxos_commit/forgetful-acceptor", 12, /acceptors hold:/, /lags behind/],
     ["paxos_commit/one-no-aborts", 9, /a no is chosen: abort/, /every yes/],
     ["paxos/chosen-but-nobody-knows", 11, /crashed in phase 2/, /acceptor\b|propose tea/],

@@ -4,8 +4,6 @@
 import init, { coreExports, judgeLoaded, protocolLoaded, wordingOf } from "../../pkg/consensus_playground.js";
 import { compiled, textOf } from "../lib/files.js";
 
-/** @typedef {import("./types.js").ScenarioEntry} ScenarioEntry */
-
 let isStarted = false;
 /** @type {Map<string, Promise<WebAssembly.Module>>} */
 const fetching = new Map();
@@ -121,20 +119,8 @@ export function callCore(make) {
   }
 }
 
-/** @type {Promise<ScenarioEntry[]> | null} */
-let list = null;
 /** @type {Map<string, Promise<string | null>>} */
 const texts = new Map();
-
-/** The shipped scenarios, in the order in which they are best met. */
-export function scenarioList() {
-  list ??= textOf("pkg/scenarios.json").then((text) => {
-    if (text === null) throw new Error("scenarios.json is missing");
-    return JSON.parse(text);
-  });
-  list.catch(() => (list = null));
-  return list;
-}
 
 /**
  * The text of a shipped scenario; null where there is none of that name.

@@ -1,7 +1,7 @@
 // The table of subjects and of what people say: the subjects by family in the order in which they are best met, and
 // which words find which runs.
 
-import { textOf } from "../lib/files.js";
+import { jsonOf } from "./json-files.js";
 
 /**
  * @typedef {{en: string, zh: string}} Few
@@ -28,13 +28,6 @@ export function termTable() {
   coming ??= jsonOf("words/terms.json");
   coming.catch(() => (coming = null));
   return coming;
-}
-
-/** @param {string} path below the root */
-export async function jsonOf(path) {
-  const text = await textOf(path);
-  if (text === null) throw new Error(`${path} is missing`);
-  return JSON.parse(text);
 }
 
 /** The name of a subject's source; empty for a built-in protocol. @param {Subject} subject */

@@ -64,6 +64,7 @@ export function fill(element, ...children) {
 
 /**
  * The icons, drawn by stroke in a box of 16 × 16. The stage draws the same paths on its canvas.
+ * Those that the first load does not need are added by ui/more-icons.js.
  * @type {Record<string, string>}
  */
 export const ICON_PATHS = {
@@ -75,10 +76,6 @@ export const ICON_PATHS = {
   chevron: "M6 4l4 4-4 4",
   down: "M4 6l4 4 4-4",
   share: "M8 10V2.5M5 5l3-3 3 3M3.5 8v5.5h9V8",
-  sun: "M8 5.2a2.8 2.8 0 1 1 0 5.6a2.8 2.8 0 1 1 0-5.6M8 1v1.6M8 13.4V15M1 8h1.6M13.4 8H15M3 3l1.1 1.1M11.9 11.9 13 13M13 3l-1.1 1.1M4.1 11.9 3 13",
-  moon: "M13 9.6A5.6 5.6 0 1 1 6.4 3a4.5 4.5 0 0 0 6.6 6.6z",
-  auto: "M8 2.2a5.8 5.8 0 1 1 0 11.6a5.8 5.8 0 1 1 0-11.6M8 2.2v11.6M10 3v10M12 4.2v7.6",
-  help: "M5.6 6a2.4 2.4 0 1 1 3.4 2.2c-.7.3-1 .8-1 1.5M8 12.4v.2",
   cross: "M4 4l8 8M12 4l-8 8",
   check: "M3 8.5l3.2 3.2L13 4.8",
   warning: "M8 2.2 14.5 13.5h-13zM8 6.4v3.2M8 11.6v.2",
@@ -100,13 +97,8 @@ export const ICON_PATHS = {
   up: "M4 10l4-4 4 4",
   rule: "M4.8 4.5h6.4a3.5 3.5 0 0 1 0 7h-6.4a3.5 3.5 0 0 1 0-7M11 6.6v2.8",
   history: "M3 8a5 5 0 1 0 1.6-3.7M3 2v3h3M8 5.2V8l2 1.4",
-  download: "M8 2.5V10M5 7l3 3 3-3M3 13.5h10",
   search: "M7 2.8a4.2 4.2 0 1 1 0 8.4a4.2 4.2 0 1 1 0-8.4M10.2 10.2 13.5 13.5",
-  columns: "M2.5 3.5h4v9h-4zM9.5 3.5h4v9h-4z",
-  steps: "M2.5 13.5h3v-3.5h3.5V6.5h3.5V3h1.5",
-  crown: "M2.5 12.5 1.8 4.6 5.4 7.6 8 3l2.6 4.6 3.6-3-.7 7.9z",
   mask: "M1.5 4.5c4 1 9 1 13 0 0 5-1.5 7-3.5 7-1.5 0-2-1.5-3-1.5s-1.5 1.5-3 1.5c-2 0-3.5-2-3.5-7zM4.3 7.7l1.6.5M11.7 7.7l-1.6.5",
-  fork: "M4 2.5v11M4 9c0-3 8-2 8-6.5",
 };
 
 const FILLED = new Set(["play"]);

@@ -9,6 +9,8 @@ const WIDTHS = [14.5, 13, 11.6, 10.4],
   WIDTHS_BRIEF = [9.4, 8.4, 7.2];
 /** The width of a card that has only its large timer, beside a race. */
 const TIMED = 11;
+/** Further px for each part of a card, where three cards have the whole stage. */
+const AIR = 4;
 const CARDS_MAX_NARROW = 9;
 /** From this many nodes on they stand at equal distances along the ring, not at equal angles. */
 const MANY = 7;
@@ -37,7 +39,8 @@ export function circleLayout({ figure, count, box, narrow, ems, isSeated, width 
         const { places } = ringPlaces(count, card, box, narrow);
         if (card.h > box.bottom - box.top || !hasRoom(places, card.w, card.h, em, narrow)) continue;
         const nodes = places.map((place, node) => {
-          const h = cardHeight(tiles[node], size);
+          const air = hasTop && isFlat ? AIR : 0;
+          const h = cardHeight(tiles[node], size) + air * tiles[node].parts.length;
           // The card on top has no neighbour beside it, and room for its tally in words.
           const more = isRace && node === 0 && count > 2 && wide > 12 ? 2 * em : 0;
           const w = isRace && h < card.h ? Math.min(card.w, TIMED * em) : card.w + more;
@@ -49,6 +52,7 @@ export function circleLayout({ figure, count, box, narrow, ems, isSeated, width 
             x: place.x + (Math.abs(off) > 0.8 * card.w ? (Math.sign(off) * (card.w - w)) / 2 : 0),
             w,
             h,
+            air,
           };
         });
         const arranged = { nodes, em, lines, hasTop };

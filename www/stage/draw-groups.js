@@ -66,7 +66,10 @@ export function groupLabels(figure, layout, inBoth) {
   const overlap = [];
   if (shared.length === 1) {
     const [card, reason] = [rectOf(layout, shared[0]), groups[1].group.cells[0].note];
-    const above = layout.hasTop && shared[0] === 0 ? { x: card.x + card.w / 2, y: 0, w: 0, h: 0 } : undefined;
+    const above =
+      layout.hasTop && shared[0] === 0
+        ? { x: card.x + card.w / 2, y: card.y - 2.2 * layout.em, w: 0, h: 0 }
+        : undefined;
     const kept = layout.belowTile?.(shared[0]) ?? above;
     const words = `${layout.belowTile ? "▲ " : ""}${reason || inBoth}`;
     // A callout is narrow, and a line must not end within a formula.
@@ -96,7 +99,8 @@ export function drawGroups(pen, { figure, layout, colours }) {
   for (const { members, place, colour } of groups) {
     const away = first + place * step;
     const boxes = members.map((tile) => rectOf(layout, tile));
-    const outline = hull(boxes.flatMap((box) => corners(box, away)));
+    const points = boxes.flatMap((box) => corners(box, away));
+    const outline = hull(points.map(({ x, y }) => ({ x, y: Math.max(2, Math.min(y, layout.height - 2)) })));
     const fill = () => {
       pen.globalAlpha = 0.13;
       paint(pen, colours[colour]);

@@ -36,12 +36,6 @@ export function font(px, weight = 400) {
   return (fonts[2000 * size + weight] ??= `${weight === 400 ? "" : `${weight} `}${size}px ${FAMILY}`);
 }
 
-export const FONT = {
-  name: font(14, 650),
-  text: font(12),
-  small: font(12),
-};
-
 /** By font and text. @type {Map<string, Map<string, number>>} */
 const widths = new Map();
 

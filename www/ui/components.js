@@ -2,6 +2,7 @@
 
 import { icon as createIcon } from "../lib/dom.js";
 import { guard, html, live, noChange } from "./html.js";
+import "./more-icons.js";
 
 /** @typedef {import("./html.js").Content} Content */
 /** @typedef {{value: string | number, words: string}} Choice */

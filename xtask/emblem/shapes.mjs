@@ -3,6 +3,7 @@
 
 import { EMBLEM } from "../../www/features/scenarios/thumbnails.js";
 import { ICON_PATHS } from "../../www/lib/dom.js";
+import "../../www/ui/more-icons.js";
 import { COLOUR_NAMES, colourOfPeriod } from "../../www/lib/theme.js";
 
 /**

@@ -73,10 +73,12 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
         // Of a crashed proposer, only the phase in which it stopped matters.
         if node.is_none() {
             let phase = usize::from(tile.parts[1].size > 0);
-            let name = worded!("in phase {0}", phase + 1);
-            let last = tile.parts.swap_remove(phase);
-            let name = if last.size > 0 { name } else { String::new() };
-            tile.parts = vec![Part { name, ..last }, parts::no_tally()];
+            let mut last = tile.parts.swap_remove(phase);
+            // One that had its quorum was done with that phase.
+            if (last.cells.len() as u64) < last.size {
+                last.name = worded!("in phase {0}", phase + 1);
+            }
+            tile.parts = vec![last, parts::no_tally()];
         }
     }
     tile

@@ -43,29 +43,19 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
             None => no_vote(index),
         };
         let cells = (1..=columns).filter(|_| acceptors.contains(id)).map(entry).collect();
-        let own = vec![Part::new(PartKind::Log, "vote", 0, cells), outcome(seen, id, tx)];
-        let leads = successor.unwrap_or(COORDINATOR) == id;
-        let votes = instances.is_empty() || instances.iter().any(|it| it.participant == id);
-        let status = leadership(seen, id, tx, successor).unwrap_or_else(|| {
-            let reads = seen.node(id).map(|node| &node.reads);
-            if votes || !acceptors.contains(id) { bank::status(reads) } else { "acceptor" }
-                .to_owned()
-        });
-        let tile = parts::tile(id, leads.into(), &status, own);
-        // "Crashed" takes the place of its status.
-        let chip = if id == COORDINATOR && seen.node(id).is_none() { "leader" } else { "" };
-        figure.tiles.push(Tile { leads: Some(leads), chip: Some(chip.to_owned()), ..tile });
+        let parts = vec![Part::new(PartKind::Log, "vote", 0, cells), outcome(seen, id, tx)];
+        let has_vote = instances.is_empty() || instances.iter().any(|it| it.participant == id);
+        let only_accepts = acceptors.contains(id) && !has_vote;
+        figure.tiles.push(Tile { parts, ..head(seen, id, tx, successor, only_accepts) });
     }
     let mut headings = Vec::new();
     for (index, instance) in (1..).zip(&instances) {
         let name = worded!("{0}’s vote", instance.participant);
         let heading = Cell::entry(index, name, 0, CellState::Settled);
         headings.push(Cell { note: instance.participant.to_string(), ..heading });
-        if !instance.holders.is_empty() {
-            figure.parts.push(Part::of_nodes(PartKind::Group, "", index, instance.holders));
-        }
     }
     figure.parts.push(Part::new(PartKind::Log, "acceptors hold:", 0, headings));
+    figure.parts.extend(majorities(&instances, acceptors));
     figure.parts.extend(verdict(&instances, acceptors));
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
@@ -102,6 +92,17 @@ fn held(seen: &Seen<'_>, id: NodeId, tx: Tx, participant: NodeId) -> Option<(Bal
     seen.disk(id).acceptors.get(&tx)?.accepted.get(&participant).copied()
 }
 
+/// The majority that holds all chosen votes, or else the holders of each.
+fn majorities(instances: &[Instance], acceptors: NodeSet) -> Vec<Part> {
+    let common = instances.iter().fold(acceptors, |all, it| all.intersection(it.holders));
+    if !instances.is_empty() && common.len() > acceptors.len() / 2 {
+        let group = Part::of_nodes(PartKind::Group, "a majority", 0, common);
+        return vec![Part { note: "of acceptors has every vote".to_owned(), ..group }];
+    }
+    let held = (1..).zip(instances).filter(|(_, it)| !it.holders.is_empty());
+    held.map(|(index, it)| Part::of_nodes(PartKind::Group, "", index, it.holders)).collect()
+}
+
 /// The line behind the votes, which says what follows from them.
 fn verdict(instances: &[Instance], acceptors: NodeSet) -> Option<Part> {
     let any = |is: &dyn Fn(&Instance) -> bool| instances.iter().any(is);
@@ -130,20 +131,29 @@ fn successor(seen: &Seen<'_>, tx: Tx) -> Option<NodeId> {
     after.is_none_or(has_ended).then_some(id)
 }
 
-/// The status of a node that leads.
-fn leadership(
+/// A tile that has only its role.
+fn head(
     seen: &Seen<'_>,
     id: NodeId,
     tx: Option<Tx>,
     successor: Option<NodeId>,
-) -> Option<String> {
-    let ballot = || Some(seen.node(id)?.leading.get(&tx?)?.ballot).filter(|it| *it != Ballot::ZERO);
-    match ballot() {
-        Some(ballot) => Some(worded!("leads ballot {0}", ballot)),
-        None if successor == Some(id) => Some("new leader".to_owned()),
-        None if id != COORDINATOR => None,
-        None => Some(if successor.is_some() { "old leader" } else { "leader" }.to_owned()),
-    }
+    only_accepts: bool,
+) -> Tile {
+    let node = seen.node(id);
+    let ballot = || Some(node?.leading.get(&tx?)?.ballot).filter(|it| *it != Ballot::ZERO);
+    let role = match successor {
+        Some(new) if new == id => "new leader",
+        Some(_) if id == COORDINATOR => "old leader",
+        None if id == COORDINATOR => "leader",
+        _ if only_accepts => "acceptor",
+        _ => bank::status(node.map(|node| &node.reads)),
+    };
+    let status = ballot().map_or_else(|| role.to_owned(), |it| worded!("leads ballot {0}", it));
+    let leads = successor.unwrap_or(COORDINATOR) == id;
+    // "Crashed" takes the place of the status.
+    let chip = if id == COORDINATOR && node.is_none() { role } else { "" };
+    let tile = parts::tile(id, leads.into(), &status, Vec::new());
+    Tile { leads: Some(leads), chip: Some(chip.to_owned()), ..tile }
 }
 
 /// The state of the transaction at a node, below its name and the node's latest account.

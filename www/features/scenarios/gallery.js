@@ -1,9 +1,9 @@
 // The gallery, the way into everything: all subjects by family, each with its picture; a subject's runs and lessons; a
 // search over all of them; and the user's saved runs.
 
-import { scenarioList } from "../../core/engine.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
-import { jsonOf, termTable } from "../../core/search-terms.js";
+import { jsonOf, scenarioList } from "../../core/json-files.js";
+import { termTable } from "../../core/search-terms.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
 import { button, details, icon, withValue } from "../../ui/components.js";

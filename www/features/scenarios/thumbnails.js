@@ -1,6 +1,6 @@
 // The pictures on the gallery's tiles. Those of subjects are real steps of runs, drawn by the build (xtask/gallery.mjs).
 
-import { jsonOf } from "../../core/search-terms.js";
+import { jsonOf } from "../../core/json-files.js";
 
 /** The size in which every picture is drawn, so that all have lines of one width. */
 export const EMBLEM = { width: 144, height: 70 };

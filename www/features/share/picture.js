@@ -8,7 +8,7 @@ import { annotate } from "../../stage/annotations.js";
 import { figureOf } from "../../stage/figure.js";
 import { computeLayout, layoutInput, layoutKey } from "../../stage/layout.js";
 import { Motion } from "../../stage/motion.js";
-import { fitText, FONT, textWidth, wrap } from "../../stage/pen.js";
+import { fitText, font as fontOf, textWidth, wrap } from "../../stage/pen.js";
 import { NO_LABEL, placeMessages } from "../../stage/place.js";
 import { drawScene, labelWidth, partsCode, stageWords } from "../../stage/scene.js";
 
@@ -37,6 +37,7 @@ import { drawScene, labelWidth, partsCode, stageWords } from "../../stage/scene.
  * @property {string} language
  */
 
+const FONT = { name: fontOf(14, 650), text: fontOf(12) };
 const MARGIN = 16;
 const HEAD = 40;
 const LINE = 19;
@@ -108,7 +109,7 @@ export function drawPicture(pen, moment, style) {
     write(sheet.title, width - MARGIN, HEAD / 2 + 2, FONT.text, colours.soft, "right");
 
   const where = momentWords(moment, t, style.language);
-  const whereWidth = textWidth(pen, where, FONT.small);
+  const whereWidth = textWidth(pen, where, FONT.text);
   const lines = wrap(pen, sentenceOf(moment, style), FONT.text, width - 2 * MARGIN, LINES_MAX);
   const last = lines.at(-1) ?? "";
   // The moment stands beside the last line where there is room, else below.
@@ -124,7 +125,7 @@ export function drawPicture(pen, moment, style) {
       frame.last.violated.length > 0 ? colours.bad : colours.ink,
     ),
   );
-  write(where, width - MARGIN, height - MARGIN - LINE / 2 + 2, FONT.small, colours.soft, "right");
+  write(where, width - MARGIN, height - MARGIN - LINE / 2 + 2, FONT.text, colours.soft, "right");
 
   pen.save();
   pen.translate(0, HEAD);

@@ -1,6 +1,6 @@
 // A list of drawn elements as an SVG document: text that stands alone, opens anywhere, and fetches nothing.
 
-import { FONT } from "../../stage/pen.js";
+import { font } from "../../stage/pen.js";
 
 /** @typedef {import("./svg-pen.js").Drawn} Drawn */
 
@@ -15,7 +15,7 @@ const ENTITIES = /** @type {Record<string, string>} */ ({
 });
 
 /** The families that the stage writes in. */
-export const FAMILY = FONT.text.slice(FONT.text.indexOf("px ") + 3);
+export const FAMILY = font(12).replace("12px ", "");
 
 /** A text as the content of an element or an attribute. @param {string} text */
 export function escapeText(text) {

@@ -1,7 +1,8 @@
 // The doors to the core that the comparison goes through: the core itself, making a playground, and
 // the list of what there is. Each may take a while: code and list may have to be fetched first.
 
-import { callCoreAsync, fetchMore, scenarioList, start as startCore } from "../../core/engine.js";
+import { callCoreAsync, fetchMore, start as startCore } from "../../core/engine.js";
+import { scenarioList } from "../../core/json-files.js";
 import { engine } from "../../core/playground.js";
 import { addWords, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.compare.js";

@@ -51,8 +51,6 @@ export class Board {
   hasCoins = false;
   /** @type {Rect[]} */
   #yielding = [];
-  /** By font and text. @type {Map<number, Map<string, number>>} */
-  #widths = new Map();
   #pen;
 
   /**
@@ -111,12 +109,7 @@ export class Board {
 
   /** @param {string} text @param {number} [weight] @param {number} [size] */
   width(text, weight = 400, size = this.small) {
-    // A picture asks for the same few widths hundreds of times, and a font's name is a long key.
-    let widths = this.#widths.get(1000 * weight + size);
-    if (!widths) this.#widths.set(1000 * weight + size, (widths = new Map()));
-    let width = widths.get(text);
-    if (width === undefined) widths.set(text, (width = textWidth(this.#pen, text, font(size, weight))));
-    return width;
+    return textWidth(this.#pen, text, font(size, weight));
   }
 
   /** @param {Point} point */

@@ -1,0 +1,1 @@
+import{h as o}from"./shared.js";async function s(t){let r=await o(t);if(r===null)throw new Error(`${t} is missing`);return JSON.parse(r)}var n=null;function e(){return n??=s("pkg/scenarios.json"),n.catch(()=>n=null),n}export{s as a,e as b};
