@@ -55,9 +55,11 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
   ];
   if (line) {
     const { x, y } = line.points[0];
+    // In two lines it has room beside rows, on the partition itself.
+    const [title, text = ""] = layout.isRows && !layout.narrow ? cutWords.split(" · ") : ["", cutWords];
     labels.push({
-      title: "",
-      text: cutWords,
+      title,
+      text,
       near: { x: Math.min(x, layout.rowsEnd ?? x), y, w: 0, h: 0 },
       colour: "bad",
     });

@@ -60,7 +60,7 @@ export function drawCard(pen, tile, { x, y, w, h, isFlat, air = 0 }, scene, part
   for (const { part, lines: count } of shown) {
     const room = { x: box.x + pad, y: top, w: w - 2 * pad, h: (count * HEIGHTS.line - 0.3) * em };
     top += count * HEIGHTS.line * em + air * (shown.length / Math.max(1, shown.length - 1));
-    if (part.kind === "tally") drawTally(pen, part, room, scene);
+    if (part.kind === "tally") drawTally(pen, part, { ...room, y: room.y - air / 2, h: room.h + air }, scene);
     else if (part.cells.length === 0) continue;
     else if (part.kind === "table") partsCode()?.drawTable(pen, part, room, scene, count);
     else partsCode()?.[part.kind === "log" ? "drawLog" : "drawTrack"](pen, part, room, scene);

@@ -81,9 +81,9 @@ export function drawWays(context, placed, layout, colours, focus) {
       : inFocus || !(dead || message.isMuted)
         ? colours.ink
         : colours.soft;
-    context.lineWidth = inFocus ? 3 : isCut ? 1 : isFaint || (lost && path.way) ? 0.4 : 2;
+    context.lineWidth = inFocus ? 3 : isCut ? 0.7 : isFaint || (lost && path.way) ? 0.4 : 2;
     context.beginPath();
-    tracePath(context, path, path.start, Math.max(path.start, isFaint && !inFocus ? path.end : part));
+    tracePath(context, path, path.start, Math.max(path.start, isFaint && !inFocus && !isCut ? path.end : part));
     context.stroke();
     if (lost || part >= path.end || (isFaint && !inFocus)) continue;
     context.setLineDash([0.5, 5.5]);

@@ -351,7 +351,7 @@ function drawMarks(pen, { figure, frame, layout, colours }, rows, columns) {
   const before = legends.find(({ at }) => at === 0)?.text;
   if (before && marks[0].size > 0 && first - wide(before) >= rows.free)
     write(pen, before, (first -= wide(before)), top + h / 2, { size: small, colour: colours.ok });
-  const behind = isDashed ? legends.flatMap(({ at, text }) => (at > 0 ? text : [])) : [];
+  const behind = isDashed && !rows.panel ? legends.flatMap(({ at, text }) => (at > 0 ? text : [])) : [];
   const fitting = behind.find((text) => free + wide(text) <= rows.x + rows.w + rows.margin);
   const [shortest, style] = [behind.at(-1), { size: small, colour: colours.soft }];
   if (fitting) write(pen, fitting, free + 6, top + h / 2, style);
