@@ -36,7 +36,10 @@ const RETIRED: &[(&str, &str)] = &[
 /// A retired word is right in a text whose path or content has one of these.
 const EXCEPTIONS: &[(&str, &[&str])] = &[
     // Paxos's message, also where Paxos Commit sends it, and its row in the Chinese glossary.
-    ("promis*", &["paxos", "acceptor", "ballot", "a promise is on the disk", "| 承诺 |"]),
+    (
+        "promis*",
+        &["paxos", "acceptor", "ballot", "[promised ", "a promise is on the disk", "| 承诺 |"],
+    ),
     // A gloss beside the term. The role `liar` and the examples' comments are part of scenarios and links.
     ("liar*", &["byzantine", "a liar is in both"]),
     ("lying", &["a lying commander", "a lying leader gets", "a lying leader replaces"]),
