@@ -17,6 +17,8 @@ const PAD = 14;
 const BAR = { y: 2.5, height: 15 };
 /** The time of one frame that goes into finding the leaders of a long run. */
 const LEADERS_MS = 4;
+/** While a run plays, the strip moves a pixel or two in this time, and the frames belong to the stage. */
+const PLAYING_MS = 100;
 const TOP = 22;
 const BOTTOM = 13;
 /** Whoever presses so near to what broke means that moment. */
@@ -46,6 +48,7 @@ export function createStrip(host, app, loader) {
 
 class Strip {
   #frameAsked = 0;
+  #drawnMs = 0;
   #key = "";
   /** The end of the strip, in actions. */
   #extent = 1;
@@ -104,10 +107,16 @@ class Strip {
 
   ask() {
     this.#diagram?.update();
+    this.#askFrame();
+  }
+
+  #askFrame() {
     if (this.#frameAsked || this.#isOpen) return;
-    this.#frameAsked = requestAnimationFrame(() => {
+    this.#frameAsked = requestAnimationFrame((wallMs) => {
       this.#frameAsked = 0;
       if (this.#isDown) return;
+      if (this.app.playback.playing && wallMs - this.#drawnMs < PLAYING_MS) return this.#askFrame();
+      this.#drawnMs = wallMs;
       try {
         this.#draw();
       } catch {

@@ -26,8 +26,8 @@ import { addSum } from "./sum.js";
  * @property {number} [wallMs] given where changes are animated
  */
 
-/** A picture of more steps than this is too much work for the frame in which the core takes a step. */
-const STEPS_AT_ONCE = 64;
+/** A picture of more steps times lanes than this is too much work for the frame in which the core takes a step. */
+const WORK_AT_ONCE = 128;
 /** Where every frame brings a step, a picture waits for at most so many frames. */
 const WAIT_MAX = 2;
 
@@ -53,7 +53,7 @@ export function compose(layout, viewer, obstacles, isManual) {
   const { cursor } = source.frame;
   if (last?.waited === 0 && last.from.every((value, place) => value === from[place])) return last.picture;
   const goesOn = last && cursor.branch === last.branch && cursor.index > last.seen;
-  const mayWait = viewer.wallMs !== undefined && !isManual && now > STEPS_AT_ONCE;
+  const mayWait = viewer.wallMs !== undefined && !isManual && now * layout.count > WORK_AT_ONCE;
   if (goesOn && mayWait && last.waited < WAIT_MAX) {
     last.seen = cursor.index;
     last.waited++;
