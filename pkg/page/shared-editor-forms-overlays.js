@@ -1,1 +1,1 @@
-import{a as t}from"./shared-compare-editor-forms-overlays.js";var o=null;function c(){return o??=t("words/terms.json"),o.catch(()=>o=null),o}var l=({id:r,protocol:n})=>r===n?"":r;export{c as a,l as b};
+import{b as r}from"./shared-compare-editor-forms-overlays.js";var s=r("words/terms.json"),m=({id:o,protocol:t})=>o===t?"":o;export{s as a,m as b};

@@ -85,7 +85,7 @@ impl Timeline {
         let deeds = self.deeds(branch, 0);
         let mut tries = (ACTIONS_TRIED_MAX / (deeds.len() as u64 + u64::from(AFTERMATH))).max(1);
         let mut found: Vec<Prevention> = Vec::new();
-        'rules: for rule in rules.iter() {
+        for rule in rules.iter() {
             let applies = missed.iter().rev().filter(|(_, rules)| rules.contains(rule));
             let applies = applies.map(|(at, _)| (at - 1, Some(*at)));
             // The state that a crash leaves is decided when it happens.
@@ -96,10 +96,10 @@ impl Timeline {
             }
             moments.push((0, first.flatten()));
             // A moment that saves only the recorded run gives way to one that saves its aftermath too.
-            let mut has_one = false;
+            let mut best = None;
             for (from, at) in moments {
                 if tries == 0 {
-                    break 'rules;
+                    break;
                 }
                 tries -= 1;
                 let mut world = self.world_at(branch, from);
@@ -111,7 +111,8 @@ impl Timeline {
                 perform(&mut trial, self.scenario.pace, rule, &deeds[from as usize..]);
                 // A trial that was cut short shows nothing.
                 if trial.world.work() > trial.work_max {
-                    break 'rules;
+                    tries = 0;
+                    break;
                 }
                 let holds =
                     |world: &World| world.violations().iter().all(|it| it.invariant != invariant);
@@ -123,16 +124,13 @@ impl Timeline {
                     let _ = run::step(&mut trial, Pace::ByTime, &Step::Steps(AFTERMATH));
                 }
                 work_left = work_max.saturating_sub(trial.world.work());
-                let lasts = holds(&trial.world);
-                if lasts || (saves_the_run && !has_one) {
-                    found.truncate(found.len() - usize::from(has_one));
-                    found.push(Prevention { rule, from, at });
-                    has_one = true;
-                }
-                if lasts {
+                if holds(&trial.world) {
+                    best = Some(Prevention { rule, from, at });
                     break;
                 }
+                best = best.or(saves_the_run.then_some(Prevention { rule, from, at }));
             }
+            found.extend(best);
         }
         found.sort_by_key(|one| std::cmp::Reverse(one.from));
         found

@@ -477,3 +477,30 @@ test("along phases, a ready that others have caused leaves after they have arriv
   assert.deepEqual([causes.length, effects.length], [2, 3]);
   for (const cause of causes) for (const effect of effects) assert.ok(cause.to.x < effect.from.x);
 });
+
+test("beside rows, the cross of a message that a partition stops is on the partition, and beside no label", () => {
+  let count = 0;
+  for (const size of [LAPTOP, PHONE]) {
+    for (let index = 40; index <= 45; index++) {
+      const { placed, cuts } = at("written/lagging-replica", index, size).scene;
+      const stopped = placed.filter(({ isCut, isFaint }) => isCut && isFaint);
+      if (stopped.length === 0) continue;
+      count++;
+      assert.ok(Math.abs(stopped[0].y - cuts[0].points[0].y) < 1, `@${index}`);
+      for (const label of placed.filter(({ text }) => text !== ""))
+        assert.ok(Math.abs(stopped[0].y - label.y) > label.h, `@${index}: “${label.text}”`);
+    }
+  }
+  assert.ok(count >= 6);
+});
+
+test("in the panel beside nine logs, a label keeps off other ways, and a message to a crashed node recedes", () => {
+  const { placed, layout } = at("raft/nine-nodes", 21).scene;
+  const [label, ...more] = placed.filter(({ text }) => text !== "");
+  assert.deepEqual([label.text, more], ["ok 40", []]);
+  const outline = { x: label.x, y: label.y, halfW: label.w / 2, halfH: label.h / 2 };
+  for (const { from, to, kind } of placed.filter((one) => one !== label))
+    assert.ok(!crosses(pathBetween(layout, from, to, kind), outline, 5), `n${from + 1}→n${to + 1}`);
+  const lost = placed.filter((one) => one.lost);
+  assert.ok(lost.length > 0 && lost.every(({ to, isFaint }) => to === 8 && isFaint));
+});

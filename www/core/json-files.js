@@ -9,12 +9,22 @@ export async function jsonOf(path) {
   return JSON.parse(text);
 }
 
-/** @type {Promise<import("./types.js").ScenarioEntry[]> | null} */
-let list = null;
-
-/** The built-in scenarios, in the order in which they are best met. */
-export function scenarioList() {
-  list ??= jsonOf("pkg/scenarios.json");
-  list.catch(() => (list = null));
-  return list;
+/**
+ * A function that fetches a file once, and again after a failure.
+ * @param {string} path below the root
+ */
+export function keptJson(path) {
+  /** @type {Promise<any> | null} */
+  let coming = null;
+  return () => {
+    coming ??= jsonOf(path);
+    coming.catch(() => (coming = null));
+    return coming;
+  };
 }
+
+/**
+ * The built-in scenarios, in the order in which they are best met.
+ * @type {() => Promise<import("./types.js").ScenarioEntry[]>}
+ */
+export const scenarioList = keptJson("pkg/scenarios.json");

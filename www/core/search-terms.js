@@ -1,7 +1,7 @@
 // The table of subjects and of what people say: the subjects by family in the order in which they are best met, and
 // which words find which runs.
 
-import { jsonOf } from "./json-files.js";
+import { keptJson } from "./json-files.js";
 
 /**
  * @typedef {{en: string, zh: string}} Few
@@ -20,15 +20,8 @@ import { jsonOf } from "./json-files.js";
  *   is the source that a user's protocol starts from
  */
 
-/** @type {Promise<Terms> | null} */
-let coming = null;
-
-/** @returns {Promise<Terms>} */
-export function termTable() {
-  coming ??= jsonOf("words/terms.json");
-  coming.catch(() => (coming = null));
-  return coming;
-}
+/** @type {() => Promise<Terms>} */
+export const termTable = keptJson("words/terms.json");
 
 /** The name of a subject's source; empty for a built-in protocol. @param {Subject} subject */
 export const sourceOf = ({ id, protocol }) => (id === protocol ? "" : id);

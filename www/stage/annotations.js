@@ -24,7 +24,7 @@ import { endRects, rectOf, touches } from "./place.js";
 
 const PAD = 7;
 /** The widths that are tried, in font sizes; on a phone first one that fits beside a card, off its messages' ways. */
-const WIDTHS = [14, 10.5, 29, 7.5],
+const WIDTHS = [14, 10.5, 29, 7.5, 5.6],
   BESIDE = 7.4;
 const GRID = 8;
 

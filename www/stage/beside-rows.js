@@ -5,12 +5,14 @@ import { CLIENT_BASE } from "../core/types.js";
 import { colourOfPeriod } from "../lib/theme.js";
 import { isLeader, partOfKind } from "./figure.js";
 import { isInConflict } from "./log-columns.js";
+import { pathBetween, pointAt } from "./paths.js";
 import { circle, font, paint, roundRect, textWidth, write } from "./pen.js";
 import { giveLabels, pillOf } from "./place.js";
 import { pathAlong } from "./ways.js";
 
 /**
  * @typedef {import("./pen.js").Context} Context
+ * @typedef {import("./place.js").Placed} Placed
  * @typedef {import("./place.js").Rect} Rect
  * @typedef {import("./scene.js").Scene} Scene
  * @typedef {{endpoint: number, x: number, y: number, rect: Rect}} Dot
@@ -19,11 +21,13 @@ import { pathAlong } from "./ways.js";
 
 const PAD = 10;
 /** The heights of the tally and of the summary. */
-const [TALLY, SUMMARY] = [62, 76];
+const [TALLY, SUMMARY] = [66, 84];
 /** The two directions of a link lie so far beside its middle. */
 const ASIDE = 3;
 /** With more messages than this, only the next one and those that are pointed at have a label. */
 const LABELS_MAX = 3;
+/** Among more ways than this, no label finds a place between them. */
+const WAYS_MAX = 6;
 
 /**
  * @param {Rect} box
@@ -34,7 +38,7 @@ const LABELS_MAX = 3;
 export function panelIn(box, nodes, clients) {
   const high = box.h - TALLY - SUMMARY - PAD;
   const size = Math.min(box.w, high) - 2 * PAD;
-  const r = Math.min(19, size / (nodes + clients + 2));
+  const r = Math.min(21, size / (nodes + clients + 2));
   const dots = Array.from({ length: nodes + clients }, (_, place) => {
     const [angle, reach] = [(2 * Math.PI * place) / (nodes + clients), size / 2 - r];
     const [x, y] = [box.x + box.w / 2 + reach * Math.sin(angle), box.y + PAD + high / 2 - reach * Math.cos(angle)];
@@ -69,12 +73,33 @@ export const labelIn =
     const others = placed.filter((one) => !named.includes(one)).map((one) => pillOf({ ...one, w: 18, h: 18 }));
     const kept = input.obstacles.filter((rect) => !input.layout.reserved?.includes(rect));
     const obstacles = [...kept, ...dots.map(({ rect }) => rect)];
-    // A label covers a dot only where it has no other place.
-    const moved = giveLabels(named, { ...input, obstacles: [...obstacles, ...others] });
-    const taken = named.filter(({ text }) => text !== "").map(pillOf);
-    const bare = named.filter(({ text }) => text === "");
-    return new Map([...moved, ...giveLabels(bare, { ...input, obstacles: [...obstacles, ...taken] })]);
+    const moved = new Map();
+    // A label covers another message's way, and then its dot, only where it has no other place.
+    for (const more of [[...others, ...waysBeside(arriving, named, input.layout)], others, []]) {
+      const taken = named.filter(({ text }) => text !== "").map(pillOf);
+      const bare = named.filter(({ text }) => text === "");
+      for (const [id, by] of giveLabels(bare, { ...input, obstacles: [...obstacles, ...more, ...taken] }))
+        moved.set(id, by);
+    }
+    return moved;
   };
+
+/**
+ * Points along the ways of a few messages, but for the links on which a label is to stand.
+ * @param {Placed[]} arriving
+ * @param {Placed[]} named
+ * @param {import("./layout.js").Layout} layout
+ * @returns {Rect[]}
+ */
+function waysBeside(arriving, named, layout) {
+  if (arriving.length > WAYS_MAX) return [];
+  return arriving.flatMap(({ from, to, kind }) => {
+    const path = pathBetween(layout, from, to, kind);
+    if (!path || named.some((one) => [one.from, one.to].every((end) => end === from || end === to))) return [];
+    const count = Math.ceil(path.length / 16);
+    return Array.from({ length: count }, (_, place) => ({ ...pointAt(path, place / count), w: 0, h: 0 }));
+  });
+}
 
 /** The panel's ground, which lies under the ways. @param {Context} pen @param {Scene} scene @param {Panel} panel */
 export function drawGround(pen, { colours }, { box }) {
@@ -143,7 +168,7 @@ function drawCount(pen, { frame, layout: { small }, colours, look }, { name, siz
 }
 
 /** @param {Context} pen @param {Scene} scene @param {number} node @param {Rect} box */
-function drawSummary(pen, { frame, figure, layout: { small }, colours, look: { words } }, node, { x, y, w, h }) {
+function drawSummary(pen, { frame, figure, layout: { small, em }, colours, look: { words } }, node, { x, y, w, h }) {
   const { name, status, view, card } = frame.nodes[node];
   const tile = figure.tiles[node];
   const conflicts = conflictsOf(tile);
@@ -153,12 +178,12 @@ function drawSummary(pen, { frame, figure, layout: { small }, colours, look: { w
   roundRect(pen, x, y, w, h, 9);
   paint(pen, null, colours.append, 2.5);
   [
-    `${name} ${status === "down" ? words.down : view.role}`,
+    `${name} ${status === "down" ? words.down : view.role}${words.period && view.period > 0 ? ` · ${words.period} ${view.period}` : ""}`,
     partOfKind(tile, "log")?.note || view.badges.slice(0, 3).join(" · "),
     conflicts.length > 0 ? words.t("rows.conflict", { range }) : activity === view.role ? "" : activity,
   ].forEach((text, line) => {
     const colour = line < 2 ? colours.ink : conflicts.length > 0 ? colours.bad : colours.soft;
-    const style = { size: small, weight: line === 0 ? 700 : 400, colour, room: w - 2 * PAD };
+    const style = { size: line === 0 ? em : small, weight: line === 0 ? 700 : 400, colour, room: w - 2 * PAD };
     write(pen, text, x + PAD, y + h / 2 + ((line - 1) * (h - 10)) / 3, style);
   });
 }

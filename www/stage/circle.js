@@ -10,7 +10,7 @@ const WIDTHS = [14.5, 13, 11.6, 10.4],
 /** The width of a card that has only its large timer, beside a race. */
 const TIMED = 11;
 /** Further px for each part of a card, where three cards have the whole stage. */
-const AIR = 4;
+const PART_PADDING = 4;
 const CARDS_MAX_NARROW = 9;
 /** From this many nodes on they stand at equal distances along the ring, not at equal angles. */
 const MANY = 7;
@@ -39,7 +39,7 @@ export function circleLayout({ figure, count, box, narrow, ems, isSeated, width 
         const { places } = ringPlaces(count, card, box, narrow);
         if (card.h > box.bottom - box.top || !hasRoom(places, card.w, card.h, em, narrow)) continue;
         const nodes = places.map((place, node) => {
-          const air = hasTop && isFlat ? AIR : 0;
+          const air = hasTop && isFlat ? PART_PADDING : 0;
           const h = cardHeight(tiles[node], size) + air * tiles[node].parts.length;
           // The card on top has no neighbour beside it, and room for its tally in words.
           const more = isRace && node === 0 && count > 2 && wide > 12 ? 2 * em : 0;

@@ -226,7 +226,9 @@ function stopOn(path, cuts) {
     for (const cut of cuts) {
       if (cut.kind !== "line") continue;
       for (let at = 1; at < cut.points.length; at++) {
-        if (meet(before, here, cut.points[at - 1], cut.points[at])) return (step - 0.5) / STEPS;
+        const [c, d] = [cut.points[at - 1], cut.points[at]];
+        if (meet(before, here, c, d))
+          return (step - turn(c, d, here) / (turn(c, d, here) - turn(c, d, before))) / STEPS;
       }
     }
     before = here;
@@ -234,9 +236,10 @@ function stopOn(path, cuts) {
   return null;
 }
 
+/** Grows with the distance of `r` from the line through the others; its sign is the side. @param {Point} p @param {Point} q @param {Point} r */
+const turn = (p, q, r) => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
+
 /** True if two straight pieces cross. @param {Point} a @param {Point} b @param {Point} c @param {Point} d */
 export function meet(a, b, c, d) {
-  const turn = (/** @type {Point} */ p, /** @type {Point} */ q, /** @type {Point} */ r) =>
-    (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
   return turn(a, b, c) > 0 !== turn(a, b, d) > 0 && turn(c, d, a) > 0 !== turn(c, d, b) > 0;
 }

@@ -124,11 +124,10 @@ export function drawTip(context, path) {
  */
 function drawMessage(context, message, layout, colours, selected) {
   const { x, y, text, period, dead, lost, isNext, isCut } = message;
+  if (message.isFaint && isCut) return drawLossMark(context, x, y, colours, 19);
   // Once it has reached a crashed node, the card says all.
   if (message.isFaint && lost && message.progress >= 0.2)
-    return message.progress < 1
-      ? drawIcon(context, "cross", x, y, isCut ? 17 : 12, isCut ? colours.bad : colours.soft, isCut ? 2.4 : 1.4)
-      : undefined;
+    return message.progress < 1 ? drawIcon(context, "cross", x, y, 12, colours.soft, 1.4) : undefined;
   const [isDot, ink] = [text === "", dead || message.isMuted ? colours.soft : colours.ink];
   const dot = message.isFaint ? 1.3 * DOT : 2 * DOT;
   const [w, h] = isDot ? [dot, dot] : [message.w, message.h];
@@ -170,13 +169,14 @@ function drawMessage(context, message, layout, colours, selected) {
  * @param {number} x
  * @param {number} y
  * @param {Colours} colours
+ * @param {number} [size]
  */
-function drawLossMark(context, x, y, colours) {
+function drawLossMark(context, x, y, colours, size = 13) {
   context.beginPath();
-  context.arc(x, y, 8, 0, 2 * Math.PI);
+  context.arc(x, y, 0.6 * size, 0, 2 * Math.PI);
   context.fillStyle = colours.bg;
   context.fill();
-  drawIcon(context, "cross", x, y, 13, colours.bad, 2.2);
+  drawIcon(context, "cross", x, y, size, colours.bad, 2.2);
 }
 
 /**

@@ -20,7 +20,9 @@ export function drawRowHead(pen, tile, whole, scene, { panel }) {
   const { em } = layout;
   const node = frame.nodes[tile.node];
   const [isDown, leads] = [node.status === "down", isLeader(tile, node)];
-  const isUsual = layout.count >= MANY && node.view.period === periodLed(scene);
+  // Beside the panel, whose summary names a node's period, a follower's earlier one is left out as well.
+  const ahead = node.view.period - periodLed(scene);
+  const isUsual = layout.count >= MANY && (ahead === 0 || (ahead < 0 && Boolean(panel) && tile.tier === 0));
   // Beside the panel, which names the leader's period, a head of one line has room for a word instead.
   const hasSigns = node.status === "paused" || node.diskHeld || node.clockRate !== 1000;
   const fits = textWidth(pen, node.view.role, font(layout.small)) <= whole.w - 4.5 * em;

@@ -173,7 +173,7 @@ function foldsOf({ figure, layout: { em }, look }, rows, columns, cells) {
 }
 
 /**
- * Underlines the headings that can be clicked, and says so where the marks leave room.
+ * Says that folds can be clicked where the marks leave room, and else underlines their headings, as it does an open one.
  * @param {Context} pen
  * @param {Scene} scene
  * @param {Rows} rows
@@ -182,20 +182,19 @@ function foldsOf({ figure, layout: { em }, look }, rows, columns, cells) {
  */
 function drawFoldHint(pen, { layout: { small, em }, colours, look: { words } }, rows, folds, end) {
   if (folds.length === 0 || rows.headings === 0) return;
-  for (const { rect, isOpen } of folds) {
-    pen.beginPath();
-    pen.moveTo(rect.x + 4, rows.y - 3);
-    pen.lineTo(rect.x + rect.w - 4, rows.y - 3);
-    paint(pen, null, colours.append, isOpen ? 2 : 1.2, isOpen ? [] : [2, 3]);
-  }
   const { t, period } = words;
   const hints = folds.some(({ isOpen }) => isOpen)
     ? [t("rows.opened")]
     : [...(period ? [t("rows.foldedBy", { period })] : []), t("rows.folded")];
-  for (const hint of hints) {
-    const x = Math.min(rows.x + rows.head + INSET, end - 8 - textWidth(pen, hint, font(small)));
-    if (x < (rows.apart < 0 && rows.free === rows.x ? 4 : rows.free)) continue;
-    return void write(pen, hint, x, rows.y - 2.5 * em, { size: small, colour: colours.soft });
+  const leftOf = (/** @type {string} */ hint) =>
+    Math.min(rows.x + rows.head + INSET, end - 8 - textWidth(pen, hint, font(small)));
+  const hint = hints.find((one) => leftOf(one) >= (rows.apart < 0 && rows.free === rows.x ? 4 : rows.free));
+  if (hint) write(pen, hint, leftOf(hint), rows.y - 2.5 * em, { size: small, colour: colours.soft });
+  for (const { rect, isOpen } of folds.filter((fold) => fold.isOpen || !hint)) {
+    pen.beginPath();
+    pen.moveTo(rect.x + 4, rows.y - 3);
+    pen.lineTo(rect.x + rect.w - 4, rows.y - 3);
+    paint(pen, null, colours.append, isOpen ? 2 : 1.2, isOpen ? [] : [2, 3]);
   }
 }
 
@@ -225,10 +224,10 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
       while (isMember[end + 1]) end++;
       const [top, bottom] = [rectOf(layout, order[first]), rectOf(layout, order[end])];
       roundRect(pen, x, top.y - away, w, bottom.y + bottom.h - top.y + 2 * away, columns ? 8 : 10 + away);
-      pen.globalAlpha = columns && w > 6 * layout.small ? 0.14 : 0.24;
+      pen.globalAlpha = columns ? 0.14 : 0.24;
       paint(pen, colour);
       pen.globalAlpha = 1;
-      paint(pen, null, colour, columns && w > 6 * layout.small ? 1.8 : 3);
+      paint(pen, null, colour, columns ? 2 : 3);
       bands.push([top.y, bottom.y + bottom.h]);
     }
     if (rows.hasBracket) drawBracket(pen, bands, rows.x + rows.w + BRACKET, colour);

@@ -3,12 +3,14 @@
 import { partOf, pathBetween, pointAt } from "./paths.js";
 import { giveLabels, pillOf, touches } from "./place.js";
 
+/** A cross that stood any nearer to a label would pass for the loss of that message. */
+const CLEAR = 12;
 /** The distance between crosses, and how many such steps one may stand from its place. */
 const APART = 17;
 const STEPS = [0, -1, 1, -2, 2, -3, 3, -4, 4, -5, 5, -6, 6];
 
 /**
- * A lost message is a cross, before the partition that stops it or else in front of its receiver; they stand side by side,
+ * A lost message is a cross, on the partition that stops it or else in front of its receiver; they stand side by side,
  * so that each can be clicked. Only the next one and those that are pointed at have a label.
  * @type {typeof giveLabels}
  */
@@ -26,7 +28,7 @@ export function labelLostLast(placed, input) {
   const moved = giveLabels(others, { ...input, labelOf });
   const labels = others.filter(({ text }) => text !== "").map(pillOf);
 
-  const taken = [...labels];
+  const taken = labels.map(({ x, y, w, h }) => ({ x: x - CLEAR, y, w: w + 2 * CLEAR, h }));
   for (const cross of crosses) {
     const path = pathBetween(layout, cross.from, cross.to, cross.kind);
     if (!path) continue;
@@ -34,7 +36,7 @@ export function labelLostLast(placed, input) {
     const [own, stop] = [path.way?.span(APART, APART), cuts.find((cut) => cut.kind === "line")?.stop(path)];
     const end = stop ?? (frame.nodes[cross.to]?.status === "down" ? 1 : 0);
     const best = end
-      ? partOf(path, end) - (APART * (stop ? 1.4 : 0.7)) / path.length
+      ? partOf(path, end) - (stop ? 0 : (0.7 * APART) / path.length)
       : own
         ? (own.start + own.end) / 2
         : cross.part;

@@ -78,8 +78,8 @@ export function placeMessages(input) {
     const kind = messages[at + MESSAGE.kind];
     const path = pathBetween(layout, from, to, kind);
     if (!path) continue;
-    // The card says why a crashed node gets nothing. Rows have their own rule for lost messages.
-    const isUnheard = lost && !layout.label && frame.nodes[to]?.status === "down";
+    // The card says why a crashed node gets nothing. A gutter has its own rule for lost messages.
+    const isUnheard = lost && !(layout.label && layout.ways) && frame.nodes[to]?.status === "down";
     const stop = lost ? cuts.find((cut) => cut.kind === "line")?.stop(path) : 1;
     done = isUnheard ? Math.min(progress ? 20 * done : done, stop ?? 1) : Math.min(done, stop ?? LOST_REACH);
     const id = messages[at + MESSAGE.id];

@@ -23,7 +23,7 @@ const GAP = { least: 7, most: 36 };
 /** On the right, for the names of groups and for callouts: so many em and px. */
 const MARGIN = { em: 12.6, px: 42 };
 /** The panel beside many rows: from how many, for how many nodes and clients, its width, and the margin before it. */
-const PANEL = { from: 7, most: 14, w: 268, margin: 168, em: 17 };
+const PANEL = { from: 7, most: 14, w: 276, margin: 152, em: 17 };
 /** Below rows without a margin, for the same words: below a few rows on a phone, and elsewhere. */
 const BELOW = { narrow: 112, wide: 50 };
 /** The most width of two rows that face each other, in em. */
@@ -51,8 +51,8 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
   const hasMargin = given.right - given.left >= 1000 && !hasResults;
   const hasPanel = hasMargin && high >= 380 && !apart && isMany && count + clients <= PANEL.most;
   // The logs get the clients' column: those stand under the node apart, or else in the corner above the ways.
-  const isTable = given.right - given.left >= TABLE && !apart && Boolean(partOfKind(figure, "log"));
-  const isWhole = (hasMargin || isTable) && !hasPanel && clients <= CLIENTS.most && (!apart || high >= 440);
+  const isWideTable = given.right - given.left >= TABLE && !apart && Boolean(partOfKind(figure, "log"));
+  const isWhole = (hasMargin || isWideTable) && !hasPanel && clients <= CLIENTS.most && (!apart || high >= 440);
   const isCardRight = isWhole && apart !== undefined;
   const box = isWhole ? { ...given, left: width - given.right } : given;
   const wide = box.right - box.left;
@@ -111,7 +111,7 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
       : { x: (left + right) / 2, y: Math.round(top + listed.indexOf(tile) * (h + gap) + h / 2), w: right - left, h },
   );
   const head =
-    (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults && !isTable ? 8.4 : panel ? 8.2 : wide < 800 ? 9 : 10) * em;
+    (narrow ? (h >= 4.6 * em ? 6.6 : 7.4) : hasResults && !isWideTable ? 8.4 : panel ? 7.8 : wide < 800 ? 9 : 10) * em;
   const corner = { x: box.left, y: top - headings, w: gutter + head - CLIENTS.mark * em };
   const placeClients = () =>
     apart ? clientsUnder(clients, nodes[apart.node], box.bottom) : clientsAcross(clients, corner);

@@ -20,7 +20,7 @@ const EMS_CROWDED = [13, 12];
 const NAME = { beside: 8, above: 1.5, below: 4 };
 const EDGE = 16;
 /** So many px are shared out between the parts of a card that has the room. */
-const AIR = 10;
+const CARD_PADDING = 10;
 /** How far a tier's name stands higher, clear of the outlines of groups. */
 const GROUP_EDGE = 9;
 
@@ -142,7 +142,7 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
       const y = Math.round(top + title + row * (h + 1.3 * em) + h / 2);
       const isUnused = tile.status === "" && hasTwin(figure, tile) && tile.parts.every(({ cells }) => !cells.length);
       // A card alone in its tier may reach into the tier's margin.
-      const air = tiles.length === 1 && isFlat && between > 6 * em ? AIR / Math.max(2, tile.parts.length) : 0;
+      const air = tiles.length === 1 && isFlat && between > 6 * em ? CARD_PADDING / Math.max(2, tile.parts.length) : 0;
       nodes[figure.tiles.indexOf(tile)] = isUnused
         ? { x, y, w: Math.round(WIDTH.unused * em), h: cardHeight(null, { em, lines: -1 }) }
         : { x, y, w, h: cardHeight(tile, { em, lines, isFlat }) + air * tile.parts.length, isFlat, air };

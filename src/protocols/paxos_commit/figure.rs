@@ -74,8 +74,8 @@ fn instances(seen: &Seen<'_>, shards: &[&Shard], acceptors: NodeSet, tx: Tx) -> 
     let instance = |participant| {
         let mut choices = seen.backwards().filter_map(|step| {
             let all = || acceptors.iter().filter_map(|id| held(&step, id, tx, participant));
-            all()
-                .find(|one| all().filter(|other| other == one).count() as u32 > acceptors.len() / 2)
+            let copies = |one| all().filter(|other| *other == one).count() as u32;
+            all().find(|one| is_majority(copies(*one), acceptors))
         });
         let chosen = choices.next().map(|(_, vote)| vote);
         let is_overturned =
@@ -88,6 +88,10 @@ fn instances(seen: &Seen<'_>, shards: &[&Shard], acceptors: NodeSet, tx: Tx) -> 
     participants.iter().map(instance).collect()
 }
 
+fn is_majority(count: u32, acceptors: NodeSet) -> bool {
+    count > acceptors.len() / 2
+}
+
 fn held(seen: &Seen<'_>, id: NodeId, tx: Tx, participant: NodeId) -> Option<(Ballot, Vote)> {
     seen.disk(id).acceptors.get(&tx)?.accepted.get(&participant).copied()
 }
@@ -95,7 +99,7 @@ fn held(seen: &Seen<'_>, id: NodeId, tx: Tx, participant: NodeId) -> Option<(Bal
 /// The majority that holds all chosen votes, or else the holders of each.
 fn majorities(instances: &[Instance], acceptors: NodeSet) -> Vec<Part> {
     let common = instances.iter().fold(acceptors, |all, it| all.intersection(it.holders));
-    if !instances.is_empty() && common.len() > acceptors.len() / 2 {
+    if !instances.is_empty() && is_majority(common.len(), acceptors) {
         let group = Part::of_nodes(PartKind::Group, "a majority", 0, common);
         return vec![Part { note: "of acceptors has every vote".to_owned(), ..group }];
     }
@@ -108,7 +112,7 @@ fn verdict(instances: &[Instance], acceptors: NodeSet) -> Option<Part> {
     let any = |is: &dyn Fn(&Instance) -> bool| instances.iter().any(is);
     let (name, state) = if any(&|it| it.is_overturned) {
         ("both yes and no were chosen", CellState::Bad)
-    } else if any(&|it| it.chosen.is_some() && it.holders.len() <= acceptors.len() / 2) {
+    } else if any(&|it| it.chosen.is_some() && !is_majority(it.holders.len(), acceptors)) {
         ("a chosen vote is forgotten", CellState::Bad)
     } else if any(&|it| it.chosen.is_some_and(|vote| vote.is_err())) {
         ("a no is chosen: abort", CellState::Bad)

@@ -14,6 +14,8 @@ type Seen<'a> = Observation<'a, Raft>;
 const ENTRIES_MAX: u64 = 16;
 /// The most cells of a log; the first one stands for everything before it.
 const CELLS_MAX: usize = 24;
+/// So many logs leave little room beside them for the name of a group.
+const BRIEF_FROM: u32 = 7;
 /// For how many steps an overwritten entry is still shown.
 const GONE_STEPS: usize = 12;
 
@@ -222,7 +224,10 @@ fn holders(seen: &Seen<'_>, leader: &Node) -> (Part, bool) {
             holders.insert(id);
         }
     }
-    let name = worded!("on {0} of {1} logs", holders.len(), voters.len());
+    let name = match voters.len() {
+        count if count >= BRIEF_FROM => worded!("{0} of {1} logs", holders.len(), count),
+        count => worded!("on {0} of {1} logs", holders.len(), count),
+    };
     (Part::of_nodes(PartKind::Group, &name, index, holders), configuration.is_quorum(holders))
 }
 
