@@ -167,7 +167,7 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
     ["three_phase_commit/commit", 7, /commit quorum/],
     ["two_phase_commit/coordinator-crash-blocks", 18, /commit logged/],
     ["quorum/quorums-overlap", 13, /x = 5 \[n3:1\] in both/, /has 5|what is x/],
-    ["quorum/quorums-overlap", 12, /x=5, late.*in both, because R \+ W > N/, /kept/],
+    ["quorum/quorums-overlap", 12, /x = 5, late.*in both, because R \+ W > N/, /kept/],
     ["quorum/quorums-overlap", 6, /x=5/, /late/],
     ["shared_memory/with-a-lock", 10, /x is half written/],
     ["shared_memory/with-a-lock", 12, /memory/, /half written/],
@@ -503,4 +503,27 @@ test("in the panel beside nine logs, a label keeps off other ways, and a message
     assert.ok(!crosses(pathBetween(layout, from, to, kind), outline, 5), `n${from + 1}→n${to + 1}`);
   const lost = placed.filter((one) => one.lost);
   assert.ok(lost.length > 0 && lost.every(({ to, isFaint }) => to === 8 && isFaint));
+});
+
+test("in a row whose narrow entries show their term, the wider ones show no values", () => {
+  assert.ok(!at("raft/nine-nodes", 34).texts.includes("no-op"));
+  assert.ok(at("raft/figure-8", 86).texts.includes("x=3"));
+});
+
+test("beside nine logs, a candidate is named in full and its votes are counted in the panel", () => {
+  const { texts } = at("raft/nine-nodes", 3);
+  for (const word of ["candidate", "votes", "1 of 9"]) assert.ok(texts.includes(word), texts.join("|"));
+});
+
+test("a client's arrow points at the node that it waits on, and at the client once that has its answer", () => {
+  const { scene } = at("quorum/quorums-overlap", 13);
+  const tips = arrowsOf(scene)
+    .filter(({ state, text }) => state === "open" && text === "")
+    .map(({ path }, client) =>
+      [path.start, path.end].map((end) => Math.abs(pointAt(path, end).x - scene.layout.clients[client].x)),
+    );
+  assert.deepEqual(
+    tips.map(([tail, tip]) => tip < tail),
+    [true, false],
+  );
 });

@@ -84,7 +84,7 @@ export default {
   "message.drop": "Drop",
   "message.duplicate": "Duplicate",
   "message.delay": "Delay by {ms} ms",
-  "message.lost": "The network loses this message on its way.",
+  "message.lost": "As things stand, this message will be lost.",
   "message.dead": "It can no longer change anything.",
 
   "timer.fire": "Fire now",

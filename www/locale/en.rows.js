@@ -1,8 +1,8 @@
 // The words of the figures in rows and in a line, in English.
 
 export default {
-  "rows.folded": "folded: click to open",
-  "rows.foldedBy": "folded by {period}: click to open",
+  "rows.folded": "click a range to unfold it",
+  "rows.foldedBy": "folded by {period}: click a range",
   "rows.opened": "click to fold again",
   "rows.fold": "Entries {range}",
   "rows.upTo": "to {index}",

@@ -85,7 +85,7 @@ export default {
   "message.drop": "丢弃",
   "message.duplicate": "复制一份",
   "message.delay": "延迟 {ms} 毫秒",
-  "message.lost": "这条消息会在途中丢失。",
+  "message.lost": "照目前的情况，这条消息会丢失。",
   "message.dead": "它已不会再改变任何状态。",
 
   "timer.fire": "立即触发",

@@ -2,8 +2,8 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.rows.js").default>} */
 export default {
-  "rows.folded": "已折叠：点击展开",
-  "rows.foldedBy": "按{period}折叠：点击展开",
+  "rows.folded": "点击范围以展开",
+  "rows.foldedBy": "按{period}折叠：点击范围以展开",
   "rows.opened": "点击重新折叠",
   "rows.fold": "条目 {range}",
   "rows.upTo": "到 {index}",

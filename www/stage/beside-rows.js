@@ -1,5 +1,5 @@
 // The panel beside many rows, whose ways would be a tangle: the messages travel in a small circle of nodes. Below it
-// stand the figure's tally and the summary of one node.
+// stand the figure's tally, or else a candidate's, and the summary of one node.
 
 import { CLIENT_BASE } from "../core/types.js";
 import { colourOfPeriod } from "../lib/theme.js";
@@ -145,8 +145,9 @@ export function drawPanel(pen, scene, { box, dots, r }) {
     write(pen, name, x, y, { size: layout.small, weight: 700, colour, align: "center", room: 2 * r - 4 });
   }
   const summary = { x: box.x + PAD, y: box.y + box.h - PAD - SUMMARY, w: box.w - 2 * PAD, h: SUMMARY };
-  const tally = partOfKind(figure, "tally");
-  if (tally) drawCount(pen, scene, tally, { ...summary, y: summary.y - TALLY - 6, h: TALLY });
+  const candidate = figure.tiles.find((tile) => tile.tier > 0 && !isLeader(tile, frame.nodes[tile.node]));
+  const tally = partOfKind(figure, "tally") ?? (candidate && partOfKind(candidate, "tally"));
+  if (tally?.cells.length) drawCount(pen, scene, tally, { ...summary, y: summary.y - TALLY - 6, h: TALLY });
   drawSummary(pen, scene, focus, summary);
 }
 

@@ -63,7 +63,9 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     const { at: from, to, colour, state } = arrow;
     const isClient = from >= CLIENT_BASE;
     const kind = isClient ? -1 : colour;
-    const path = from !== to && pathBetween(layout, from, to, kind);
+    // The node that answered may not be the one that was asked, so the arrow is that of the answer.
+    const isAnswered = isClient && state === "open" && !clients[from - CLIENT_BASE]?.open;
+    const path = from !== to && pathBetween(layout, isAnswered ? to : from, isAnswered ? from : to, kind);
     if (isRemark(arrow)) return [];
     // A detour is worth it only for a client that waits, and has room for one.
     const isPlain = layout.narrow ? !layout.drawNodes : !clients[from - CLIENT_BASE]?.open;
@@ -119,8 +121,6 @@ export function drawArrows(pen, scene) {
   taken.push(...annotations.map(({ rect }) => rect), ...placed.map((message) => pillOf(message)));
   const labels = arrows.map(({ at, text, colour: kind, state, path, end }) => {
     const isLost = state === "gone";
-    // An answer may have come from another node than the one that was asked, so its line has no direction.
-    const isAnswered = state === "open" && !scene.frame.clients[at - CLIENT_BASE]?.open;
     const isCounted = kind < 0 && at < CLIENT_BASE;
     const usual = state === "now" ? colours.append : isCounted ? colours.ok : colours.soft;
     const colour = isLost || state === "bad" ? colours.bad : usual;
@@ -132,7 +132,7 @@ export function drawArrows(pen, scene) {
     if (isLost) {
       drawIcon(pen, "cross", tip.x, tip.y, layout.narrow ? 22 : 32, colour, 3);
       taken.push(pillOf({ ...tip, w: 14, h: 14 }));
-    } else if (!path.isDrawn && !isAnswered) drawTip(pen, path);
+    } else if (!path.isDrawn) drawTip(pen, path);
     return () => {
       // A client's own words say that it is blocked.
       if (text === "" || (at >= CLIENT_BASE && state === "bad")) return;

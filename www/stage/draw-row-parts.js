@@ -23,8 +23,9 @@ const REPLACED = 26;
  * @param {Column} column
  * @param {Rect} room
  * @param {Scene} scene
+ * @param {number} narrowest the width of the narrowest entry in the row
  */
-export function drawColumn(pen, log, column, room, { layout: { small, em }, colours, look: { words } }) {
+export function drawColumn(pen, log, column, room, { layout: { small, em }, colours, look: { words } }, narrowest) {
   const here = log.filter((cell) => overlaps(cell, column));
   const [gone, present] = [
     here.find(({ state }) => state === "gone"),
@@ -42,13 +43,17 @@ export function drawColumn(pen, log, column, room, { layout: { small, em }, colo
   }
   const fits = (/** @type {string} */ text, size = small, weight = 400) =>
     text !== "" && textWidth(pen, text, font(size, weight)) * (text.length > 2 ? 1 : 0.9) <= w - (size > small ? 6 : 4);
+  // Beside entries that show only their period, a value would make those periods read as values.
+  const fitsAll = (/** @type {string} */ text) =>
+    column.w < narrowest + 1 || text.length <= 2 || textWidth(pen, text, font(small, 700)) + 8 < narrowest;
   shown.forEach((cell, place) => {
     const box = { x: room.x + place * (room.w - w), y: room.y + place * (room.h - h), w, h };
     const periods = cell.colour > 0 && words.period ? [`${words.period} ${cell.colour}`, String(cell.colour)] : [];
     const own = cell.note.split(" · ").filter((text) => fits(text));
-    const notes = own.length > 0 ? own : periods.filter((text) => fits(text)).slice(0, 1);
+    const notes = own.length > 0 ? own : periods.filter((text) => fits(text) && fitsAll(text)).slice(0, 1);
     // The last of an entry's parts is mostly its value.
-    const text = [cell.text, ...cell.text.split(" · ").slice(-1)].find((one) => fits(one, small, 700));
+    const texts = [cell.text, ...cell.text.split(" · ").slice(-1)];
+    const text = texts.find((one) => fits(one, small, 700) && fitsAll(one));
     const colour = drawCell(pen, cell, box, colours, text !== undefined);
     const [x, line] = [box.x + w / 2, 1.25 * small];
     const style = { colour, room: w - 4, align: /** @type {const} */ ("center") };

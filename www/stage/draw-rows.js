@@ -10,7 +10,7 @@ import parts from "./parts.js";
 import { partOfKind } from "./figure.js";
 import { isSealed, logColumns, overlaps } from "./log-columns.js";
 import { CLOSEST, font, paint, roundRect, textWidth, write } from "./pen.js";
-import { rectOf } from "./place.js";
+import { rectOf, touches } from "./place.js";
 import { pointAtEntries } from "./point-at-entries.js";
 import { RowButtons } from "./row-buttons.js";
 import { wordsOf } from "./row-words.js";
@@ -100,6 +100,7 @@ export function drawRows(pen, scene, rows) {
   const [longest] = results.sort((a, b) => textWidth(pen, b, font(small)) - textWidth(pen, a, font(small)));
   // A band would run through the results below the logs.
   if (hasResults || longest === "") drawBands(pen, scene, rows, columns);
+  const narrowest = Math.min(...columns.filter(({ at, to }) => at === to).map(({ w }) => w));
   tiles.forEach((tile, row) => {
     const whole = rectOf(layout, tile.node);
     const said = partOfKind(tile, "table")?.cells[0];
@@ -126,7 +127,8 @@ export function drawRows(pen, scene, rows) {
         w: column.w - 2 * side,
         h: box.h - 2 * inset - above,
       };
-      (isFold ? drawFold : drawColumn)(pen, logs[row], column, room, scene);
+      if (isFold) drawFold(pen, logs[row], column, room, scene);
+      else drawColumn(pen, logs[row], column, room, scene, narrowest);
       // Among large cells, an empty outline shows the first entry that a hub or a mark has and this node lacks.
       if (column !== lacked || isTable || isFold || column.w < 3.5 * small) continue;
       const colour = drawCell(pen, { colour: 0, state: "missing" }, room, scene.colours);
@@ -180,16 +182,20 @@ function foldsOf({ figure, layout: { em }, look }, rows, columns, cells) {
  * @param {import("./row-buttons.js").Fold[]} folds
  * @param {number} end of that room
  */
-function drawFoldHint(pen, { layout: { small, em }, colours, look: { words } }, rows, folds, end) {
+function drawFoldHint(pen, { layout: { small, em }, colours, annotations, look: { words } }, rows, folds, end) {
   if (folds.length === 0 || rows.headings === 0) return;
   const { t, period } = words;
   const hints = folds.some(({ isOpen }) => isOpen)
     ? [t("rows.opened")]
     : [...(period ? [t("rows.foldedBy", { period })] : []), t("rows.folded")];
-  const leftOf = (/** @type {string} */ hint) =>
-    Math.min(rows.x + rows.head + INSET, end - 8 - textWidth(pen, hint, font(small)));
-  const hint = hints.find((one) => leftOf(one) >= (rows.apart < 0 && rows.free === rows.x ? 4 : rows.free));
-  if (hint) write(pen, hint, leftOf(hint), rows.y - 2.5 * em, { size: small, colour: colours.soft });
+  const least = rows.apart < 0 && rows.free === rows.x ? 4 : rows.free;
+  const hint = hints
+    .map((text) => {
+      const w = textWidth(pen, text, font(small));
+      return { text, x: Math.min(rows.x + rows.head + INSET, end - 8 - w), y: rows.y - 2.5 * em, w, h: 0 };
+    })
+    .find((one) => one.x >= least && !annotations.some(({ rect }) => touches(one, rect, small / 2)));
+  if (hint) write(pen, hint.text, hint.x, hint.y, { size: small, colour: colours.soft });
   for (const { rect, isOpen } of folds.filter((fold) => fold.isOpen || !hint)) {
     pen.beginPath();
     pen.moveTo(rect.x + 4, rows.y - 3);

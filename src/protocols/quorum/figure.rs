@@ -91,7 +91,7 @@ fn add_late_writes(figure: &mut Figure, seen: &Seen<'_>, rounds: &[Round<'_>]) -
     if writes.any(|other| other.coordinator == write.coordinator) {
         return None;
     }
-    let text = worded!("{0}, late", format!("{key}={value}"));
+    let text = worded!("{0}, late", format!("{key} = {value}"));
     for id in seen.ids().filter(|id| !write.answered_by.contains(*id)) {
         figure.arrows.push(arrows::trace(write.coordinator, id, WRITE, &text, CellState::Missing));
     }

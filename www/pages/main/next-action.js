@@ -27,7 +27,7 @@ export function nextWords(app) {
   const due = app.run.playground.nextMs();
   if (due !== undefined) return flight(app, MESSAGE.dueMs, due) || timeout(app, due);
   // Where a manual run's recording ends, its messages wait for the user.
-  return app.run.byHand && app.run.frame.messages.length > 0 ? app.t("bar.yours") : "";
+  return app.run.byHand && flight(app, MESSAGE.lost, 0) ? app.t("bar.yours") : "";
 }
 
 /**

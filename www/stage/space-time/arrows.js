@@ -48,6 +48,8 @@ const PHONE_LABELS = 4;
 /** A message that is not counted ends so many px short of its receiver's tally. */
 const UNCOUNTED_SHORT = 30;
 const LABEL_PLACES = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82];
+/** A message that was overtaken ends in the causal future of later ones, so its label stays near its sending. */
+const EARLY_PLACES = [0.38, 0.27, 0.18, 0.5, 0.62, 0.73, 0.82];
 /** The same, from the place where a message crosses a cut. */
 const AT_CUT = [0, -0.03, 0.03, -0.06, 0.06, -0.1];
 const CURVE_PIECES = 14;
@@ -208,7 +210,8 @@ function addLabels(board, ended, now) {
     const words = way.label ?? arrow.text;
     const size = { w: board.width(words, 700) + board.small, h: 1.65 * board.small };
     const reach = arrow.isLost ? lostReach(board, way) * 0.8 : 1;
-    const all = LABEL_PLACES.map((part) => inColumn(board, way, pointOn(way, part * reach), size.w));
+    const places = way.isStressed && way.bend ? EARLY_PLACES : LABEL_PLACES;
+    const all = places.map((part) => inColumn(board, way, pointOn(way, part * reach), size.w));
     // On a lane, a label would seem to be that node's.
     const off = all.filter((at) => !board.isOnLane(at));
     const aside = [1, -1].flatMap((side) =>

@@ -123,7 +123,8 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
     const own = [...sent, ...(taken === null ? [] : [record.arrows.get(taken)])];
     const isQuiet = own.length > 0 && own.every((arrow) => arrow?.isMain === false);
     if (!box && !onBar) board.dot(point, isQuiet ? Math.min(r, 2.5) : r, { fill: isQuiet ? "soft" : "ink" });
-    if (step === now && !box && !onBar) board.dot(point, r + 4, { stroke: "ink", width: 1.5 });
+    // Where events are compared with a chosen one, a ring would pass for that choice.
+    if (step === now && !box && !onBar && !chosen) board.dot(point, r + 4, { stroke: "ink", width: 1.5 });
     // The end of a bar says enough of its timer.
     if (!id || (box && hasNames) || (step < now && (us.length > 48 || isQuiet || plot.isDown))) return;
     // The messages that a command has sent say more than its name.
