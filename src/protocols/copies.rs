@@ -39,9 +39,14 @@ pub fn copy(key: &str, value: Option<&str>, version: &str, colour: u64, is_stale
     row(&text, if fits { version } else { "" }, colour, CellState::Settled)
 }
 
-/// The row of a key that a node does not have. It is missing if another node has a value.
+/// The row of a key that a node does not have. It is stale if another node has a value.
 pub fn no_copy(key: &str, is_elsewhere: bool) -> Cell {
-    row(key, if is_elsewhere { "missing" } else { "no value" }, 0, CellState::Missing)
+    row(
+        &worded!("{0}: no value", key),
+        if is_elsewhere { "stale" } else { "" },
+        0,
+        CellState::Missing,
+    )
 }
 
 /// The colours of a read quorum and of a write quorum, as periods.

@@ -35,7 +35,8 @@ export function circleLayout({ figure, count, box, narrow, ems, isSeated, width 
       // Large letters matter more than wide cards.
       for (const em of ems.slice(0, isRace && wide > 12 ? 1 : isFlat ? 2 : 9)) {
         const size = { em, lines, isFlat };
-        const card = { w: Math.round(wide * em), h: cardHeight(null, size), isFlat };
+        // Narrower cards stand further apart, so that the outlines of two groups cross above the way between them.
+        const card = { w: Math.round((hasTop && isFlat ? WIDTHS[0] : wide) * em), h: cardHeight(null, size), isFlat };
         const { places } = ringPlaces(count, card, box, narrow);
         if (card.h > box.bottom - box.top || !hasRoom(places, card.w, card.h, em, narrow)) continue;
         const nodes = places.map((place, node) => {

@@ -62,7 +62,7 @@ export function drawCard(pen, tile, { x, y, w, h, isFlat, air = 0 }, scene, part
     top += count * HEIGHTS.line * em + air * (shown.length / Math.max(1, shown.length - 1));
     if (part.kind === "tally") drawTally(pen, part, { ...room, y: room.y - air / 2, h: room.h + air }, scene);
     else if (part.cells.length === 0) continue;
-    else if (part.kind === "table") partsCode()?.drawTable(pen, part, room, scene, count);
+    else if (part.kind === "table") partsCode()?.drawTable(pen, part, { ...room, h: room.h + air }, scene, count);
     else partsCode()?.[part.kind === "log" ? "drawLog" : "drawTrack"](pen, part, room, scene);
   }
 }

@@ -26,7 +26,7 @@ const CLIENT_SHARE = 0.62;
 /** On a phone it has only so many px, and leaves the rest to the nodes, between whose lanes most is written. */
 const PHONE_CLIENT = 36;
 /** In em: the room for titles above the lanes and for times below them, and the widths of a head. */
-const [TITLES, TIMES, HEAD] = [3.3, 1.2, { wide: 9.2, slim: 6.6, name: 3, phone: 7.5, least: 2.4 }];
+const [TITLES, TIMES, HEAD] = [3.3, 1.2, { wide: 9.2, slim: 6.6, name: 2.6, phone: 7.5, least: 2.4 }];
 /** In em: the room that the first and the last lane need on their outer sides. */
 const OUTER = { first: 2.1, last: 3.3, counting: 1.6 };
 /** The lanes move apart by at most this factor to use what the outer ones do not need. */

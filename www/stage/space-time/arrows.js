@@ -154,7 +154,7 @@ function addArrow(board, way, now, isCrowd, isMuted) {
   board.layers.lines.push({
     points,
     stroke: isBad ? "bad" : crossing ? "client" : colour,
-    width: isBold ? widthOf(board) + 1 : isCrowd || isMinor || isMuted ? 1 : widthOf(board),
+    width: isBold ? widthOf(board) + (crossing ? 2 : 1) : isCrowd || isMinor || isMuted ? 1 : widthOf(board),
     alpha: isQuiet ? (isMinor ? 0.2 : 0.3) : isMuted ? 0.6 : isCrowd && !isBold && !arrow.isForged ? 0.5 : 1,
     dash: way.isMarker ? [7, 5] : [],
     hasTip: !arrow.isLost && !isUncounted,

@@ -118,7 +118,7 @@ const inkOf = (colours, name) =>
 function traceTipOf(pen, { points, width = 1 }) {
   const from = points[points.length - 2];
   const to = points[points.length - 1];
-  traceTip(pen, to.x, to.y, Math.atan2(to.y - from.y, to.x - from.x), 4.5 + 2.6 * width);
+  traceTip(pen, to.x, to.y, Math.atan2(to.y - from.y, to.x - from.x), Math.min(15, 3.3 + 3.8 * width));
 }
 
 /** @param {Pen} pen @param {Point[]} points */
