@@ -64,6 +64,7 @@ function valueOrThrow([value, error, hasFailed]) {
 /**
  * The glue as wasm-bindgen has written it, made so that classes that a part of the page does not use are
  * left out of it, and so are the ways to fetch the module and its address: it is always handed over compiled.
+ * Every browser that has popovers has `encodeInto`, so its polyfill goes as well.
  */
 export const glue = (path) => ({
   "pkg/consensus_playground.js": () =>
@@ -74,6 +75,11 @@ export const glue = (path) => ({
         "$1\n",
       )
       .replace(/if \(typeof module_or_path === 'string'[^]*?\n    \}\n/, "")
+      .replace(
+        /if \(Object\.getPrototypeOf\(module_or_path\)[^]*?instead'\)\s*\}/,
+        "({ module_or_path } = module_or_path);",
+      )
+      .replace(/^if \(!\('encodeInto' in[^]*?^\}/m, "")
       .replaceAll(/new URL\([^)]*import\.meta\.url\)/g, "null")
       .replaceAll("new FinalizationRegistry", "/* @__PURE__ */ new FinalizationRegistry")
       .replace(/if \(this\.__wbg_inst !== undefined[^]*?\}\n/g, "checkInstance(this);\n")

@@ -32,8 +32,8 @@ export function drawRowHead(pen, tile, whole, scene, { panel }) {
   const inset = hasKey && !layout.narrow ? 0.6 * em : 0;
   const box = { ...whole, x: whole.x + inset, w: whole.w - inset, isFlat, hasKey };
   // Beside small entries, a period in its colour would pass for one of them.
-  const word =
-    tile.tier > 0 || leads || !look.words.period ? node.view.role : `${look.words.period} ${node.view.period}`;
+  const namesRole = (tile.tier > 0 && fits) || leads || !look.words.period;
+  const word = namesRole ? node.view.role : `${look.words.period} ${node.view.period}`;
   const shown = isBare ? { ...tile, chip: tile.chip ?? "", status: isFlat ? word : tile.status } : tile;
   // A flat head leaves the count to the panel.
   drawHead(pen, shown, box, scene, layout.narrow || isFlat ? undefined : partOfKind(tile, "tally"));

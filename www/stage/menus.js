@@ -58,7 +58,7 @@ export function openMessageMenu(app, id, anchor, onclose) {
       actionRow(app, app.t("message.deliver"), "inbox", { type: "deliver", message: id }),
       actionRow(app, app.t("message.drop"), "cross", { type: "drop", message: id }),
       actionRow(app, app.t("message.duplicate"), "copy", { type: "duplicate", message: id }),
-      actionRow(app, app.t("message.delay", { ms: DELAY_MS }), "delay", { type: "delay", message: id, byMs: DELAY_MS }),
+      actionRow(app, app.t("message.delay", { ms: DELAY_MS }), "clock", { type: "delay", message: id, byMs: DELAY_MS }),
     ],
   );
 }

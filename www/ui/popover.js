@@ -5,6 +5,7 @@
 
 import { activeBeside, fill, h, icon } from "../lib/dom.js";
 import { afterClick } from "../lib/press.js";
+import "./more-icons.js";
 
 /**
  * @typedef {{left: number, top: number, right: number, bottom: number}} Anchor in viewport px

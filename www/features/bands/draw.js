@@ -1,6 +1,7 @@
 // Draws the figure as SVG, as far as it has been played.
 
 import { ICON_PATHS } from "../../lib/dom.js";
+import "../../ui/more-icons.js";
 import { html, svg } from "../../ui/html.js";
 import { Labels, after, along, backAlong, before, beside } from "./labels.js";
 import { within } from "./layout.js";

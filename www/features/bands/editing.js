@@ -1,6 +1,5 @@
 // Turns dragging, keys and menus into edits of the script.
 
-import "../../ui/more-icons.js";
 import { anchorOf, openMenu } from "../../ui/popover.js";
 import { SNAP_MS, nearestRow, within } from "./layout.js";
 import { clientName, operationName } from "./words.js";
