@@ -25,7 +25,7 @@ export function drawRowHead(pen, tile, whole, scene, { panel }) {
   const isUsual = layout.count >= MANY && (ahead === 0 || (ahead < 0 && Boolean(panel) && tile.tier === 0));
   // Beside the panel, which names the leader's period, a head of one line has room for a word instead.
   const hasSigns = node.status === "paused" || node.diskHeld || node.clockRate !== 1000;
-  const fits = textWidth(pen, node.view.role, font(layout.small)) <= whole.w - 4.5 * em;
+  const fits = textWidth(pen, node.view.role, font(layout.small)) <= whole.w - (leads ? 4.5 : 3.2) * em;
   const isFlat = panel && whole.h < 3.2 * em && !hasSigns && (isDown || (leads ? isUsual && fits : !isUsual));
   const isBare = isFlat || (isUsual && !leads);
   const hasKey = tile.chip === null && tile.colour > 0 && !leads;

@@ -244,7 +244,7 @@ fn former_majority(seen: &Seen<'_>, leader: &Node) -> Option<Part> {
         return None;
     }
     group.note = worded!(
-        "{0}, yet not committed: a leader counts only entries of its own term, and {1}’s was {2}.",
+        "{0}, yet not committed: a leader counts replicas only for its own term, and {1}’s was {2}.",
         group.name,
         former.id,
         former.disk.term

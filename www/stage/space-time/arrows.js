@@ -1,6 +1,6 @@
 // The messages of a space-time figure that have arrived or were lost: arrows, with a label where there is room.
 
-import { between, distance } from "./board.js";
+import { COIN_ROOM, between, distance } from "./board.js";
 
 /**
  * @typedef {import("./board.js").Board} Board
@@ -219,9 +219,10 @@ function addLabels(board, ended, now) {
     );
     const isClear = (/** @type {Point} */ at) =>
       ![...avoided, ...board.edges].some((other) => other !== way && passes(other, at, size));
-    const points = mayHide
-      ? [...(crossing ? AT_CUT.map((by) => pointOn(way, crossing + by)) : []), ...off, ...all]
-      : [...off, ...aside].filter(isClear);
+    const atCut = crossing ? AT_CUT.map((by) => pointOn(way, crossing + by)) : [];
+    const roomy = { w: size.w + (board.hasCoins ? COIN_ROOM + 1 : 1) * board.small, h: size.h + board.small };
+    const apart = atCut.filter((at) => !ended.some((other) => other !== way && passes(other, at, roomy)));
+    const points = mayHide ? [...apart, ...atCut, ...off, ...all] : [...off, ...aside].filter(isClear);
     /** @type {Parameters<Board["say"]>[2]} */
     const style =
       arrow.isForged || way.isOrphan

@@ -67,11 +67,10 @@ function columnsOf(board, { arrows, marks }, end) {
 const isAtEvent = ({ kind, name }) => kind === "stamp" && name === "";
 
 /** @param {Board} board */
-const chipSize = (board) =>
-  Math.max(
-    1.75 * board.small,
-    board.width("n9", 700) + (board.plot.apart > 5 * board.em && !board.plot.isDown ? 13 : 6),
-  );
+const isRoomy = ({ plot, em }) => plot.apart > 5 * em && !plot.isDown;
+
+/** @param {Board} board */
+const chipSize = (board) => Math.max(1.75 * board.small, board.width("n9", 700) + (isRoomy(board) ? 17 : 6));
 
 /**
  * A band with its title. Neighbours of one name share it.
@@ -145,8 +144,14 @@ function addQuorum(board, { node, cell, numbers }, { to, tally, colour }) {
     stroke: isDone ? colour : "line",
     width: isDone ? 2.2 : 1.2,
   });
+  const inset = isRoomy(board) ? 2 : 1;
   for (let place = 0; place < places; place++) {
-    const one = { x: rect.x + 4 + place * chip, y: rect.y + 3, w: chip - 2, h: chip - 2 };
+    const one = {
+      x: rect.x + 3 + inset + place * chip,
+      y: rect.y + 2 + inset,
+      w: chip - 2 * inset,
+      h: chip - 2 * inset,
+    };
     /** @type {import("./board.js").Text[]} */
     const texts = [{ text: names[numbers[place]], ...middleOf(one), size: small, weight: 700, colour: "bg" }];
     const look =
