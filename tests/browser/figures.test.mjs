@@ -153,7 +153,7 @@ test("beside nine rows a message is dropped by a click, and a fold opens and clo
   await written("17");
 
   await page.locator('.row-buttons [data-endpoint="5"]').hover();
-  await written("n6 follower");
+  await written("n6 follower · term 5");
   const { x, y } = await (await written("ok 40")).jsonValue();
   await page.mouse.click(x, y);
   await page.getByRole("menuitem", { name: /^Drop/ }).click();
