@@ -246,7 +246,8 @@ async function illegible([all, least]) {
     location.hash = script;
     await new Promise((resolve) => addEventListener("hashchange", resolve, { once: true }));
     await new Promise((resolve) => setTimeout(() => requestAnimationFrame(resolve)));
-    const texts = [...document.querySelectorAll(".picture text, .run-name :is(h2, p, span), #invitation, #headline")]
+    const parts = ".picture text, .run-name :is(h2, p, span), #invitation, #headline, #bar :is(button, .position)";
+    const texts = [...document.querySelectorAll(parts)]
       .filter((element) => element.textContent && element.checkVisibility())
       .map((element) => ({ element, text: element.textContent, box: element.getBoundingClientRect() }));
     if (texts.length < 30) faults.push(`${script}: only ${texts.length} texts`);

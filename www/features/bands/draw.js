@@ -4,7 +4,7 @@ import { ICON_PATHS } from "../../lib/dom.js";
 import "../../ui/more-icons.js";
 import { html, svg } from "../../ui/html.js";
 import { Labels, after, along, backAlong, before, beside } from "./labels.js";
-import { within } from "./layout.js";
+import { FONT_MIN, within } from "./layout.js";
 import { clientName, operationName, valueName, wordsOf } from "./words.js";
 
 /** @typedef {import("./layout.js").Box} Box */
@@ -45,13 +45,13 @@ export function picture(page, layout, family) {
 
 /** @param {import("./labels.js").Label} placed @param {number} font */
 function label(placed, font) {
-  const { text, icon, isBold, look = "", padding = 0 } = placed;
+  const { text, icon, isBold, look = "", padding = 0, size } = placed;
   const [x, y] = [placed.x + padding, middle(placed)];
   return svg`
     <g class="label ${look}">
       ${padding > 0 && rectangle(placed, "ground", 4)}
       ${icon && svg`<path d=${ICON_PATHS[icon]} transform="translate(${x - 1} ${y - font / 2}) scale(${font / 16})"></path>`}
-      <text class=${isBold && "bold"} x=${icon ? x + font + 2 : x} y=${y}>${text}</text>
+      <text class=${isBold && "bold"} font-size=${size ?? font} x=${icon ? x + font + 2 : x} y=${y}>${text}</text>
     </g>`;
 }
 
@@ -200,7 +200,7 @@ function operationsIn(sheet, panel, rows) {
   const shapes = [];
   for (const one of [...all.filter(({ isStale }) => isStale), ...all.filter(({ isStale }) => !isStale)]) {
     const { box, whole, row, isWrite, isAnswered, isStale, waits, value, atMs, sentMs } = one;
-    const radius = isWrite ? 3 : 9;
+    const radius = isWrite ? 3 : 7;
     if (whole && !isAnswered) shapes.push(rectangle(whole, "planned", radius));
     if (box) {
       const known = isAnswered || isWrite ? value : null;
@@ -223,7 +223,7 @@ function operationsIn(sheet, panel, rows) {
  * @param {Sheet} sheet
  * @param {Panel["operations"][number] & {box: Box, row: Box, above?: Box, isWrite: boolean, isAnswered: boolean, isStale: boolean}} operation
  */
-function nameOperation({ page, labels, nowMs }, operation) {
+function nameOperation({ page, layout, labels, nowMs }, operation) {
   const { box, row, above, isWrite, isAnswered, isStale, isStillStale, waits, value, sentMs, answeredMs } = operation;
   const name = operationName(page, isWrite, value);
   const values = value === null ? [] : [valueName(page, value)];
@@ -234,8 +234,12 @@ function nameOperation({ page, labels, nowMs }, operation) {
     if (isAnswered && labels.naming(row, box, [name, ...values], isWrite ? beside(box) : after(box))) return true;
     return labels.naming(row, box, isWrite ? [name, ...values] : [verb], before(box)) !== null && isWrite;
   };
+  /** A short mark takes its value in smaller type. @param {string[]} texts @param {string} [look] */
+  const valueInside = (texts, look) =>
+    labels.inside(box, texts, { ...STRONG, look }) ??
+    labels.inside(box, texts, { ...STRONG, look, size: Math.min(layout.font, FONT_MIN) });
   if (isStale) {
-    labels.inside(box, values, { isBold: true, look: "inverse" });
+    valueInside(values, "inverse");
     const text = page.t(isStillStale ? "bands.stillStale" : "bands.staleRead");
     const style = { ...ALARM, icon: "cross" };
     const centred = (/** @type {number} */ width) => [
@@ -261,7 +265,7 @@ function nameOperation({ page, labels, nowMs }, operation) {
     return path(shafts + head(from, 7) + head(to, -7), "arrows");
   } else if (!labels.inside(box, [name], STRONG)) {
     const short = isLeftOpen && !isWrite ? ["?"] : values;
-    const hasValue = labels.inside(box, short, STRONG) ?? labels.inside(box, short);
+    const hasValue = valueInside(short) ?? labels.inside(box, short);
     const left = (/** @type {number} */ width) => beside(box)(width).reverse();
     if (hasValue) labels.naming(row, box, [verb], left);
     else nameBeside();

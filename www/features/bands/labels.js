@@ -2,7 +2,7 @@
 // is taken, and a label without any is left out. The most important are asked for first.
 
 /** @typedef {import("./layout.js").Box} Box */
-/** @typedef {{look?: string, icon?: string, isBold?: boolean, padding?: number}} Style */
+/** @typedef {{look?: string, icon?: string, isBold?: boolean, padding?: number, size?: number}} Style */
 /** @typedef {Box & Style & {text: string}} Label */
 /** The left edges that a label of some width may have. @typedef {(width: number) => number[]} Places */
 
@@ -108,8 +108,8 @@ export class Labels {
   }
 
   /** @param {string} text @param {Style} style */
-  #width(text, { icon, isBold, padding = 0 }) {
-    return textWidth(text, this.#font, this.#family, isBold) + (icon ? this.#font + (text ? 2 : 0) : 0) + 2 * padding;
+  #width(text, { icon, isBold, padding = 0, size = this.#font }) {
+    return textWidth(text, size, this.#family, isBold) + (icon ? size + (text ? 2 : 0) : 0) + 2 * padding;
   }
 
   /** @param {Label} label */

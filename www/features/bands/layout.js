@@ -12,6 +12,8 @@ const STRIP = 28,
   GAP = 6,
   PADDING = 5,
   HEADING = 26;
+/** The smallest type of a wide figure, in pixels. */
+export const FONT_MIN = 14;
 /** Times snap to this, in milliseconds. */
 export const SNAP_MS = 10;
 
@@ -24,7 +26,7 @@ export function layOut({ endMs, panels, clients, replicas }, width, height) {
   const heading = isWide ? 0 : HEADING;
   const panelHeight = (height - STRIP - AXIS + GAP) / panels.length - GAP;
   const row = (panelHeight - heading - 2 * PADDING) / (clients.length + replicas.length);
-  const font = isWide ? within(Math.round(Math.min(row * 0.52, width / 80)), 14, 19) : width < 560 ? 13 : 14;
+  const font = isWide ? within(Math.round(Math.min(row * 0.52, width / 80)), FONT_MIN, 19) : width < 560 ? 13 : 14;
   const left = isWide ? Math.round(font * 20) : 32;
   const right = width - (isWide ? 14 : 8);
   /** @type {(y: number, inset: number) => Box} */
