@@ -36,7 +36,8 @@ mod work;
 pub use event::{Done, Effect, Event, Item, Message, NODE_VALUES_MAX, Node, Surroundings, Verdict};
 pub use problem::{Problem, Spot, Suggestion, perhaps};
 pub use program::{
-    Handler, MessageKind, NAMES_MAX, NodeField, Program, SHOWN, SOURCE_BYTES_MAX, VERSION,
+    Handler, MessageKind, NAMES_MAX, NodeField, NodeNumbers, Program, SHOWN, SOURCE_BYTES_MAX,
+    VERSION,
 };
 pub use run::{STEPS_MAX, WORK_MAX};
 pub use value::{Graph, Object, Value};

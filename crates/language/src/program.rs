@@ -1,11 +1,12 @@
 //! A program: what its text declares, checked as a whole.
 
 mod labels;
+mod node_numbers;
 mod show;
 mod usage;
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use crate::parse::{DECLARATIONS, Line, parse};
 use crate::problem::{Checked, Problem, Spot, problem};
@@ -13,6 +14,7 @@ use crate::resolve::resolve;
 use crate::run::Run;
 use crate::tree::{Expression, Function, Name};
 use crate::value::{Graph, Value};
+pub use node_numbers::NodeNumbers;
 pub use show::SHOWN;
 use stdx::worded;
 use usage::Mentions;
@@ -60,6 +62,8 @@ pub struct Program {
     /// The fields that the text names as role, period, log, badge or cut, or as holding nodes.
     pub shown: Vec<(Arc<str>, Arc<str>)>,
     show_calls: Vec<show::Call>,
+    /// Inferred when first asked for: a search needs none of it.
+    node_numbers: OnceLock<node_numbers::Inferred>,
     pub(crate) start: Option<u16>,
     pub(crate) lies: Option<u16>,
     pub(crate) functions: Vec<Function>,
@@ -232,6 +236,7 @@ fn read(source: &str) -> Checked<Program> {
         settings,
         shown: Vec::new(),
         show_calls: Vec::new(),
+        node_numbers: OnceLock::new(),
         start: handlers.start,
         lies: handlers.lies,
         functions: Vec::new(),

@@ -6,6 +6,8 @@ use language::{Event, Program, Surroundings};
 fn started(source: &str) -> Result<String, String> {
     let program = Program::read(&format!("memory(x = 0)\n{source}\n"));
     let program = program.map_err(|problem| format!("read: {}", problem.text))?;
+    // The inference of node numbers walks the same trees.
+    program.nodes_in_field(0);
     let random = &mut |least, _| least;
     let surroundings = Surroundings { nodes: 100, rules: u64::MAX, settings: &[], random };
     let done = program.happen(&program.node(0, None), &Event::Start, surroundings);
@@ -97,4 +99,17 @@ fn deep_values_are_kept_and_not_compared() {
     {
         assert_fails(started(&format!("{deep}{expression}")), problem);
     }
+}
+
+#[test]
+fn the_inference_of_node_numbers_gives_up_where_it_would_take_long() {
+    // Each pass carries `me` over one of these assignments.
+    let is_node = |links: usize| {
+        let chain: String = (0..links).map(|at| format!("    a{at} = a{}\n", at + 1)).collect();
+        let noise = "    b = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0]\n".repeat(300);
+        let source =
+            format!("memory(x = 0)\ndef f():\n{noise}{chain}    a{links} = me\n    my.x = a0\n");
+        Program::read(&source).unwrap().nodes_in_field(0).is_node()
+    };
+    assert!(is_node(10) && !is_node(50));
 }

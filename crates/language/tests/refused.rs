@@ -90,6 +90,8 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
 /// Runs the first operation, if the text has one.
 fn run(source: &str) -> Result<String, Problem> {
     let program = Program::read(source)?;
+    // No text makes the inference of node numbers panic either.
+    program.nodes_in_field(0);
     let mut random = |least, _| least;
     let surroundings = Surroundings { nodes: 3, rules: 0, settings: &[], random: &mut random };
     if program.operations.first().is_none_or(|operation| operation.inputs.len() != 1) {

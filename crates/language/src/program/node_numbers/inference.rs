@@ -1,0 +1,378 @@
+//! Follows `me` and `sender` through assignments, calls and messages, up to a fixed point. The analysis is
+//! flow-insensitive, and misses changes to a collection that are made through a second name for it.
+
+use super::{DEPTH_MAX, Type};
+use crate::program::{NODE, Program};
+use crate::tree::{
+    Builtin, Call, Callee, Comprehension, Expression, Field, Method, Name, Operator, Place, Shape,
+    Statement, Target,
+};
+use crate::value::{Graph, Object, Value};
+
+/// The most expressions that are visited in all passes. A program that needs more gets no names.
+const VISITS_MAX: u32 = 100_000;
+/// An expression that lies deeper may be anything.
+const NESTING_MAX: u32 = 60;
+/// An initial value with more members may be anything.
+const MEMBERS_MAX: usize = 16;
+
+/// The types of a program's fields and variables.
+#[derive(Debug, Default)]
+pub(crate) struct Inferred {
+    /// As the roots of a node: its number, then its fields.
+    fields: Vec<Type>,
+    /// For each function, its inputs first and its result last.
+    variables: Vec<Vec<Type>>,
+}
+
+impl Inferred {
+    pub(super) fn of(program: &Program) -> Self {
+        let mut types = Inferred::default();
+        let initial = program.node(0, None);
+        for value in &initial.roots {
+            types.fields.push(of_value(&initial, value, DEPTH_MAX));
+        }
+        types.fields[0] = Type::Node;
+        for function in &program.functions {
+            types.variables.push(vec![Type::Neutral; usize::from(function.variables) + 1]);
+        }
+        let receivers = program.messages.iter().map(|kind| kind.function);
+        for function in receivers.chain(program.commands.iter().map(|it| it.function)) {
+            types.variables[usize::from(function)][0] = Type::Node;
+        }
+        for handler in &program.operations {
+            types.variables[usize::from(handler.function)][..handler.inputs.len()].fill(Type::Any);
+        }
+        let mut pass = Pass { program, types, function: 0, has_grown: true, visits: 0, nesting: 0 };
+        while std::mem::take(&mut pass.has_grown) {
+            for (number, function) in program.functions.iter().enumerate() {
+                pass.function = number;
+                pass.block(&function.body);
+            }
+            if pass.visits > VISITS_MAX {
+                return Inferred::default();
+            }
+        }
+        pass.types
+    }
+
+    pub(super) fn field(&self, place: usize) -> Type {
+        self.fields.get(place + 1).cloned().unwrap_or_default()
+    }
+
+    pub(super) fn input(&self, function: u16, place: usize) -> Type {
+        let variables = self.variables.get(usize::from(function));
+        variables.and_then(|all| all.get(place)).cloned().unwrap_or_default()
+    }
+}
+
+fn of_constant(value: &Value) -> Type {
+    if matches!(value, Value::Int(1..) | Value::Object(_)) { Type::Any } else { Type::Neutral }
+}
+
+fn of_value(graph: &Graph, value: &Value, depth: u8) -> Type {
+    let Value::Object(number) = value else { return of_constant(value) };
+    let inner = |value| of_value(graph, value, depth - 1);
+    match &*graph.objects[*number as usize] {
+        object if depth == 0 || object.len() > MEMBERS_MAX => Type::Any,
+        Object::Tuple(all) => Type::tuple(all.iter().map(inner).collect()),
+        Object::List(all) | Object::Set(all) => {
+            Type::collection(all.iter().fold(Type::Neutral, |joined, it| joined.join(&inner(it))))
+        }
+        Object::Dict(all) => all.iter().fold(empty_dictionary(), |joined, (key, value)| {
+            joined.join(&Type::dictionary(inner(key), inner(value)))
+        }),
+        _ => Type::Any,
+    }
+}
+
+fn empty_dictionary() -> Type {
+    Type::dictionary(Type::Neutral, Type::Neutral)
+}
+
+fn is_node_count(expression: &Expression) -> bool {
+    matches!(expression, Expression::Call(call) if call.callee == Callee::Builtin(Builtin::NodeCount))
+}
+
+fn of_builtin(builtin: Builtin, arguments: &[Type]) -> Type {
+    use Builtin::{All, Any, Bool, Dict, List, Max, Min, Reversed, Set, Sorted, Str, Tuple};
+    let first = arguments.first().cloned().unwrap_or_default();
+    match builtin {
+        All | Any | Bool | Str => Type::Neutral,
+        List | Reversed | Set | Sorted | Tuple => Type::collection(first.element()),
+        Dict => first.join(&empty_dictionary()),
+        Max | Min if arguments.len() == 1 => first.element(),
+        Max | Min => Type::join_all(arguments),
+        _ => Type::Any,
+    }
+}
+
+/// A place that has a type.
+#[derive(Clone, Copy)]
+enum Slot {
+    Field(usize),
+    /// A function, and the place among its variables.
+    Variable(usize, usize),
+}
+
+struct Pass<'a> {
+    program: &'a Program,
+    types: Inferred,
+    function: usize,
+    has_grown: bool,
+    visits: u32,
+    nesting: u32,
+}
+
+impl Pass<'_> {
+    fn known(&mut self, slot: Option<Slot>) -> Option<&mut Type> {
+        match slot? {
+            Slot::Field(place) => self.types.fields.get_mut(place),
+            Slot::Variable(function, place) => self.types.variables[function].get_mut(place),
+        }
+    }
+
+    fn read(&mut self, slot: Option<Slot>) -> Type {
+        self.known(slot).map_or(Type::Any, |known| known.clone())
+    }
+
+    fn widen(&mut self, slot: Option<Slot>, by: &Type) {
+        let Some(known) = self.known(slot) else { return };
+        let joined = known.join(by);
+        if *known != joined {
+            *known = joined;
+            self.has_grown = true;
+        }
+    }
+
+    fn field(&self, field: &Field) -> Option<Slot> {
+        let place = self.program.places[usize::from(NODE)].get(usize::from(field.number))?;
+        Some(Slot::Field((*place).into()))
+    }
+
+    fn variable(&self, name: &Name) -> Option<Slot> {
+        let Place::Local(place) = name.place else { return None };
+        Some(Slot::Variable(self.function, place.into()))
+    }
+
+    fn result(&self, function: usize) -> Option<Slot> {
+        Some(Slot::Variable(function, self.program.functions.get(function)?.variables.into()))
+    }
+
+    fn block(&mut self, statements: &[Statement]) {
+        for statement in statements {
+            match statement {
+                Statement::Assign(target, value, _) => {
+                    let value = self.expression(value);
+                    self.assign(target, &value);
+                }
+                Statement::Change(_, target, value, _) => match self.expression(value) {
+                    members @ Type::Collection(_) => self.assign(target, &members),
+                    _ => self.assign(target, &Type::Any),
+                },
+                Statement::If(branches, otherwise) => {
+                    for (condition, body) in branches {
+                        self.expression(condition);
+                        self.block(body);
+                    }
+                    self.block(otherwise);
+                }
+                Statement::For(target, of, body, _) => {
+                    let element = self.expression(of).element();
+                    self.assign(target, &element);
+                    self.block(body);
+                }
+                Statement::Return(value) => {
+                    let value = self.expression(value);
+                    self.widen(self.result(self.function), &value);
+                }
+                Statement::Do(value) => drop(self.expression(value)),
+                Statement::Break | Statement::Continue | Statement::Pass => {}
+            }
+        }
+    }
+
+    fn assign(&mut self, target: &Target, value: &Type) {
+        match target {
+            Target::Name(name) => self.widen(self.variable(name), value),
+            Target::Own(field) => self.widen(self.field(field), value),
+            Target::Item(of, key, _) => self.put(of, key, value),
+            Target::Many(all, _) => {
+                for (place, target) in all.iter().enumerate() {
+                    self.assign(target, &value.member(Some(place)));
+                }
+            }
+        }
+    }
+
+    /// `of[key] = value`.
+    fn put(&mut self, of: &Expression, key: &Expression, value: &Type) {
+        let key = self.expression(key);
+        match self.expression(of) {
+            Type::Dictionary(_) => self.change(of, &Type::dictionary(key, value.clone())),
+            Type::Neutral | Type::Any => {}
+            _ => self.change(of, &Type::collection(value.clone())),
+        }
+    }
+
+    /// Widens the type of a collection that is changed in place.
+    fn change(&mut self, collection: &Expression, by: &Type) {
+        match collection {
+            Expression::Name(name) => self.widen(self.variable(name), by),
+            Expression::Own(field) => self.widen(self.field(field), by),
+            Expression::Item(of, key, _) => self.put(of, key, by),
+            Expression::Method(of, Method::Get | Method::SetDefault, arguments, _) => {
+                if let Some(key) = arguments.first() {
+                    self.put(of, key, by);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn each(&mut self, expressions: &[Expression]) -> Vec<Type> {
+        expressions.iter().map(|it| self.expression(it)).collect()
+    }
+
+    fn expression(&mut self, expression: &Expression) -> Type {
+        self.visits += 1;
+        if self.nesting == NESTING_MAX || self.visits > VISITS_MAX {
+            return Type::Any;
+        }
+        self.nesting += 1;
+        let found = self.visit(expression);
+        self.nesting -= 1;
+        found
+    }
+
+    fn visit(&mut self, expression: &Expression) -> Type {
+        match expression {
+            Expression::Me => Type::Node,
+            Expression::Constant(value) => of_constant(value),
+            Expression::Name(Name { place: Place::Constant(place), .. })
+                if usize::from(*place) >= self.program.settings.len() =>
+            {
+                of_constant(&self.program.constants[usize::from(*place)].1)
+            }
+            Expression::Name(name) => self.read(self.variable(name)),
+            Expression::Own(field) => self.read(self.field(field)),
+            Expression::Minus(of, _) if matches!(**of, Expression::Constant(_)) => Type::Neutral,
+            Expression::Field(of, _) | Expression::Minus(of, _) => {
+                self.expression(of);
+                Type::Any
+            }
+            Expression::Item(of, key, _) => {
+                self.expression(key);
+                self.expression(of).member(match **key {
+                    Expression::Constant(Value::Int(place)) => place.try_into().ok(),
+                    _ => None,
+                })
+            }
+            Expression::Slice(of, ..) => Type::collection(self.expression(of).element()),
+            Expression::List(all) | Expression::Set(all, _) => {
+                Type::collection(Type::join_all(&self.each(all)))
+            }
+            Expression::Tuple(all) => Type::tuple(self.each(all)),
+            Expression::Dict(all, _) => {
+                all.iter().fold(empty_dictionary(), |joined, (key, value)| {
+                    joined.join(&Type::dictionary(self.expression(key), self.expression(value)))
+                })
+            }
+            Expression::Not(of) => {
+                self.expression(of);
+                Type::Neutral
+            }
+            Expression::Compare(_, left, right, _) => {
+                self.either(left, right);
+                Type::Neutral
+            }
+            // A neighbour on the ring. Other remainders, such as a distance, are plain numbers.
+            Expression::Binary(Operator::Remainder, left, right, _) if is_node_count(right) => {
+                match &**left {
+                    Expression::Binary(Operator::Add | Operator::Subtract, node, by, _)
+                        if matches!(**by, Expression::Constant(_)) =>
+                    {
+                        self.expression(node)
+                    }
+                    other => self.expression(other).join(&Type::Any),
+                }
+            }
+            Expression::Binary(_, left, right, _) => match self.either(left, right) {
+                members @ Type::Collection(_) => members,
+                _ => Type::Any,
+            },
+            Expression::Both(left, right) | Expression::Any(left, right) => {
+                self.either(left, right)
+            }
+            // A condition is mostly a comparison, which is neutral.
+            Expression::If(parts) => Type::join_all(&self.each(&parts[..])),
+            Expression::Call(call) => self.call(call),
+            Expression::Method(of, method, arguments, _) => self.method(of, *method, arguments),
+            Expression::Comprehension(comprehension) => self.comprehension(comprehension),
+        }
+    }
+
+    fn either(&mut self, left: &Expression, right: &Expression) -> Type {
+        self.expression(left).join(&self.expression(right))
+    }
+
+    fn call(&mut self, call: &Call) -> Type {
+        let (arguments, messages) = (self.each(&call.arguments), &self.program.messages);
+        let mut pass_to = |function: u16, first: usize| {
+            for (place, argument) in (first..).zip(&arguments) {
+                self.widen(Some(Slot::Variable(function.into(), place)), argument);
+            }
+        };
+        match call.callee {
+            Callee::Function(function) => {
+                pass_to(function, 0);
+                self.read(self.result(function.into()))
+            }
+            Callee::Message(kind) => {
+                pass_to(messages[usize::from(kind - NODE - 1)].function, 1);
+                Type::Any
+            }
+            Callee::Builtin(Builtin::Range) if call.arguments.last().is_some_and(is_node_count) => {
+                Type::collection(Type::Node)
+            }
+            Callee::Builtin(builtin) => of_builtin(builtin, &arguments),
+            _ => Type::Neutral,
+        }
+    }
+
+    fn method(&mut self, of: &Expression, method: Method, arguments: &[Expression]) -> Type {
+        let (own, given) = (self.expression(of), self.each(arguments));
+        let last = given.last().cloned().unwrap_or_default();
+        let default = given.get(1).cloned().unwrap_or_default();
+        match method {
+            Method::Add | Method::Append | Method::Insert => {
+                self.change(of, &Type::collection(last))
+            }
+            Method::Extend | Method::Update => self.change(of, &last),
+            Method::SetDefault if !arguments.is_empty() => self.put(of, &arguments[0], &default),
+            _ => {}
+        }
+        match method {
+            Method::Get | Method::Pop | Method::SetDefault => own.member(None).join(&default),
+            Method::Copy | Method::Union => own.join(&Type::join_all(&given)),
+            Method::Keys => Type::collection(own.element()),
+            Method::Values => Type::collection(own.member(None)),
+            Method::Items => Type::collection(Type::tuple(vec![own.element(), own.member(None)])),
+            _ => Type::Any,
+        }
+    }
+
+    fn comprehension(&mut self, comprehension: &Comprehension) -> Type {
+        for clause in &comprehension.clauses {
+            let element = self.expression(&clause.of).element();
+            self.assign(&clause.target, &element);
+            self.each(&clause.only);
+        }
+        let value = self.expression(&comprehension.value);
+        match (&comprehension.second, comprehension.shape) {
+            (Some(second), _) => Type::dictionary(value, self.expression(second)),
+            (None, Shape::Into(builtin, _)) => of_builtin(builtin, &[Type::collection(value)]),
+            (None, _) => Type::collection(value),
+        }
+    }
+}
