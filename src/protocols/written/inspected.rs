@@ -24,7 +24,7 @@ const OF_NODES: [&str; 5] = ["node", "tally", "group", "order", "matrix"];
 pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, nodes: u16) {
     let words = |datum: &Datum, is_nodes| worded(program, nodes, datum, is_nodes);
     for (place, field) in program.fields.iter().enumerate() {
-        let Some(datum) = Datum::root(Arc::clone(state), place + 1) else { break };
+        let Some(datum) = Datum::field(program, state, place) else { break };
         let is_nodes = names_nodes(program, &field.name, &datum);
         for row in view.durable.iter_mut().chain(&mut view.volatile) {
             if row.name == *field.name {
@@ -40,7 +40,9 @@ pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, 
         }
         if DATA.contains(&&*field.name) && datum.is_dictionary() {
             for (key, value) in (0..view.data.len()).map_while(|at| datum.pair(at)) {
-                let key = words(&key, false);
+                // The view has the key as the source code prints it.
+                let number = key.number().filter(|_| key.is_node());
+                let key = number.map_or_else(|| words(&key, false), |it| it.to_string());
                 if let Some(row) = view.data.iter_mut().find(|row| row.name == key) {
                     row.value = words(&value, false);
                 }
@@ -51,9 +53,8 @@ pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, 
 
 /// Replaces the printed values of a message's fields.
 pub fn put_fields_in_words(fields: &mut [Field], message: &Message, nodes: u16) {
-    let (program, graph) = (&message.code.program, Arc::new(message.held.fields.clone()));
-    for (place, field) in fields.iter_mut().enumerate() {
-        let Some(datum) = Datum::root(Arc::clone(&graph), place) else { break };
+    let program = &message.code.program;
+    for (field, datum) in fields.iter_mut().zip(Datum::fields_of(message)) {
         field.value = worded(program, nodes, &datum, names_nodes(program, &field.name, &datum));
     }
 }
@@ -88,7 +89,9 @@ impl Wording {
             return request;
         }
         match &datum.value {
-            Value::Int(number) if is_nodes && (0..self.nodes.into()).contains(number) => {
+            Value::Int(number)
+                if (is_nodes || datum.is_node()) && (0..self.nodes.into()).contains(number) =>
+            {
                 NodeId(*number as u16).to_string()
             }
             Value::Text(text) if !text.is_empty() => text.to_string(),

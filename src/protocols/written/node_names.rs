@@ -11,14 +11,18 @@ const GROUPS: &[&str] = &["votes", "voters", "in_sync", "suspected"];
 
 /// The printed value of a node's or a message's field, with names in place of node numbers.
 pub fn named(program: &Program, field: &str, printed: String) -> String {
-    if holds_nodes(program, field, printed.starts_with(['[', '{'])) {
+    let place = program.fields.iter().position(|known| *known.name == *field);
+    let inferred = place.map(|place| program.nodes_in_field(place)).unwrap_or_default();
+    let is_collection = printed.starts_with(['[', '{']);
+    let member = if is_collection { inferred.member(0) } else { inferred };
+    if member.is_node() || holds_nodes(program, field, is_collection) {
         with_names(&printed).unwrap_or(printed)
     } else {
         printed
     }
 }
 
-/// True if the numbers in a field are nodes.
+/// True if a field's name or `show(node = …)` says that its numbers are nodes.
 pub fn holds_nodes(program: &Program, field: &str, is_collection: bool) -> bool {
     let is_declared = program.shown.iter().any(|(way, name)| **way == *"node" && **name == *field);
     is_declared || if is_collection { GROUPS } else { SINGLE }.contains(&field)

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use language::{Graph, Object, Value};
+use language::{Graph, NodeNumbers, Object, Program, Value};
 
+use super::super::state::Message;
 use crate::model::ids::{NodeId, NodeSet};
 
 /// The most values of a collection that are put into words, and the most characters of a text.
@@ -16,15 +17,36 @@ const RANGE_MAX: usize = 64;
 pub struct Datum {
     graph: Arc<Graph>,
     pub value: Value,
+    nodes: NodeNumbers,
 }
 
 impl Datum {
     pub fn root(graph: Arc<Graph>, place: usize) -> Option<Self> {
-        Some(Datum { value: graph.roots.get(place)?.clone(), graph })
+        Some(Datum { value: graph.roots.get(place)?.clone(), graph, nodes: NodeNumbers::default() })
     }
 
-    fn with(&self, value: Value) -> Self {
-        Datum { graph: Arc::clone(&self.graph), value }
+    /// A field of a node's state.
+    pub fn field(program: &Program, state: &Arc<Graph>, place: usize) -> Option<Self> {
+        let nodes = program.nodes_in_field(place);
+        Some(Datum { nodes, ..Datum::root(Arc::clone(state), place + 1)? })
+    }
+
+    /// The fields of a message.
+    pub fn fields_of(message: &Message) -> impl Iterator<Item = Self> {
+        let graph = Arc::new(message.held.fields.clone());
+        (0..).map_while(move |place| {
+            let nodes = message.code.program.nodes_in_message(message.held.kind.into(), place);
+            Some(Datum { nodes, ..Datum::root(Arc::clone(&graph), place)? })
+        })
+    }
+
+    fn with(&self, value: Value, nodes: NodeNumbers) -> Self {
+        Datum { graph: Arc::clone(&self.graph), value, nodes }
+    }
+
+    /// True if the source code puts only the numbers of nodes here.
+    pub fn is_node(&self) -> bool {
+        self.nodes.is_node()
     }
 
     pub fn object(&self) -> Option<&Object> {
@@ -61,7 +83,8 @@ impl Datum {
             }
             Object::Range(..) => return None,
         };
-        Some((self.with(key), self.with(value)))
+        let in_key = if self.is_dictionary() { self.nodes.key() } else { NodeNumbers::default() };
+        Some((self.with(key, in_key), self.with(value, self.nodes.member(place))))
     }
 
     /// The first values of a collection.
@@ -94,7 +117,9 @@ impl Datum {
         match &self.value {
             Value::None => String::new(),
             Value::Bool(is_so) => if *is_so { "yes" } else { "no" }.to_owned(),
-            Value::Int(number @ 0..=255) if is_nodes => NodeId(*number as u16).to_string(),
+            Value::Int(number @ 0..=255) if is_nodes || self.is_node() => {
+                NodeId(*number as u16).to_string()
+            }
             Value::Int(number) => number.to_string(),
             Value::Text(text) => text.chars().take(CHARS_MAX).collect(),
             Value::Object(_) if depth == 0 => "…".to_owned(),

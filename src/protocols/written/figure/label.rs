@@ -58,11 +58,9 @@ pub fn evaluate(message: &Message, word: &str) -> Option<Result<Graph, Box<Probl
 
 /// The name and value of each field, and whether its numbers are nodes.
 fn fields(message: &Message) -> Vec<(&str, Datum, bool)> {
-    let (program, graph) = (&message.code.program, Arc::new(message.held.fields.clone()));
-    let mut fields = Vec::new();
-    for (place, name) in program.messages[usize::from(message.held.kind)].fields.iter().enumerate()
-    {
-        let Some(datum) = Datum::root(Arc::clone(&graph), place) else { break };
+    let (program, mut fields) = (&message.code.program, Vec::new());
+    let names = &program.messages[usize::from(message.held.kind)].fields;
+    for (name, datum) in names.iter().zip(Datum::fields_of(message)) {
         let is_nodes = holds_nodes(program, name, datum.object().is_some());
         fields.push((&**name, datum.clone(), is_nodes && !datum.is_dictionary()));
     }
@@ -169,6 +167,7 @@ mod tests {
     fn without_asking_fields_are_named_and_plain() {
         for (message, inputs, label) in [
             ("Vote(2, False)", "term, granted", "Vote: term 2, not granted"),
+            ("Hi(me, me + 1)", "origin, hops", "Hi: origin n1, hops 1"),
             ("Count(3)", "count", "Count: 3"),
             ("Log([], None)", "log, best", "Log"),
             ("Log([(1, 'a'), (1, 'b'), (2, 'c')])", "log", "Log: log (3)"),

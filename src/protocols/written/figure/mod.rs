@@ -9,6 +9,7 @@ pub(super) mod label;
 pub(super) mod lanes;
 mod panel;
 mod sources;
+mod summary;
 #[cfg(test)]
 mod tests;
 mod tile;
@@ -27,6 +28,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let _meter = Meter::start(WORK_MAX);
     let sources = &Sources::new(seen, &code.program);
     let (call, word) = sources.calls("arrange").next().unwrap_or((Call::default(), "circle"));
+    let word = if word == "rows" && tile::log_source(sources).is_none() { "circle" } else { word };
     let apart = seen.ids().find(|id| call.number("apart") == Some(id.0.into()));
     let arrangement = match word {
         "rows" => Arrangement::Rows,
@@ -94,6 +96,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         across::marks(sources, call.text("name").unwrap_or(source), source, leader, &mut figure);
     }
     figure.parts.extend(across::track(sources, authority));
+    figure.summary = summary::summary(sources, &figure.tiles);
     figure
 }
 
@@ -110,6 +113,9 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
     tile.tier = if is_row { sources.leads(id) } else { !is_apart }.into();
     let role = sources.calls("role").find(|(_, source)| sources.field(source).is_none());
     tile.status = role.and_then(|(_, source)| Some(sources.value(source, id)?.words(false)));
+    if sources.seen.node(id).is_some_and(|node| node.failure.is_some()) {
+        tile.status = Some("handler failed".to_owned());
+    }
     if sources.seen.disk(id).is_liar {
         // Its fields mean nothing. Its parts keep their room.
         for part in &mut tile.parts {

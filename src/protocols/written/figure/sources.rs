@@ -83,7 +83,7 @@ impl<'a> Sources<'a> {
     ) -> Option<Datum> {
         let state = self.states.get(usize::from(id.0))?;
         if let Some(place) = self.field(name) {
-            return Datum::root(Arc::clone(state), place + 1);
+            return Datum::field(self.program, state, place);
         }
         Datum::root(Arc::new(self.evaluate(name, id, message)?.ok()?), 0)
     }
@@ -147,5 +147,5 @@ impl<'a> Sources<'a> {
 /// A field of a node at any step.
 pub fn field_at(seen: &Seen<'_>, id: NodeId, place: usize) -> Option<Datum> {
     let state = seen.node(id).map(|node| &node.state).or_else(|| seen.disk(id).state.as_ref())?;
-    Datum::root(Arc::clone(state), place + 1)
+    Datum::field(&super::super::code_of(seen.disk(id))?.program, state, place)
 }

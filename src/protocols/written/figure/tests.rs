@@ -49,6 +49,74 @@ fn fields_are_named_and_plain_without_asking() {
 }
 
 #[test]
+fn a_number_is_named_as_a_node_only_where_nothing_else_is_stored() {
+    for (initial, statement, row) in [
+        ("None", "my.a = sender", "a = n2"),
+        ("-1", "my.a = max(my.a, origin)", "a = n2"),
+        ("0", "my.a = (me + 2) % node_count()", "a = n3"),
+        ("None", "my.a = first([origin, me])", "a = n2"),
+        ("None", "my.a = (hops, origin)", "a = 2 · n2"),
+        ("set()", "my.a |= {me, sender}", "a = n1, n2"),
+        ("[]", "my.a = [n for n in range(node_count()) if n != me]", "a = n2, n3"),
+        ("{}", "my.a[sender] = hops", "n2 = 2"),
+        ("{}", "my.a.setdefault(hops, []).append(sender)", "2 = n2"),
+        ("0", "my.a = (me - sender) % node_count()", "a = 2"),
+        ("0", "my.a = (my.a + 1) % node_count()", "a = 1"),
+        ("0", "pass", "a = 0"),
+        ("0", "my.a = hops", "a = 2"),
+        ("0", "my.a += sender", "a = 1"),
+        ("0", "my.a = len([sender])", "a = 1"),
+        ("99", "my.a = min(my.a, sender)", "a = 1"),
+        ("None", "my.a = sender if hops > 5 else hops", "a = 2"),
+        ("[]", "my.a.extend([sender, hops])", "a = 1, 2"),
+        ("[0, 0]", "my.a[sender] += 1", "a = 0, 1"),
+        ("None", "my.a = [my.a, hops]", "a = 2"),
+    ] {
+        let all = figures(&format!(
+            "protocol written\nnodes 3\npace by-hand\nsettle\n\nprogram\nmemory(a = {initial})\n\
+             def first(some):\n    return some[0]\n\
+             def on_Hi(sender, origin, hops):\n    {statement}\n\
+             def on_start():\n    if me == 1:\n        send(0, Hi(me, 2))\n"
+        ));
+        assert_eq!(texts(&all[1].tiles[0].parts[0]), [row], "{statement}");
+    }
+}
+
+#[test]
+fn a_dictionary_without_room_for_its_values_names_its_keys() {
+    let figure =
+        own("memory(a = 1, seen = {})\ndef on_start():\n    my.seen[me] = 'a long value'\n");
+    assert_eq!(texts(&figure.tiles[2].parts[0]), ["a = 1", "seen: keys n3"]);
+}
+
+#[test]
+fn the_summary_says_who_leads_or_who_has_noticed() {
+    for (name, expected) in [
+        ("unclean-election", &["n2 leads epoch 1.", "No node leads.", "n3 leads epoch 3."][..]),
+        ("late-holder", &["Now at n1: lease 2 for n3."]),
+        ("two-leaders", &["Several nodes claim to lead: n1, n2."]),
+        ("slow-node-objects", &["Now at n1, n3: suspects n2; n2: refutes."]),
+    ] {
+        let all: Vec<String> = shipped(name).into_iter().map(|it| it.summary).collect();
+        assert!(expected.iter().all(|it| all.iter().any(|said| said == it)), "{name}: {all:?}");
+    }
+    let source = "memory(a = 0)\ndef on_start():\n    my.a = me // 2\n";
+    assert_eq!(own(source).summary, "Now at n1, n2: a = 0; n3: a = 1.");
+}
+
+#[test]
+fn a_node_whose_handler_failed_says_so() {
+    let figure = own("memory(a = 0)\ndef on_start():\n    my.a = 1 // me\n");
+    assert_eq!(figure.tiles[0].status.as_deref(), Some("handler failed"));
+    assert!(figure.summary.starts_with("n1: ") && figure.summary.contains("line 3"), "{figure:?}");
+}
+
+#[test]
+fn rows_without_a_log_become_a_circle() {
+    assert_eq!(own("memory(a = 0)\nshow(arrange = 'rows')\n").arrangement, Arrangement::Circle);
+}
+
+#[test]
 fn wrong_values_and_endless_functions_show_less() {
     let figure = own("disk(log = 7, big = range(1000), loop = [])\n\
          show(table = ['loop', 'big', 'slow'], tally = 'big', mark = 'loop', group = 'log', matrix = 'log')\n\

@@ -17,6 +17,8 @@ const GONE_STEPS: usize = 24;
 const ROWS: usize = 3;
 /// The most characters of a row that fit on a card.
 const ROW_CHARS_MAX: usize = 18;
+/// The most keys that stand for a dictionary whose values have no room.
+const KEYS_MAX: usize = 4;
 const STATES: [(&str, CellState); 6] = [
     ("open", CellState::Open),
     ("missing", CellState::Missing),
@@ -116,7 +118,8 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     Some(part)
 }
 
-/// `name = value`; of a long collection, its size. What clients have written is not offered for translation.
+/// `name = value`; of a long collection, its keys or its size. What clients have written is not offered for
+/// translation.
 fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool) -> Cell {
     let equation = |words: &str| match is_data {
         true => format!("{name} = {words}"),
@@ -129,6 +132,13 @@ fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool) -> Cell {
     let mut text = equation(&words);
     if text.chars().count() > ROW_CHARS_MAX && datum.object().is_some() && !datum.is_tuple() {
         text = worded!("{0}: {1} in all", name, datum.len());
+        if datum.is_dictionary() && datum.len() <= KEYS_MAX {
+            let keys = (0..KEYS_MAX).map_while(|place| Some(datum.pair(place)?.0.words(false)));
+            let listed = worded!("{0}: keys {1}", name, keys.collect::<Vec<_>>().join(", "));
+            if listed.chars().count() <= ROW_CHARS_MAX {
+                text = listed;
+            }
+        }
     }
     Cell::new(text, 0, CellState::Settled)
 }

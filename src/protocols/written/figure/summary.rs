@@ -1,0 +1,85 @@
+//! The state of a user-defined protocol in a sentence: who leads, or else what the nodes' cards say.
+
+use super::super::view;
+use super::sources::{Sources, field_at};
+use super::tile::described;
+use crate::model::figure::{CellState, PartKind, Tile};
+use crate::model::ids::{NodeId, NodeSet};
+use stdx::worded;
+
+/// The most groups of nodes that a caption has room for.
+const GROUPS_MAX: usize = 4;
+
+pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> String {
+    let seen = sources.seen;
+    let running: NodeSet = seen.ids().filter(|id| seen.node(*id).is_some()).collect();
+    let honest: NodeSet = running.iter().filter(|id| !seen.disk(*id).is_liar).collect();
+    let role = |id: NodeId| {
+        let own = || Some(sources.value(view::role_field(sources.program)?, id)?.words(false));
+        tiles[id.index()].status.clone().or_else(own)
+    };
+    let content = |id: NodeId| {
+        let table = tiles[id.index()].parts.iter().find(|part| part.kind == PartKind::Table)?;
+        let row = table.cells.first().filter(|it| it.state == CellState::Settled)?;
+        Some(row.text.clone())
+    };
+    // Where a role says only what a node is for, a bar on its lane says what it does.
+    let bar = sources.calls("span").find(|(call, source)| {
+        call.text("during").or(call.text("name")).is_none() && sources.field(source).is_none()
+    });
+    let span = |id: NodeId| Some(described(&sources.value(bar?.1, id)?).text);
+    let failure = |id: NodeId| Some(worded!("{0}: {1}", id, seen.node(id)?.failure.as_ref()?));
+    let cards = || {
+        let (roles, contents) = (groups(honest, &role), groups(honest, &content));
+        // A role that all share tells less than what they hold.
+        sentence(if roles.len() > 1 || contents.is_empty() { &roles } else { &contents })
+    };
+    (running.iter().find_map(failure))
+        .or_else(|| leadership(sources, running))
+        .or_else(|| if bar.is_some() { sentence(&groups(honest, &span)) } else { cards() })
+        .unwrap_or_else(|| worded!("Running: {0} of {1} nodes.", running.len(), seen.node_count()))
+}
+
+/// `None` unless a node leads, or has led lately.
+fn leadership(sources: &Sources<'_>, running: NodeSet) -> Option<String> {
+    let place = sources.field(view::role_field(sources.program)?)?;
+    let leaders: NodeSet = running.iter().filter(|id| sources.leads(*id)).collect();
+    let Some(leader) = leaders.iter().next() else {
+        let has_led = sources.seen.changes().any(|(before, _, id)| {
+            field_at(&before, id, place).is_some_and(|it| view::LEADS.contains(&&*it.words(false)))
+        });
+        return has_led.then(|| "No node leads.".to_owned());
+    };
+    if leaders.len() > 1 {
+        return Some(worded!("Several nodes claim to lead: {0}.", names(leaders)));
+    }
+    let period = view::period_field(sources.program)
+        .and_then(|name| Some(worded!("{0} {1}", name, sources.value(name, leader)?.number()?)));
+    Some(match period {
+        Some(period) => worded!("{0} leads {1}.", leader, period),
+        None => worded!("{0} leads.", leader),
+    })
+}
+
+/// The nodes of which the same words are said.
+fn groups(nodes: NodeSet, words: &dyn Fn(NodeId) -> Option<String>) -> Vec<(NodeSet, String)> {
+    let mut groups: Vec<(NodeSet, String)> = Vec::new();
+    for id in nodes.iter() {
+        let Some(said) = words(id).filter(|it| !it.is_empty()) else { continue };
+        match groups.iter_mut().find(|(_, known)| *known == said) {
+            Some((members, _)) => *members = members.union(NodeSet::of(id)),
+            None => groups.push((NodeSet::of(id), said)),
+        }
+    }
+    groups
+}
+
+fn sentence(groups: &[(NodeSet, String)]) -> Option<String> {
+    let clauses = groups.iter().map(|(nodes, words)| worded!("{0}: {1}", names(*nodes), words));
+    let listed = clauses.take(GROUPS_MAX).reduce(|all, next| worded!("{0}; {1}", all, next))?;
+    Some(worded!("Now at {0}.", listed))
+}
+
+fn names(nodes: NodeSet) -> String {
+    nodes.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", ")
+}
