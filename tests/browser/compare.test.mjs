@@ -81,6 +81,7 @@ test("a fault happens on both sides at once, and again when the run is played ag
   );
   await idle(page);
   assert.match(await page.locator("#faults").innerText(), /1,400 ms crash n4/);
+  assert.match(await page.locator(".watch").innerText(), /^The same clients/, "the scripted faults are gone");
   // An action that is impossible on one side is done on neither.
   const refused = await page.evaluate(() => probe.comparison.act({ type: "crash", node: 3 }));
   assert.equal(refused, false);

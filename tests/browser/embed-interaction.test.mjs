@@ -58,6 +58,7 @@ test("a click on a node opens its menu, under a strict policy and on another ori
   const taken = await stateOf(page);
   assert.deepEqual([taken.taken, taken.index, taken.length], [true, 21, 21]);
   assert.equal(taken.words, "crash n1");
+  await page.locator(".sentence", { hasText: /leads/ }).waitFor();
   assert.match((await names(run))[0], /Node n1, crashed/);
   // The recorded run is gone on with, differently: n1 answers nobody.
   await page.evaluate((name) => document.querySelector(name).step(), ELEMENT);
@@ -68,6 +69,21 @@ test("a click on a node opens its menu, under a strict policy and on another ori
   assert.deepEqual(await stateOf(page), before);
   assert.match((await names(run))[0], /Node n1, follower/);
   assert.equal(await run.getByRole("button", { name: "Back to the shown run" }).count(), 0);
+  calm();
+  await page.close();
+});
+
+test("a manual run plays on after the reader's crash, and its sentence says who leads then", async () => {
+  const { page, calm } = await visit(
+    "manual",
+    `<${ELEMENT} scenario="written/replicas-in-sync" at="8" height="480" speed="4"></${ELEMENT}>`,
+  );
+  await opened(page);
+  const run = page.locator(ELEMENT);
+  await crash(run, 1);
+  await run.locator(".sentence", { hasText: "No node leads." }).waitFor();
+  await run.getByRole("button", { name: "Play", exact: true }).click();
+  await run.locator(".sentence", { hasText: /n[34] leads epoch/ }).waitFor();
   calm();
   await page.close();
 });

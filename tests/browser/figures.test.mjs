@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { act } from "./internals.mjs";
-import { browser, open, server, STILL, useBrowser } from "./lib.mjs";
+import { browser, hold, open, server, STILL, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -37,6 +37,31 @@ test("the landing run explains a crash of its leader, and leads on to the lesson
   assert.equal(await page.locator(".toast, #side:visible").count(), 0);
   calm();
   await page.close();
+});
+
+test("the lesson is offered after a crash by keys that comes before the menus' code", async () => {
+  const { page } = await open(browser, server.address, "", { ...LAPTOP, landing: true });
+  const { release } = await hold(page, "overlays.js");
+  await page.evaluate(() => probe.seek(20));
+  await page.keyboard.press("2");
+  await page.keyboard.press("c");
+  release();
+  await page.getByRole("button", { name: "Open the Raft lesson" }).waitFor();
+  await page.close();
+});
+
+test("after a crash in a user-defined protocol, the caption says what has come of it", async () => {
+  for (const [language, outcome] of [
+    ["en", /n2 has crashed.* No node leads\./],
+    ["zh", /没有节点是领导者。/],
+  ]) {
+    const query = `?scenario=written/lagging-replica&at=44&lang=${language}`;
+    const { page } = await open(browser, server.address, query, LAPTOP);
+    await idle(page);
+    await act(page, { type: "crash", node: 1 });
+    await page.locator("#sentence").getByText(outcome).waitFor();
+    await page.close();
+  }
 });
 
 test("the lesson is offered in Chinese, too, and the offer follows the language", async () => {

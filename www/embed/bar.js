@@ -15,7 +15,7 @@ export function createBar(host, app) {
     h("button", { type: "button", class: name, part: "button", disabled: true, onclick: ready(run) }, icon(name));
   const start = button("start", () => app.playback.seek(app.run.frame.cursor.branch, 0));
   const back = button("step-back", () => app.playback.step(-1));
-  const play = button("play", () => app.playback.toggle());
+  const play = button("play", () => app.togglePlay());
   const forward = button("step-forward", () => app.playback.step(1));
   const scrub = h("input", {
     type: "range",

@@ -97,6 +97,14 @@ export class Embedded extends RunPage {
     return this.taken && at !== null && "index" in at && this.run.frame.cursor.index > at.index;
   }
 
+  /** An embed has no choice of pace, so the reader's own manual run goes on by time from its end. */
+  togglePlay() {
+    const { run, playback } = this;
+    const isStalled = this.isOwn && run.byHand && run.frame.cursor.index === run.frame.cursor.length;
+    if (isStalled && !playback.playing) playback.togglePace();
+    playback.toggle();
+  }
+
   /** Goes back to the run that is shown, to where the reader left it. */
   async goBack() {
     if (this.taken) await this.openSource(this.#shown);

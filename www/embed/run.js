@@ -379,20 +379,23 @@ export class Player {
     }
   }
 
+  /** @returns {{text: string, bad: boolean, outcome?: string}} */
   #words() {
     const app = this.#app;
-    const { note, last, cursor } = app.run.frame;
+    const { note, last, cursor, figure } = app.run.frame;
     if (app.said) return app.said;
     const about = cursor.index <= app.run.about.openAt ? app.words(app.run.about.about) : "";
     const told = app.isOwn ? "" : noteWords(note, app) || about;
-    return { text: told || last.text, bad: last.violated.length > 0 };
+    const bad = last.violated.length > 0;
+    // The action's notation is for programs. A reader gets the outcome.
+    return { text: told || last.text, bad, outcome: told || bad ? "" : figure?.summary };
   }
 
   #showMoment() {
     const app = this.#app;
     if (!app.run.playground) return;
-    const { text, bad } = this.#words();
-    if (this.sentence.textContent !== text) this.sentence.textContent = text;
+    const { text, bad, outcome } = this.#words();
+    if (this.sentence.textContent !== (outcome || text)) this.sentence.textContent = outcome || text;
     this.sentence.classList.toggle("bad", bad);
     this.back.hidden = !app.taken;
     const now = performance.now();

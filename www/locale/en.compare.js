@@ -14,8 +14,7 @@ export default {
   "compare.right": "Right",
   "compare.protocol": "protocol",
   "compare.alone": "Open alone",
-  "compare.stage":
-    "{name}: nodes on a ring, clients on the left, messages between them. The list after the figures names every node.",
+  "compare.stage": "{name}: nodes, clients and the messages between them. The list after the figures names every node.",
   "compare.nodes": "Nodes of {name}",
   "compare.nothingYet": "Nothing has happened yet.",
   "compare.broken": "Violated: {what}",

@@ -1,7 +1,7 @@
 // The words of embedded runs, in English.
 
 export default {
-  "embed.stage": "{name}: nodes on a ring, clients on the left, messages between them. What follows names every node.",
+  "embed.stage": "{name}: nodes, clients and the messages between them. What follows names every node.",
   "embed.open": "Open in the playground",
   "embed.openShort": "Open",
   "embed.openHint": "At this step, to break it and go on",

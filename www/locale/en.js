@@ -146,7 +146,7 @@ export default {
 
   "toast.close": "Close",
   "toast.end": "Nothing is left to happen. Click a node to act on it.",
-  "toast.endByHand": "Nothing more is recorded. Deliver a message or fire a timer yourself.",
+  "toast.endByHand": "Nothing more is recorded. Deliver a message, fire a timer, or switch to “by time”.",
   "toast.nothingRecorded": "Nothing is recorded here. Click a node to act on it.",
   "toast.violated": "Violated: {what}. The run stands still.",
   "toast.newBranch": "Branch {branch} begins here. The earlier branch keeps its steps.",

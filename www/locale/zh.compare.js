@@ -14,7 +14,7 @@ export default {
   "compare.right": "右侧",
   "compare.protocol": "协议",
   "compare.alone": "单独打开",
-  "compare.stage": "{name}：节点排成一圈，客户端在左侧，消息在它们之间传递。指标之后的列表逐一说明每个节点。",
+  "compare.stage": "{name}：节点、客户端和它们之间的消息。指标之后的列表逐一说明每个节点。",
   "compare.nodes": "{name} 的节点",
   "compare.nothingYet": "还什么都没有发生。",
   "compare.broken": "被违反：{what}",

@@ -2,7 +2,7 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.embed.js").default>} */
 export default {
-  "embed.stage": "{name}：节点排成一圈，客户端在左侧，消息在其间传递。随后给出每个节点。",
+  "embed.stage": "{name}：节点、客户端和它们之间的消息。随后给出每个节点。",
   "embed.open": "在演练场中打开",
   "embed.openShort": "打开",
   "embed.openHint": "从这一步继续，并可注入故障",

@@ -19,7 +19,8 @@ import { readyText } from "./partners.js";
  * @typedef {import("./pair.js").Settings} Settings
  * @typedef {{make: () => import("../../core/types.js").Playground, right: string | null, settings?: Settings, atMs?: number | null,
  *   check?: (left: import("../../core/types.js").Playground) => void,
- *   ready?: import("./ready.js").Ready | null, cut?: number | null, whole?: boolean}} Request what to open: the
+ *   ready?: import("./ready.js").Ready | null, cut?: number | null, whole?: boolean,
+ *   isChanged?: boolean}} Request what to open: the
  *   left run, the right protocol (null: whichever fits) and its settings, the moment; with `whole`
  *   nothing changes unless both can be opened
  */
@@ -30,6 +31,8 @@ export class Comparison extends Page {
   playback = new PairPlayback(this);
   /** @type {import("./ready.js").Ready | null} the ready comparison that is open, if it is one */
   ready = null;
+  /** True once the user has added a fault, after which the run's own description may be false. */
+  isChanged = false;
   /** @type {string} the protocol that was asked for on the right */
   right = "";
   /** @type {CoreError | null} why there is no right run */
@@ -80,7 +83,7 @@ export class Comparison extends Page {
     this.playback.pause();
     this.columns[0].adopt(left);
     this.columns[1].adopt(partner);
-    Object.assign(this, { problem, ready });
+    Object.assign(this, { problem, ready, isChanged: request.isChanged ?? false });
     this.#transferred = transferred;
     this.right = partner ? this.columns[1].about.protocol : (right ?? "");
     this.cut = cut ?? this.cut;
@@ -135,6 +138,7 @@ export class Comparison extends Page {
         settings,
         atMs: this.playback.wholeMs,
         ready: this.ready,
+        isChanged: this.isChanged,
         whole,
       });
     } catch (error) {
@@ -245,6 +249,7 @@ export class Comparison extends Page {
         run.playground.setNow(at);
         run.refresh("act");
       }
+      this.isChanged = true;
       // Changing the past leaves its future behind, here as everywhere.
       const gone = before + 1 - faultsOf(playground).length;
       if (gone > 0) this.toast(this.t("compare.laterGone", { count: gone }));

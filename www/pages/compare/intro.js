@@ -30,13 +30,14 @@ export function createIntro(host, page, open) {
 
   function show() {
     const [left] = page.columns;
-    const about = againstItself(page) || (left.playground && page.words(left.about.about)) || page.t("compare.watch");
+    const about = againstItself(page) || (left.playground && page.words(left.about.about));
+    const told = page.ready ? page.t(`compare.ready.${page.ready.id}.watch`) : about;
     const view = html`
-      <p class="watch">${page.ready ? page.t(`compare.ready.${page.ready.id}.watch`) : about}</p>
+      <p class="watch">${(!page.isChanged && told) || page.t("compare.watch")}</p>
       <nav class="ready-list" aria-label=${page.t("compare.readyList")}>${offered().map(link)}</nav>`;
     render(view, host);
   }
-  page.on(["open", "unchanged", "language"], show);
+  page.on(["open", "unchanged", "act", "language"], show);
 }
 
 /** What there is to see where both sides have one protocol; else empty. @param {import("./comparison.js").Comparison} page */

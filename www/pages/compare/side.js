@@ -116,7 +116,13 @@ export function createSide(host, page, side) {
     const hasFailure = page.runs().some((other) => other.violated().length > 0);
     const holds = hasFailure && (run.playground.doubt() ?? page.t("compare.holds"));
     const told = noteWords(note, page);
-    last = (!note?.isPast && told) || holds || told || action.text || page.t("compare.nothingYet");
+    last =
+      (!note?.isPast && told) ||
+      holds ||
+      told ||
+      run.frame.figure?.summary ||
+      action.text ||
+      page.t("compare.nothingYet");
   });
   const readNodes = whilePlaying(
     NODES_EVERY_MS,

@@ -16,18 +16,23 @@ export function offerLessonAfterCrash(app) {
   };
   let hasCrashed = false;
   app.on("closing", () => (hasCrashed = false));
-  app.on("act", () => {
+  const noticeCrash = () => {
     if (hasCrashed || app.run.scenarioId !== DEFAULT_SCENARIO || app.undo.last?.action.type !== "crash") return;
     hasCrashed = true;
     // The panel would take the room of the timers, which explain who leads next.
     app.panels.show("");
-  });
-  const off = app.on("change", () => {
+  };
+  const noticeLeader = () => {
     if (!hasCrashed || !app.undo.last) return;
     if (!app.run.frame.nodes.some(({ status, view }) => status === "up" && view.shape === LEADER)) return;
     off();
     offer();
-  });
+  };
+  app.on("act", noticeCrash);
+  const off = app.on("change", noticeLeader);
+  // This code loads at the first interaction, and keys can crash a node before it has come.
+  noticeCrash();
+  noticeLeader();
   app.on("language", () => {
     const shown = document.querySelector(".toast.offer");
     shown?.remove();
