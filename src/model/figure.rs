@@ -110,6 +110,7 @@ pub(crate) enum PartKind {
     /// Arrows in the log of the node `size`, each from the index `at` to the index `to`.
     Arcs,
     /// One row for each cell; `size` rows are reserved. If its state is `Now`, the notes are the values.
+    /// If it is `Open`, the cells stand side by side in that room, as words do in memory.
     Table,
     /// The nodes that have answered, in `size` places. They are enough if all places are filled or the state
     /// is `Now`. A note labels an arrow from each.

@@ -37,6 +37,11 @@ pub fn fields(rows: Vec<Cell>) -> Part {
     Part { state: CellState::Now, ..table(rows.len() as u64, rows) }
 }
 
+/// A table whose cells stand side by side, each above its note.
+pub fn side_by_side(cells: Vec<Cell>) -> Part {
+    Part { state: CellState::Open, ..table(2, cells) }
+}
+
 /// Those who have answered, of so many that are needed.
 pub fn tally(name: &str, needed: u32, nodes: NodeSet) -> Part {
     Part::of_nodes(PartKind::Tally, name, needed.into(), nodes)

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { frameOf } from "../../www/core/frame.js";
 import { arrowsOf } from "../../www/stage/draw-arrows.js";
+import { meet } from "../../www/stage/cuts.js";
 import { crosses, pathBetween, pointAt } from "../../www/stage/paths.js";
 import { rectOf, touches } from "../../www/stage/place.js";
 import { glideTo, settled } from "../../www/stage/space-time/glide.js";
@@ -159,7 +160,7 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
   for (const [id, index, said, unsaid = /undefined/] of [
     ["paxos_commit/leader-crash", 5, /n2’s vote n3’s vote.*each vote needs a majority/, /is chosen/],
     ["paxos_commit/leader-crash", 14, /old leader.*every yes is chosen: commit.*a majority of acceptors/],
-    ["paxos_commit/forgetful-acceptor", 12, /acceptors hold:/, /lags behind/],
+    ["paxos_commit/forgetful-acceptor", 12, /Paxos instance:/, /lags behind/],
     ["paxos_commit/one-no-aborts", 9, /a no is chosen: abort/, /every yes/],
     ["paxos/chosen-but-nobody-knows", 11, /crashed in phase 2/, /acceptor\b|propose tea/],
     ["raft/who-leads", 7, /3 of 5/],
@@ -174,7 +175,9 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
     ["written/all-stand-for-election", 4, /sent n1/, /stopped|passed/],
     ["written/all-stand-for-election", 12, /stopped n1/, /stopped n4/],
     ["written/three-votes-of-five", 22, /majority/],
-    ["gossip/one-write-spreads", 18, /hop 2: x=1/, /hop 3/],
+    ["gossip/epidemic", 23, /round 2: 4 of 8/, /round 3:/],
+    ["quorum/quorums-overlap", 13, /because/],
+    ["quorum/sloppy-stale-read", 9999, /in both/, /because/],
     ["written/counter", 58, /1\+2\+0 = 3/],
     ["written/one-inside", 13, /\(1, n1\) < \(1, n2\)/, /defers n1/],
     ["written/one-liar-of-four", 31, /f \+ 1 = 2 are ready/],
@@ -341,7 +344,7 @@ test("the figures of Kafka, the chain, the ring and the text have the words of t
     ["lagging-replica", 44, ["has 3", "lags behind"]],
     ["unclean-election", 31, ["never had it", "append payment", "→ ok, but lost"]],
     ["next-in-turn", 10, ["view 1: n2", "next in turn", "my log: tea"]],
-    ["chain", 6, ["HEAD", "TAIL", "dirty", "outside the chain", "configuration master", "v0 · x = absent", "read x?"]],
+    ["chain", 6, ["HEAD", "TAIL", "dirty", "outside the chain", "configuration master", "v0", "x = absent", "read x?"]],
     ["only-a-neighbour-gives", 23, ["1 of 3 keys", "moves from n2 to n4", "owns (y, j]", "was n2’s"]],
     ["typing-together", 8, ["inserted after", "tombstone", "aX", "aXbY"]],
   ]) {
@@ -526,4 +529,52 @@ test("a client's arrow points at the node that it waits on, and at the client on
     tips.map(([tail, tip]) => tip < tail),
     [true, false],
   );
+});
+
+test("a partition's line crosses the way from a cut-off node to each other, however far that stands", () => {
+  const playground = openPlayground("primary_backup/takeover");
+  playground.seek(0, 40);
+  playground.act({ type: "partition", side: [1] });
+  for (const size of [LAPTOP, [1440, 688], PHONE]) {
+    const { cuts, layout } = draw(playground, size).scene;
+    const pieces = cuts.flatMap(({ points }) => points.slice(1).map((to, at) => [points[at], to]));
+    const isCut = (node) => pieces.some((piece) => meet(...piece, layout.nodes[1], layout.nodes[node]));
+    assert.deepEqual([0, 2, 3].filter(isCut), [0, 2, 3], `${size}`);
+  }
+});
+
+test("a client is drawn while a message travels to it", () => {
+  assert.ok(at("paxos/one-value-is-chosen", 6).texts.includes("A"));
+  assert.ok(!at("paxos/chosen-but-nobody-knows", 11).texts.includes("A"));
+});
+
+test("a copied message and its copy keep their whole ways in lanes", () => {
+  const playground = openPlayground("written/money-counted");
+  playground.seek(0, 4);
+  playground.act({ type: "duplicate", message: frameOf(playground).messages[0] });
+  const { ways } = pictureOf(draw(playground, LAPTOP).scene.layout);
+  assert.equal(ways.filter(({ arrow, whole }) => arrow.text === "1 coin" && !whole).length, 2);
+});
+
+test("the words of a register fit the memory's card, however many there are", () => {
+  for (let words = 1; words <= 8; words++) {
+    const playground = openText(`protocol shared_memory\nset words ${words}\ndisk n1 x=old`);
+    for (const size of [LAPTOP, PHONE]) {
+      const { pen, scene, texts } = draw(playground, size);
+      assert.deepEqual(faults(pen, scene), []);
+      assert.equal(texts.filter((text) => text === "“old”").length, words);
+    }
+  }
+});
+
+test("the name of the ISR leaves a first row that is no member", () => {
+  const playground = openPlayground("written/replicas-in-sync");
+  playground.seek(0, 8);
+  playground.act({ type: "crash", node: 1 });
+  playground.setPace("by-time");
+  for (let step = 0; step < 40; step++) playground.forward();
+  const { pen, scene } = draw(playground, LAPTOP);
+  const { rect } = scene.annotations.find(({ lines }) => lines[0].startsWith("ISR"));
+  assert.ok(rect.y > rectOf(scene.layout, 2).y, `${rect.y}`);
+  assert.deepEqual(faults(pen, scene), []);
 });

@@ -79,7 +79,7 @@ export function ringPlaces(count, { w, h }, box, narrow) {
   const high = Math.max(0, box.bottom - box.top - h);
   const wide = Math.max(
     0,
-    Math.min(box.right - box.left, (box.bottom - box.top) * (count < MANY && count !== 3 ? 1.9 : 2.35) + 60) - w,
+    Math.min(box.right - box.left, (box.bottom - box.top) * (count >= MANY ? 2.6 : count === 3 ? 2.35 : 1.9) + 60) - w,
   );
   const middle = Math.max(box.left + (wide + w) / 2, Math.min((box.left + box.right) / 2, box.right - (wide + w) / 2));
   const units = narrow && count >= MANY ? columns(count) : around(count, wide, high);

@@ -17,7 +17,7 @@ import { endRects, FAR, isRemark, NEAR, pillHeight, pillOf, pillWidth, spotOn } 
 const LINES_MAX = { wide: 6, narrow: 4 };
 /** An arrow that would come nearer than this to a card is left out. */
 const CLEARANCE = 6;
-/** A lost message is seen to have gone this far. */
+/** A lost message, or a node that is locked out, is seen to have gone this far. */
 const LOST_REACH = 0.85;
 
 /** @param {import("./place.js").Rect} rect */
@@ -80,16 +80,18 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
       crosses(path, /** @type {import("./paths.js").Outline} */ (endpointBox(layout, tile)), CLEARANCE);
     if (!layout.drawNodes && layout.nodes.some((_, tile) => !own.includes(tile) && isNear(tile))) return [];
     if (!path.way && layout.drawNodes && layout.reserved?.some((rect) => crosses(path, outlineOf(rect), 0))) return [];
+    const isBlocked = state === "bad" && !isClient;
     const line = {
       from,
       to,
       path,
       own,
-      end: partOf(path, state === "gone" ? LOST_REACH : 1),
+      end: partOf(path, state === "gone" || isBlocked ? LOST_REACH : 1),
+      isBlocked,
       isNews: state === "gone",
     };
     const isTrace = state === "settled" || state === "gone";
-    /** @param {typeof line} other */
+    /** @param {(typeof lines)[number]} other */
     const givesWayTo = (other) => {
       // Beside rows a client that only waits leaves the gutter to the messages.
       if (isClient && state === "open" && layout.drawNodes && path.way && other.isNews) return true;
@@ -109,6 +111,22 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
 }
 
 /**
+ * A bar across the end of a line, which a tip would show to arrive.
+ * @param {import("./pen.js").Context} pen
+ * @param {{x: number, y: number}} before
+ * @param {{x: number, y: number}} end
+ * @param {string} colour
+ */
+function drawBarrier(pen, before, { x, y }, colour) {
+  const angle = Math.atan2(y - before.y, x - before.x);
+  const [dx, dy] = [14 * Math.sin(angle), -14 * Math.cos(angle)];
+  pen.beginPath();
+  pen.moveTo(x - dx, y - dy);
+  pen.lineTo(x + dx, y + dy);
+  paint(pen, null, colour, 5);
+}
+
+/**
  * Draws the lines, which lie under the cards.
  * @param {import("./pen.js").Context} pen
  * @param {import("./scene.js").Scene} scene
@@ -119,7 +137,7 @@ export function drawArrows(pen, scene) {
   const arrows = arrowsOf(scene);
   const taken = [layout.race ?? [], layout.banner ?? [], layout.reserved ?? [], endRects(layout)].flat();
   taken.push(...annotations.map(({ rect }) => rect), ...placed.map((message) => pillOf(message)));
-  const labels = arrows.map(({ at, text, colour: kind, state, path, end }) => {
+  const labels = arrows.map(({ at, text, colour: kind, state, path, end, isBlocked }) => {
     const isLost = state === "gone";
     const isCounted = kind < 0 && at < CLIENT_BASE;
     const usual = state === "now" ? colours.append : isCounted ? colours.ok : colours.soft;
@@ -132,7 +150,8 @@ export function drawArrows(pen, scene) {
     if (isLost) {
       drawIcon(pen, "cross", tip.x, tip.y, layout.narrow ? 22 : 32, colour, 3);
       taken.push(pillOf({ ...tip, w: 14, h: 14 }));
-    } else if (!path.isDrawn) drawTip(pen, path);
+    } else if (isBlocked) drawBarrier(pen, pointAt(path, end - 0.01), tip, colour);
+    else if (!path.isDrawn) drawTip(pen, path);
     return () => {
       // A client's own words say that it is blocked.
       if (text === "" || (at >= CLIENT_BASE && state === "bad")) return;

@@ -79,7 +79,7 @@ export function drawOutline(pen, { node }, { x, y, w, h }, { frame, colours, loo
   pen.lineCap = "round";
   if (look.selectedNode === node || look.hoveredNode === node) {
     outline(4);
-    paint(pen, null, colours.append, look.selectedNode === node ? 3 : 1.2);
+    paint(pen, null, colours.ink, look.selectedNode === node ? 3 : 1.2);
   }
   outline();
   paint(pen, isDown ? colours.bg : colours.panel);

@@ -9,7 +9,7 @@ const ROOM_LEAST = 24;
 const isTouch = () => matchMedia("(hover: none)").matches;
 
 /** @type {import("./layout.js").Draw} */
-export function drawClients(pen, { frame, layout, colours, look, stage, moving = layout }) {
+export function drawClients(pen, { frame, layout, colours, look, stage, placed, moving = layout }) {
   const { words } = look;
   // Once one client has asked, the others need not invite: they wait for the pointer, where there is one.
   // A lane always has its head.
@@ -18,7 +18,8 @@ export function drawClients(pen, { frame, layout, colours, look, stage, moving =
     !isBegun || layout.narrow || layout.plot || (stage && (isTouch() || stage.area.matches(":hover, :focus-within")));
   frame.clients.forEach(({ name, open, last }, index) => {
     const isIdle = !open && !last;
-    const isAside = isIdle || frame.figure?.bystanders.includes(index);
+    const hasMessage = () => placed.some(({ from, to }) => Math.max(from, to) === CLIENT_BASE + index);
+    const isAside = isIdle || (frame.figure?.bystanders.includes(index) && !hasMessage());
     if (!moving.clients[index] || (isAside && look.selectedClient !== index && !areAllShown())) return;
     const { x, y, r, w, h } = moving.clients[index];
     // A seat has room for larger letters, unless the words are long.
@@ -28,7 +29,7 @@ export function drawClients(pen, { frame, layout, colours, look, stage, moving =
     const size = Math.min(isLarge ? 16 : 14, layout.small);
     if (look.selectedClient === index) {
       circle(pen, x, y, r + 4);
-      paint(pen, null, colours.append, 3);
+      paint(pen, null, colours.ink, 3);
     }
     // That it is blocked, or what is wrong with its answer.
     const said = frame.figure?.arrows.find(({ at, state }) => at === CLIENT_BASE + index && state === "bad");

@@ -12,6 +12,8 @@ import { CLOSEST, font, paint, roundRect, SIGN_WIDTH, STEP_SIGNS, textWidth, wri
  */
 
 const GAP = 3;
+/** A row that begins with its version: "v1 · x = tea". */
+const VERSIONED = /^(v\d+)(?: ·|:) (.+)/;
 /** In these states a row's remark says most: "dirty", "locked by T1". */
 const STRESSED = ["open", "locked"];
 /** @type {Partial<Record<Cell["state"], number[]>>} */
@@ -62,47 +64,77 @@ export function drawCell(pen, { colour, state }, { x, y, w, h }, colours, isStru
  * @param {Scene} scene
  * @param {number} rows how many there is room for, of the last `size` ones
  */
-export function drawTable(pen, { cells, size, state }, { x, y, w, h }, { layout: { small }, colours }, rows) {
+export function drawTable(pen, table, box, scene, rows) {
+  (table.state === "open" ? drawColumns : drawTableRows)(pen, table, box, scene, rows);
+}
+
+/**
+ * Cells side by side, each above its note. Too many for that take two rows, and lose their notes.
+ * @type {typeof drawTable}
+ */
+function drawColumns(pen, { cells }, { x, y, w, h }, { layout: { em, small }, colours }, lines) {
+  const widest = Math.max(...cells.map(({ text }) => textWidth(pen, text, font(small, 700))));
+  const rows = cells.length * (widest + 3 * GAP) > w ? Math.min(lines, cells.length) : 1;
+  const across = Math.ceil(cells.length / rows);
+  const [wide, high] = [(w + GAP) / across - GAP, (h + GAP) / rows - GAP];
+  const room = wide - GAP;
+  const hasNotes = lines > rows && cells.every(({ note }) => textWidth(pen, note, font(small)) <= room);
+  const size = hasNotes ? Math.max(small, Math.min(1.5 * em, (small * (room - em)) / widest)) : small;
+  cells.forEach((cell, place) => {
+    const [left, top] = [x + (place % across) * (wide + GAP), y + Math.floor(place / across) * (high + GAP)];
+    const colour = drawCell(pen, cell, { x: left, y: top, w: wide, h: high }, colours);
+    const style = { colour, room, align: /** @type {const} */ ("center") };
+    write(pen, cell.text, left + wide / 2, top + (hasNotes ? 0.36 : 0.5) * high, { ...style, size, weight: 700 });
+    if (hasNotes) write(pen, cell.note, left + wide / 2, top + 0.76 * high, { ...style, size: small });
+  });
+}
+
+/** @type {typeof drawTable} */
+function drawTableRows(pen, { cells, size, state }, { x, y, w, h }, { layout: { em, small }, colours }, rows) {
   const gap = h / rows > 28 ? GAP + 2 : GAP;
   const apart = (h + gap) / rows;
-  cells
-    .slice(-size)
-    .slice(0, rows)
-    .forEach((cell, row) => {
-      const box = { x, y: y + row * apart, w, h: apart - gap };
-      const colour = drawCell(pen, cell, box, colours, true);
-      const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" || state === "now" ? 400 : 700];
-      const noteWeight = (state === "now" && cell.state !== "missing") || STRESSED.includes(cell.state) ? 700 : 400;
-      const pad = w < 10 * small ? 4 : 7;
-      const more = row === rows - 1 && cells.length > rows ? `+${cells.length - rows}` : "";
-      let left = x + pad;
-      if (cell.state === "locked") {
-        drawPadlock(pen, left + small / 2, middle, small, colour);
-        left += 1.2 * small + 3;
-      }
-      const counted = write(pen, more, x + w - pad, middle, { size: small, colour: colours.soft, align: "right" });
-      const right = x + w - pad - (counted && counted + 6);
-      // The remark is left out before the text is cut. A step's disc cannot be condensed.
-      const sign = STEP_SIGNS.includes(cell.note[0]) ? SIGN_WIDTH * small : 0;
-      const note = textWidth(pen, cell.note.slice(sign && 2), font(small, noteWeight));
-      const wide = textWidth(pen, cell.text, font(small, weight));
-      const hasNote = note > 0 && wide * CLOSEST + note * CLOSEST + sign + 6 <= right - left;
-      const squeeze = hasNote ? Math.min(1, (right - left - sign - 6) / (wide + note)) : 1;
-      const written = write(pen, cell.text, left, middle, {
-        size: small,
-        weight,
-        colour,
-        room: hasNote ? wide * squeeze : right - left,
-      });
-      if (cell.state === "gone") strike(pen, left - 2, left + written + 2, middle, small, colour);
-      const remark = {
-        size: small,
-        paper: colours.bg,
-        colour: cell.state === "bad" ? colours.bad : colour,
-        room: sign + note * squeeze,
-      };
-      if (hasNote) write(pen, cell.note, right, middle, { ...remark, weight: noteWeight, align: "right" });
+  const last = cells.slice(-size);
+  // Short of room, what a node holds comes before what it has lost.
+  if (last.length > rows) last.sort((a, b) => Number(a.state === "gone") - Number(b.state === "gone"));
+  last.slice(0, rows).forEach((cell, row) => {
+    const box = { x, y: y + row * apart, w, h: apart - gap };
+    const colour = drawCell(pen, cell, box, colours, true);
+    const [middle, weight] = [box.y + box.h / 2, cell.state === "missing" || state === "now" ? 400 : 700];
+    const noteWeight = (state === "now" && cell.state !== "missing") || STRESSED.includes(cell.state) ? 700 : 400;
+    const pad = w < 10 * small ? 4 : 7;
+    const more = row === rows - 1 && cells.length > rows ? `+${cells.length - rows}` : "";
+    let left = x + pad;
+    if (cell.state === "locked") {
+      drawPadlock(pen, left + small / 2, middle, small, colour);
+      left += 1.2 * small + 3;
+    }
+    const counted = write(pen, more, x + w - pad, middle, { size: small, colour: colours.soft, align: "right" });
+    const right = x + w - pad - (counted && counted + 6);
+    // The remark is left out before the text is cut. A step's disc cannot be condensed.
+    const sign = STEP_SIGNS.includes(cell.note[0]) ? SIGN_WIDTH * small : 0;
+    const note = textWidth(pen, cell.note.slice(sign && 2), font(small, noteWeight));
+    const wide = textWidth(pen, cell.text, font(small, weight));
+    const hasNote = note > 0 && wide * CLOSEST + note * CLOSEST + sign + 6 <= right - left;
+    const squeeze = hasNote ? Math.min(1, (right - left - sign - 6) / (wide + note)) : 1;
+    // Where there is room, the value is larger than its version and its remark.
+    const isRoomy = weight === 700 && (wide * em) / small + note + sign + em / 2 <= right - left;
+    const [, version, text = cell.text] = (isRoomy && VERSIONED.exec(cell.text)) || [];
+    if (version) left += write(pen, version, left, middle, { size: small, colour }) + em / 2;
+    const written = write(pen, text, left, middle, {
+      size: version ? em : small,
+      weight,
+      colour,
+      room: hasNote && !version ? wide * squeeze : right - left,
     });
+    if (cell.state === "gone") strike(pen, left - 2, left + written + 2, middle, small, colour);
+    const remark = {
+      size: small,
+      paper: colours.bg,
+      colour: cell.state === "bad" ? colours.bad : colour,
+      room: sign + note * squeeze,
+    };
+    if (hasNote) write(pen, cell.note, right, middle, { ...remark, weight: noteWeight, align: "right" });
+  });
 }
 
 /**
@@ -163,9 +195,10 @@ export function drawTrack(pen, { cells }, { x, y, w, h }, { layout: { small }, c
     const style = { size: small, colour, paper, room, align: /** @type {const} */ ("center") };
     const hasNote = hasNotes && note !== "" && wide(note) * CLOSEST <= room;
     const [middle, line, weight] = [(left + right) / 2, y + h / 2, at === present || hasNotes ? 700 : 400];
-    const size = hasNote && wide(texts[at], 700) * 1.3 < room ? 1.15 * small : small;
-    write(pen, texts[at], middle, line - (hasNote ? 0.65 * small : 0), { ...style, weight, size });
-    if (hasNote) write(pen, note, middle, line + 0.75 * small, style);
+    const large = Math.max(1.15 * small, 0.3 * h);
+    const size = hasNote && (wide(texts[at], 700) * 1.13 * large) / small < room ? large : small;
+    write(pen, texts[at], middle, line - (hasNote ? 0.18 * h : 0), { ...style, weight, size });
+    if (hasNote) write(pen, note, middle, line + 0.2 * h, style);
     left = right - tip + 2;
   });
 }

@@ -14,6 +14,8 @@ const WIDTH = { most: 16, least: 11.5 };
 const BETWEEN = { along: 4, down: 2.4, across: 4 };
 /** The height of the words below the ends, in em. */
 const ENDS = 3.4;
+/** Beside a line that has the whole width, in px. */
+const MARGIN = 28;
 
 /**
  * @param {import("./layout.js").Room} room
@@ -25,7 +27,7 @@ function arrange({ figure, clients: clientCount, width, box: given, narrow, ems,
   const apart = tiles.find(({ tier }) => tier === 0);
   // Seated clients stand beside the node apart, and leave the whole width to the line.
   const areBeside = apart && (isSeated || clientCount === 0) && width >= 900 && given.bottom - given.top >= 420;
-  const box = areBeside ? { ...given, left: width - given.right } : given;
+  const box = areBeside ? { ...given, left: MARGIN, right: width - MARGIN } : given;
   // Without a node apart the first node faces the clients, and their messages need room.
   const inset = !apart && !narrow && box.left > 40 && box.right - box.left > 900 ? 100 : 0;
   const [wide, whole] = [box.right - box.left - inset, box.bottom - box.top];
@@ -40,7 +42,7 @@ function arrange({ figure, clients: clientCount, width, box: given, narrow, ems,
       const h = cardHeight(null, card);
       const [length, size] = narrow ? [high, h] : [wide, w];
       const step = Math.min(size + 14 * em, (length - size) / Math.max(1, chain.length - 1));
-      const across = !apart ? 0 : narrow ? wide - w : Math.min(high - h - 2 * em, h + 11 * em);
+      const across = !apart ? 0 : narrow ? wide - w : Math.min(high - h - (areBeside ? 0 : 2 * em), h + 11 * em);
       if (chain.length > 1 && step < size + between) continue;
       if (h > high || w > wide || (apart && across < (narrow ? w + 6 : h + BETWEEN.across * em))) continue;
       const [x, y] = [box.right - wide / 2, box.top + high / 2];

@@ -11,6 +11,21 @@ const REACH = 150;
 const known = new WeakMap();
 
 /**
+ * The greatest distance from a card to the nearest one of another side.
+ * @param {number[]} sides
+ * @param {import("./layout.js").Place[]} cards
+ */
+function widestGap(sides, cards) {
+  /** @type {(a: (typeof cards)[number], b: (typeof cards)[number]) => number} */
+  const gap = (a, b) =>
+    Math.hypot(Math.max(0, Math.abs(a.x - b.x) - (a.w + b.w) / 2), Math.max(0, Math.abs(a.y - b.y) - (a.h + b.h) / 2));
+  const nearest = cards.map((card, tile) =>
+    Math.min(...cards.map((other, at) => (sides[at] === sides[tile] ? Infinity : gap(card, other)))),
+  );
+  return Math.max(...nearest);
+}
+
+/**
  * @param {number[]} sides of each tile
  * @param {import("./layout.js").Layout} layout
  * @returns {Point[][]} each from the end that has the caption
@@ -51,7 +66,10 @@ export function partitionLines(sides, layout) {
     if (!crossings.has(name)) crossings.set(name, { point, next: [] });
     return [{ name, away: distances[a][one] }];
   };
-  const reach = Math.max(REACH, 40 + Math.min(...distances.map((least) => [...least].sort((a, b) => a - b)[1])));
+  const narrowest = Math.min(...distances.map((least) => [...least].sort((a, b) => a - b)[1]));
+  // A line that ended between the nearest cards would leave a way open to those further off.
+  const widest = layout.isRows || layout.plot || layout.isDots ? 0 : widestGap(sides, layout.nodes) / 2;
+  const reach = Math.max(REACH, 40 + Math.max(narrowest, widest));
   for (let corner = 0; corner < across * (down - 1); corner++) {
     if (corner % across === across - 1) continue;
     const [b, c, d] = [corner + 1, corner + across, corner + across + 1];

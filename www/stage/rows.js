@@ -164,7 +164,15 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
       const node = members[(members.length - 1) >> 1];
       if (isCallout && node === rows.apart) return undefined;
       // The ways of a card on the right leave only the corner to a group's name.
-      if (isCardRight && !isCallout) return { x: left, y: top - em, w: 0, h: 0 };
+      if (isCardRight && !isCallout) {
+        const [first, last] = [Math.min(...members), Math.max(...members)].map((member) => nodes[member]);
+        // Above a row that is no member, the name would seem to be that row's.
+        return {
+          ...(first.y - first.h > top ? { x: right + 20, y: last.y + em } : { x: left, y: top - em }),
+          w: 0,
+          h: 0,
+        };
+      }
       // Callouts keep away from the ways on the left.
       if (isCallout && !margin) return { x: left, y: top + tall + 7, w: rows.w + 5, h: 0 };
       return { x: right + 20, y: nodes[node].y, w: 0, h: 0 };

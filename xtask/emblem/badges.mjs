@@ -73,8 +73,8 @@ function matrix({ size, cells }) {
   });
 }
 
-/** @param {Part} part */
-const table = ({ cells }) =>
+/** @param {Part["cells"]} cells */
+const table = (cells) =>
   grid(cells.length, 1, (row, _, middle, w, h) => [
     box(middle, w, h, { fill: tint(cells[row].colour), stroke: "ink" }),
     cells[row].state === "locked" && padlock(middle, h - 4),
@@ -86,8 +86,10 @@ export function badgeOf(figure) {
   if (steps) return track(steps);
   if (beliefs) return matrix(beliefs);
   const parts = figure.tiles.flatMap((tile) => tile.parts);
-  const locked = parts.find(({ cells }) => cells.some(({ state }) => state === "locked"));
-  if (locked) return locked.cells.length > 1 ? table(locked) : padlock([X, Y], 36);
+  const locked = figure.tiles
+    .map((tile) => tile.parts.flatMap(({ kind, cells }) => (kind === "table" ? cells : [])))
+    .find((cells) => cells.some(({ state }) => state === "locked"));
+  if (locked) return locked.length > 1 ? table(locked) : padlock([X, Y], 36);
   // A single group is a quorum that a tally has counted. Two groups need the room.
   const groups = figure.parts.filter(({ kind, cells }) => kind === "group" && cells.length > 0);
   const counted = parts.find(({ kind, size }) => kind === "tally" && size > 0);

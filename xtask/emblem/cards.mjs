@@ -15,6 +15,8 @@ import { arrow, line, middleOf, node, polygon, spread, WHOLE } from "./shapes.mj
 export const NODE = { w: 20, h: 15 };
 /** More arrows are a tangle. */
 const WAYS_MAX = 4;
+/** More nodes need the room of the badge. */
+const BESIDE_BADGE_MAX = 6;
 /** By so much a group's ground is larger than its nodes on each side. */
 const HALO = 3.5;
 
@@ -134,7 +136,7 @@ export function ofCards(moment) {
   const isIdle = (/** @type {Tile} */ { parts }) => parts.every(({ size, cells }) => size + cells.length === 0);
   const tiles = figure.tiles.every(isIdle) ? figure.tiles : figure.tiles.filter((tile) => !isIdle(tile));
   const tiers = tiersOf(tiles);
-  const badge = tiers.length < 3 && badgeOf(figure);
+  const badge = tiers.length < 3 && tiles.length <= BESIDE_BADGE_MAX && badgeOf(figure);
   const [area, spare] = [
     badge ? BESIDE_BADGE : { ...WHOLE, x: WHOLE.x + 6, w: WHOLE.w - 12 },
     groups.length > 0 ? HALO - 1 : 1,

@@ -62,6 +62,12 @@ pub fn activity(shard: &Shard) -> Card {
     }
 }
 
+/// The outcome that a coordinator knows, which another node may have decided.
+pub fn coordinator_activity(shard: &Shard) -> Card {
+    let state = super::figure::shown(shard).map(|(_, record)| record.state);
+    Card::of(state.filter(|state| state.is_decided()).map_or("coordinates", State::word))
+}
+
 /// The balances, then the locks.
 fn account_fields(shard: &Shard) -> Vec<Field> {
     let mut fields: Vec<Field> =

@@ -1,7 +1,9 @@
-//! Gossip's figure: whose copies are stale, and who told whom.
+//! Gossip's figure: whose copies are stale, who told whom, and how many are up to date round by round.
 
-use super::{Gossip, Version};
-use crate::model::figure::{Cell, CellState, Figure};
+use std::cmp::Ordering;
+
+use super::{Gossip, Version, rules};
+use crate::model::figure::{Cell, CellState, Figure, Part, PartKind};
 use crate::model::ids::NodeId;
 use crate::model::operation::Text;
 use crate::protocol::observation::Observation;
@@ -10,15 +12,15 @@ use stdx::worded;
 
 type Seen<'a> = Observation<'a, Gossip>;
 
+/// The number of rounds that the track shows.
+const ROUNDS_SHOWN: u64 = 3;
+
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let size = seen.keys().max(1);
-    let on_disks = || seen.ids().flat_map(|id| seen.disk(id).items.keys());
-    let keys = copies::shown_keys(seen.history(), &mut on_disks(), size);
-    let (mut figure, mut current) = (Figure::default(), 0);
+    let keys = copies::shown_keys(seen.history(), &mut stored_keys(seen), size);
+    let mut figure = Figure::default();
     for id in seen.ids() {
-        let is_current = on_disks().all(|key| has_newest(seen, id, key));
-        current += u32::from(is_current);
-        let standing = if is_current { "up to date" } else { "behind" };
+        let standing = if is_up_to_date(seen, id) { "up to date" } else { "behind" };
         let (status, told) = news(seen, id, &keys).unwrap_or_else(|| (standing.to_owned(), None));
         figure.arrows.extend(told);
         let rows = keys.iter().map(|key| copy(seen, id, key)).collect();
@@ -28,8 +30,48 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         }
         figure.tiles.push(tile);
     }
-    figure.summary = worded!("Up to date: {0} of {1} nodes.", current, seen.node_count());
+    // With several keys, the cards need the track's room.
+    figure.parts.extend(round(seen).filter(|_| size == 1).map(|present| spread(seen, present)));
+    figure.bystanders = seen.quiet_clients(|record| !record.operation.is_read());
+    figure.summary = worded!("Up to date: {0} of {1} nodes.", up_to_date(seen), seen.node_count());
     figure
+}
+
+/// The round of a step, counted from 1 by the run's clock. A manual run has none.
+fn round(seen: &Seen<'_>) -> Option<u64> {
+    let length = seen.settings()[usize::from(rules::ROUND_MS)];
+    (!seen.is_manual()).then(|| seen.now_ms() / u64::from(length) + 1)
+}
+
+/// How many nodes were up to date at the end of the last rounds, and are so in the present one.
+fn spread(seen: &Seen<'_>, present: u64) -> Part {
+    let cell = |number: u64| {
+        let (note, state) = match number.cmp(&present) {
+            Ordering::Less => ("were up to date at its end", CellState::Settled),
+            Ordering::Equal => ("are up to date", CellState::Now),
+            Ordering::Greater => ("", CellState::Missing),
+        };
+        let end = seen.backwards().find(|past| round(past) <= Some(number));
+        let Some(end) = end.filter(|_| number <= present) else {
+            return parts::row(&worded!("round {0}", number), "", 0, state);
+        };
+        let text = worded!("round {0}: {1} of {2}", number, up_to_date(&end), seen.node_count());
+        parts::row(&text, note, 0, state)
+    };
+    let first = present.saturating_sub(ROUNDS_SHOWN) + 1;
+    Part::new(PartKind::Track, "", 0, (first..first + ROUNDS_SHOWN).map(cell).collect())
+}
+
+fn stored_keys<'a>(seen: &Seen<'a>) -> impl Iterator<Item = &'a Text> {
+    seen.ids().flat_map(|id| seen.disk(id).items.keys())
+}
+
+fn is_up_to_date(seen: &Seen<'_>, id: NodeId) -> bool {
+    stored_keys(seen).all(|key| has_newest(seen, id, key))
+}
+
+fn up_to_date(seen: &Seen<'_>) -> usize {
+    seen.ids().filter(|id| is_up_to_date(seen, *id)).count()
 }
 
 fn newest<'a>(seen: &Seen<'a>, key: &Text) -> Option<&'a Version> {
@@ -64,10 +106,9 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<C
         })?;
         match (after.received(id), version.value()) {
             (Some((from, message)), value) => {
-                let text = format!("{key}={}", value.map_or("∅", |value| value));
-                let text = match hops(&before, from, key, version) {
-                    Some(hops) => worded!("hop {0}: {1}", hops + 1, text),
-                    None => text,
+                let text = match round(&after) {
+                    Some(number) => worded!("round {0}", number),
+                    None => format!("{key}={}", value.map_or("∅", |value| value)),
                 };
                 let told = arrows::trace(from, id, message.kind(), &text, CellState::Now);
                 Some((
@@ -80,19 +121,4 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<C
             (None, None) => Some((worded!("deleted {0}", key), None)),
         }
     })
-}
-
-/// How many messages have carried a version from its writer to a node; `None` if that is too long ago.
-fn hops(seen: &Seen<'_>, mut id: NodeId, key: &Text, version: &Version) -> Option<u32> {
-    let mut count = 0;
-    for (before, after, changed) in seen.changes() {
-        if id == version.stamp.node {
-            break;
-        }
-        let has = |step: &Seen<'_>| step.disk(id).items.get(key) == Some(version);
-        if changed == id && has(&after) && !has(&before) {
-            (id, count) = (after.received(id)?.0, count + 1);
-        }
-    }
-    (id == version.stamp.node).then_some(count)
 }

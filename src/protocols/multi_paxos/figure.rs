@@ -48,6 +48,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         Some((id, _, ballot)) => worded!("{0} asks for promises for ballot {1}.", id, ballot),
     };
     figure.parts.extend(highest.and_then(|(_, node, _)| acceptors(seen, node)));
+    figure.bystanders = seen.quiet_clients(|record| !record.operation.is_read());
     figure
 }
 

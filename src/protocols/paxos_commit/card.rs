@@ -18,7 +18,7 @@ fn activity(node: &Node) -> Card {
     match node.leading.keys().next() {
         Some(_) if node.coordinates => Card::of("counts votes"),
         Some(tx) => Card::of(worded!("wants to end {0}", tx)),
-        None if node.coordinates => Card::of("decides"),
+        None if node.coordinates => bank::coordinator_activity(&node.disk.shard),
         None => bank::activity(&node.disk.shard),
     }
 }

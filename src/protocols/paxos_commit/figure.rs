@@ -54,7 +54,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let heading = Cell::entry(index, name, 0, CellState::Settled);
         headings.push(Cell { note: instance.participant.to_string(), ..heading });
     }
-    figure.parts.push(Part::new(PartKind::Log, "acceptors hold:", 0, headings));
+    figure.parts.push(Part::new(PartKind::Log, "Paxos instance:", 0, headings));
     figure.parts.extend(majorities(&instances, acceptors));
     figure.parts.extend(verdict(&instances, acceptors));
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
@@ -64,6 +64,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     if bank::shown(shards[0]).is_some_and(|(_, record)| record.state.is_decided()) {
         figure.background = vec![PHASE_2A.into(), PHASE_2B.into()];
     }
+    figure.bystanders = seen.quiet_clients(|record| !record.operation.is_read());
     figure.summary = bank::summary(&shards);
     figure
 }

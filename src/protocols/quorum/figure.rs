@@ -50,9 +50,16 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         // Nobody waits for further answers.
         figure.background.push(READ);
     }
-    // The member that the two quorums share is told why there must be one.
-    if let [_, read] = &mut figure.parts[..]
+    // The member that the two quorums share is told why there must be one. A sloppy quorum has members
+    // beyond the N replicas, and meets another only by luck.
+    let is_replica = |member: &Cell| {
+        let homes = rounds.first().map(|round| sizes.homes(round.operation.key()));
+        homes.is_some_and(|homes| homes.contains(&NodeId(member.at as u16)))
+    };
+    if let [write, read] = &mut figure.parts[..]
         && sizes.r + sizes.w > sizes.n
+        && write.cells.iter().chain(&read.cells).all(is_replica)
+        && (write.cells.len() + read.cells.len()) as u32 > sizes.n
     {
         for member in &mut read.cells {
             "in both, because R + W > N".clone_into(&mut member.note);
@@ -106,6 +113,7 @@ fn add_replier(
     read: &Round<'_>,
     replicas: u32,
 ) -> Option<()> {
+    let is_compared = figure.parts.len() > 1;
     let group = figure.parts.iter_mut().find(|part| part.name == "read quorum")?;
     let operations = &seen.node(read.coordinator)?.operations;
     let asking = operations
@@ -130,7 +138,11 @@ fn add_replier(
     members.insert(replier);
     group.cells =
         parts::coloured(Part::of_nodes(group.kind, "", 0, members), copies::READ_COLOUR).cells;
-    group.note = worded!("{0} = {1} of N = {2}", 'R', read.needed, replicas);
+    // Beside a write quorum, the note serves the sum R + W, and the tally shows the missing reply.
+    group.note = match is_compared {
+        true => worded!("{0} = {1} of N = {2}", 'R', read.needed, replicas),
+        false => worded!("R = {0}, one reply due", read.needed),
+    };
     if operations.len() == 1 {
         label_reply(figure, seen, read, replier);
     }

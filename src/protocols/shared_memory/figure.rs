@@ -39,7 +39,8 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         ),
         (false, _, None) => (row("lock", "free", 0, Settled), "The lock is free.".to_owned()),
     };
-    let mut rows = vec![guard];
+    let is_guarded = guard.state == Locked;
+    let mut cells = Vec::new();
     let mut status = "memory".to_owned();
     for key in keys {
         let word = |place: usize| memory.registers.get(key)?.get(place)?.as_ref();
@@ -49,21 +50,22 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
             status = worded!("{0} is half written", key);
         }
         // Half a write is harmless while the lock or the counter keeps readers away.
-        let state = match (is_whole, rows[0].state) {
+        let state = match (is_whole, is_guarded) {
             (true, _) => Settled,
-            (false, Locked) => Open,
-            (false, _) => Bad,
+            (false, true) => Open,
+            (false, false) => Bad,
         };
         for place in 0..words as usize {
-            rows.push(match word(place) {
-                Some(word) => {
-                    row(&format!("{key}[{place}] = {}", word.value), "", word.write, state)
-                }
-                None => row(&format!("{key}[{place}]"), "no value", 0, Missing),
+            let address = format!("{key}[{place}]");
+            cells.push(match word(place) {
+                // A bare value might be a word that the page translates.
+                Some(word) => row(&format!("“{}”", word.value), &address, word.write, state),
+                None => row("∅", &address, 0, Missing),
             });
         }
     }
-    figure.tiles.push(parts::tile(MEMORY, 0, &status, vec![parts::table(1 + count * words, rows)]));
+    let contents = vec![parts::side_by_side(cells), parts::table(1, vec![guard])];
+    figure.tiles.push(parts::tile(MEMORY, 0, &status, contents));
     figure.tiles.extend(seen.ids().skip(1).map(|id| thread(seen, id, has_counter, words)));
     let threads = || seen.ids().skip(1).filter_map(|id| Some((id, seen.node(id)?)));
     let holders: NodeSet =
@@ -81,6 +83,14 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
             figure.arrows.push(arrows::trace(id, MEMORY, 0, words, Bad));
         }
         figure.arrows.extend(torn(seen, node));
+    }
+    // A thread's card has the operation for which its client waits.
+    for task in threads().filter_map(|(_, node)| node.task.as_ref()) {
+        figure.bystanders.extend(match &task.work {
+            Work::Read(reads) => Some(u16::from(reads[0].client.0)),
+            Work::Write(write) => Some(write.request.client.0.into()),
+            Work::Mend => None,
+        });
     }
     figure.summary = summary;
     figure

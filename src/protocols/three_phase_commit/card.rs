@@ -24,5 +24,5 @@ fn activity(node: &Node) -> Card {
     if let Some(tx) = node.heard.keys().next() {
         return Card::of(worded!("wants to end {0}", tx));
     }
-    if node.coordinates { Card::of("decides") } else { bank::activity(shard) }
+    if node.coordinates { bank::coordinator_activity(shard) } else { bank::activity(shard) }
 }

@@ -21,14 +21,16 @@ pub fn additions(
         let Some((node, earlier)) = node.zip(earlier) else { continue };
         let mut cells = deliveries(earlier, node);
         if let Some((_, Message::Order { entry, .. })) = seen.received(id) {
-            let cell = Cell::new(entry.number.to_string(), entry.number, CellState::Open);
             let is_early =
                 node.early.contains_key(&entry.number) && !has_delivered(node, entry.number);
-            let note = match is_early {
-                true => worded!("waits for {0}", node.disk.log.len() + 1),
-                false => "receives".to_owned(),
+            let (text, note) = match is_early {
+                true => (
+                    worded!("holds {0}", entry.number),
+                    worded!("waits for {0}", node.disk.log.len() + 1),
+                ),
+                false => (entry.number.to_string(), "receives".to_owned()),
             };
-            cells.insert(0, Cell { note, ..cell });
+            cells.insert(0, Cell { note, ..Cell::new(text, entry.number, CellState::Open) });
         }
         if node.is_sequencer() && !earlier.is_sequencer() {
             let note = worded!("{0} {1}", "epoch", node.disk.epoch);

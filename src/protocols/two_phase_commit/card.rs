@@ -21,5 +21,8 @@ fn activity(node: &Node) -> Card {
     if let Some(tx) = node.in_doubt.keys().next() {
         return Card::of(worded!("in doubt on {0}", tx));
     }
-    if node.coordinates { Card::of("decides") } else { bank::activity(&node.disk.shard) }
+    if !node.coordinates {
+        return bank::activity(&node.disk.shard);
+    }
+    Card::of(if node.disk.commits.is_empty() { "coordinates" } else { "committed" })
 }

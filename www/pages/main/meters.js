@@ -49,7 +49,8 @@ export function createMeters(host, app) {
  */
 function measured(app) {
   const { frame, view } = app.run;
-  if (view === "figure" && frame?.figure?.tiles.some((tile) => partOfKind(tile, "tally"))) return [];
+  const figure = view === "figure" && frame?.figure;
+  if (figure && (partOfKind(figure, "track") || figure.tiles.some((tile) => partOfKind(tile, "tally")))) return [];
   try {
     return app.run.playground?.meters().filter((meter) => !isGoal(meter) || !meter.value) ?? null;
   } catch {

@@ -111,10 +111,11 @@ function zigzag(from, to) {
  * @param {Board} board
  * @param {Way[]} ways
  * @param {number} now
+ * @param {number} [planned] the number of arrows for which the figure keeps room, with those still to come
  */
-export function addArrows(board, ways, now) {
+export function addArrows(board, ways, now, planned = 0) {
   const ended = ways.filter(({ arrow }) => arrow.ended <= now);
-  const isCrowd = ended.length > (ended[0]?.isNamed ? (board.plot.isDown ? 0.5 : 2) : 1) * FEW;
+  const isCrowd = Math.max(ended.length, planned) > (ended[0]?.isNamed ? (board.plot.isDown ? 0.5 : 2) : 1) * FEW;
   const areLiesMany = ended.filter(({ arrow }) => arrow.isForged).length > FORGED_FEW;
   // Along phases, the boxes and tallies say what the earlier ones have brought about. Those that open the
   // run lose only their labels.

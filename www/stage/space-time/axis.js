@@ -73,7 +73,10 @@ export function axis(board, record) {
       passed: step === 0 ? 0 : Math.max(0, Math.min(ms, lastMs) - events[step - 1].ms),
       sent: arrow ? arrow.sent : -1,
       flown: arrow ? Math.max(flightOf(arrow) * em, rowHalf(arrow.sent) + rowHalf(step)) : 0,
-      after: Math.max(halves[step] + LEAST.lane * em, isMain ? (FLIGHT.main * em) / 2 : 0),
+      after: Math.max(
+        halves[step] + (isMain && arrow ? LEAST.flight : LEAST.lane) * em,
+        isMain ? (FLIGHT.main * em) / 2 : 0,
+      ),
     };
   });
   const spaced = (/** @type {number} */ weight) => {

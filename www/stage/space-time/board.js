@@ -113,7 +113,8 @@ export class Board {
   }
 
   /** @param {Point} point */
-  isOnLane = ({ x, y }) => this.plot.nodes.some((v) => Math.abs((this.plot.isDown ? x : y) - v) < 1.2 * this.small);
+  isOnLane = ({ x, y }) =>
+    [...this.plot.nodes, ...this.plot.clients].some((v) => Math.abs((this.plot.isDown ? x : y) - v) < 1.2 * this.small);
 
   /** @param {Rect} rect */
   isFree(rect) {

@@ -112,10 +112,20 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
     const cut = cuts.find((it) => it.step === step && it.node === node);
     return cut && us[step] + board.along(boxSize(board, cut)) / 2 + board.em;
   };
-  const waiting = [...record.arrows.values()].filter(({ ended }) => ended === Infinity);
+  // A message that the user has copied is what they watch, and so is its copy.
+  const copied = record.events.flatMap(({ copied: id, sent }) => (id === null ? [] : [id, ...sent.map((it) => it.id)]));
+  const waiting = [...record.arrows.values()].filter(({ id, ended }) => ended === Infinity && !copied.includes(id));
   const boxed = record.arrows.size > BENDS_MAX ? [] : record.marks.filter(isBoxed);
   const refusals = new Set(record.marks.filter(isRefusal).map(({ step, node }) => spotOf(step, node)));
   const [rounds, tints] = [roundsOf(record), overtakings(record, now)];
+  const isLate = (/** @type {import("./record.js").Arrow} */ { id, ended }) => {
+    const until = rounds.get(id)?.until ?? Infinity;
+    return until <= now && until < ended;
+  };
+  // The whole way of a late message would cross the rounds that follow.
+  const stubs = (isManual ? [...record.arrows.values()] : []).filter(
+    (it) => it.sent < now && it.ended > now && (isLate(it) || (waiting.length > WAITING_MAX && waiting.includes(it))),
+  );
   const crashes = record.marks.filter(({ kind }) => kind === "fault");
   /** In a row of boxes, a message arrives at the first, and leaves after the last. */
   const endOfRow = (/** @type {number} */ step, /** @type {number} */ node, /** @type {1 | -1} */ side) => {
@@ -145,15 +155,21 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
       const { sent, ended } = arrow;
       const a = board.lane(arrow.from);
       const b = board.lane(arrow.to);
-      if (isManual && ended === Infinity && waiting.length > WAITING_MAX && sent < now) {
+      if (stubs.includes(arrow)) {
         const side = sideOf(arrow);
-        const rank = waiting
+        const rank = stubs
           .filter((it) => it.sent === sent && it.from === arrow.from && sideOf(it) === side)
           .indexOf(arrow);
         const box = boxes.get(spotOf(sent, arrow.from));
         const edge = box ? board.across(box) / 2 : barAt(arrow.from, sent) ? barThickness(board) / 2 : 3;
         const whole = board.point(Math.min(plot.end - 4, us[us.length - 1] + flight / 2), b);
-        return { arrow, ...stubOf(board, [us[sent], a], side, rank, edge), whole, colour: "ink" };
+        return {
+          arrow,
+          ...stubOf(board, [us[sent], a], side, rank, edge),
+          whole,
+          colour: "ink",
+          isLate: isLate(arrow),
+        };
       }
       const end = us[ended] ?? Math.min(plot.end - 4, us[us.length - 1] + flight * (0.55 + 0.15 * (arrow.id % 4)));
       const start =
@@ -187,7 +203,7 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
         isFaint: sent === 0 && record.first > 0 && ended < now,
         isMarker,
         meetsFault,
-        isLate: round && round.until <= now && round.until < ended,
+        isLate: isLate(arrow),
         tint: tints.get(arrow.id),
         isStressed: tints.has(arrow.id),
         isPlain: round ? arrow.from === round.node || !arrow.period : tints.size > 0 && !tints.has(arrow.id),

@@ -109,7 +109,7 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   addCut(board, marks, us, horizon, !ways.some(({ isOrphan }) => isOrphan));
   for (const mark of marks.filter(({ kind, cell }) => kind === "stamp" && cell.text === ""))
     board.about(aboutOf(mark), () => remark(board, mark, us[mark.step], freeSide(board, record, mark.step)));
-  addArrows(board, ways, now);
+  addArrows(board, ways, now, record.arrows.size);
 
   const r = Math.max(1.5, Math.min(4.5, (plot.end - plot.start) / us.length / 2));
   // A figure that names its events needs no names of commands.

@@ -293,7 +293,7 @@ fn a_leader_that_commits_too_early_has_no_chosen_vote() {
             "n1 | leader | vote[yes ballot 0 (Open), yes ballot 0 (Open)] | [committed T1]",
             "n2 | acceptor | vote[nothing (Missing), nothing (Missing)] | [– T1]",
             "n4 | participant | vote[] | [prepared T1 · c = 100, locked]",
-            "acceptors hold:[n4’s vote n4, n5’s vote n5]",
+            "Paxos instance:[n4’s vote n4, n5’s vote n5]",
         ],
     );
 }
@@ -391,9 +391,8 @@ fn memory_shows_half_a_write_and_a_torn_read() {
     shows(
         "shared_memory/no-check-after",
         13,
-        &[
-            "n1 | x is half written | [counter 1, odd (Locked), x[0] = new (Open), x[1] = old (Open)]",
-        ],
+        &["n1 | x is half written |  (Open)[“new” x[0] (Open), “old” x[1] (Open)] | \
+             [counter 1, odd (Locked)]"],
     );
     shows(
         "shared_memory/early-release",

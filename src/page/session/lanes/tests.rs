@@ -39,7 +39,7 @@ fn a_line_that_comes_early_is_held_back_and_moves_no_clock() {
 fn replicas_deliver_in_one_order_what_they_receive_in_two() {
     let events = events("total_order/messages-overtake");
     assert_eq!(texts(&events, Kind::Stamp, 0), ["x=a", "x=b"]);
-    assert_eq!(texts(&events, Kind::Stamp, 1), ["2", "1", "x=a", "x=b"]);
+    assert_eq!(texts(&events, Kind::Stamp, 1), ["holds 2", "1", "x=a", "x=b"]);
     assert_eq!(texts(&events, Kind::Stamp, 2), ["1", "2", "x=a", "x=b"]);
     let notes: Vec<_> =
         marks(&events, Kind::Stamp, 1).into_iter().map(|it| it.cell.note.clone()).collect();
@@ -159,7 +159,7 @@ fn a_bully_is_no_longer_drawn_as_a_candidate_when_it_says_that_it_has_won() {
 fn a_coordinator_s_lane_shows_its_decision() {
     let events = events("two_phase_commit/commit");
     let said = texts(&events, Kind::Stamp, 0);
-    assert!(said.contains(&"decides"), "{said:?}");
+    assert!(said.contains(&"committed"), "{said:?}");
 }
 
 /// The events of two nodes that exchange one message, under a figure's lines.

@@ -53,16 +53,20 @@ fn the_five_steps_show_the_request_that_the_primary_holds() {
 #[test]
 fn gossip_shows_who_told_whom() {
     let tree = [
-        "n1 → n3 hop 1: x=1 (Now)",
-        "n1 → n4 hop 1: x=1 (Now)",
-        "n4 → n2 hop 2: x=1 (Now)",
-        "n3 → n5 hop 2: x=1 (Now)",
+        "n1 → n5 round 1 (Now)",
+        "n5 → n7 round 2 (Now)",
+        "n3 → n2 round 3 (Now)",
+        "[round 1: 2 of 8 were up to date at its end, round 2: 4 of 8 were up to date at its end, \
+         round 3: 7 of 8 are up to date (Now)]",
     ];
-    shows("gossip/one-write-spreads", 30, &tree);
+    shows("gossip/epidemic", 36, &tree);
+    let first = "[round 1: 1 of 8 are up to date (Now), round 2 (Missing), round 3 (Missing)]";
+    shows("gossip/epidemic", 3, &[first]);
 }
 
 #[test]
 fn a_read_quorum_takes_in_the_replica_whose_reply_is_on_its_way() {
+    shows("quorum/quorums-overlap", 3, &["read quorum R = 2, one reply due (Open)[n1, n3]"]);
     shows("quorum/read-after-write", 10, &["read quorum R = 2 of N = 3 (Open)[n2, n3]"]);
     let text = "protocol quorum\npace by-hand\ninvoke A get x to n3\ndeliver A->n3 Request\n\
                 deliver n3->n2 Read\ndrop n2->n3\n";
