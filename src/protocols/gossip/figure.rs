@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use super::{Gossip, Version, rules};
 use crate::model::figure::{Cell, CellState, Figure, Part, PartKind};
-use crate::model::ids::NodeId;
+use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Text;
 use crate::protocol::observation::Observation;
 use crate::protocols::{arrows, copies, parts};
@@ -18,9 +18,9 @@ const ROUNDS_SHOWN: u64 = 3;
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let size = seen.keys().max(1);
     let keys = copies::shown_keys(seen.history(), &mut stored_keys(seen), size);
-    let mut figure = Figure::default();
+    let (mut figure, current) = (Figure::default(), up_to_date(seen));
     for id in seen.ids() {
-        let standing = if is_up_to_date(seen, id) { "up to date" } else { "behind" };
+        let standing = if current.contains(id) { "up to date" } else { "behind" };
         let (status, told) = news(seen, id, &keys).unwrap_or_else(|| (standing.to_owned(), None));
         figure.arrows.extend(told);
         let rows = keys.iter().map(|key| copy(seen, id, key)).collect();
@@ -33,7 +33,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     // With several keys, the cards need the track's room.
     figure.parts.extend(round(seen).filter(|_| size == 1).map(|present| spread(seen, present)));
     figure.bystanders = seen.quiet_clients(|record| !record.operation.is_read());
-    figure.summary = worded!("Up to date: {0} of {1} nodes.", up_to_date(seen), seen.node_count());
+    figure.summary = worded!("Up to date: {0} of {1} nodes.", current.len(), seen.node_count());
     figure
 }
 
@@ -55,7 +55,8 @@ fn spread(seen: &Seen<'_>, present: u64) -> Part {
         let Some(end) = end.filter(|_| number <= present) else {
             return parts::row(&worded!("round {0}", number), "", 0, state);
         };
-        let text = worded!("round {0}: {1} of {2}", number, up_to_date(&end), seen.node_count());
+        let text =
+            worded!("round {0}: {1} of {2}", number, up_to_date(&end).len(), seen.node_count());
         parts::row(&text, note, 0, state)
     };
     let first = present.saturating_sub(ROUNDS_SHOWN) + 1;
@@ -66,12 +67,8 @@ fn stored_keys<'a>(seen: &Seen<'a>) -> impl Iterator<Item = &'a Text> {
     seen.ids().flat_map(|id| seen.disk(id).items.keys())
 }
 
-fn is_up_to_date(seen: &Seen<'_>, id: NodeId) -> bool {
-    stored_keys(seen).all(|key| has_newest(seen, id, key))
-}
-
-fn up_to_date(seen: &Seen<'_>) -> usize {
-    seen.ids().filter(|id| is_up_to_date(seen, *id)).count()
+fn up_to_date(seen: &Seen<'_>) -> NodeSet {
+    seen.ids().filter(|id| stored_keys(seen).all(|key| has_newest(seen, *id, key))).collect()
 }
 
 fn newest<'a>(seen: &Seen<'a>, key: &Text) -> Option<&'a Version> {

@@ -61,6 +61,21 @@ function stubOf({ point, em }, [u, v], side, rank, edge) {
 }
 
 /**
+ * The messages of a manual run that are drawn as stubs.
+ * @param {Record} record
+ * @param {number} now
+ * @param {(arrow: import("./record.js").Arrow) => boolean} isLate
+ */
+function stubsOf({ events, arrows }, now, isLate) {
+  // A message that the user has copied is what they watch, and so is its copy.
+  const copied = events.flatMap(({ copied: id, sent }) => (id === null ? [] : [id, ...sent.map((it) => it.id)]));
+  const open = [...arrows.values()].filter(({ ended }) => ended > now);
+  const waiting = new Set(open.filter(({ id, ended }) => ended === Infinity && !copied.includes(id)));
+  // The whole way of a late message would cross the rounds that follow.
+  return open.filter((it) => it.sent < now && (isLate(it) || (waiting.size > WAITING_MAX && waiting.has(it))));
+}
+
+/**
  * The round of each message between nodes. An answer belongs to the round of what it answers.
  * @param {Record} record
  */
@@ -112,9 +127,6 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
     const cut = cuts.find((it) => it.step === step && it.node === node);
     return cut && us[step] + board.along(boxSize(board, cut)) / 2 + board.em;
   };
-  // A message that the user has copied is what they watch, and so is its copy.
-  const copied = record.events.flatMap(({ copied: id, sent }) => (id === null ? [] : [id, ...sent.map((it) => it.id)]));
-  const waiting = [...record.arrows.values()].filter(({ id, ended }) => ended === Infinity && !copied.includes(id));
   const boxed = record.arrows.size > BENDS_MAX ? [] : record.marks.filter(isBoxed);
   const refusals = new Set(record.marks.filter(isRefusal).map(({ step, node }) => spotOf(step, node)));
   const [rounds, tints] = [roundsOf(record), overtakings(record, now)];
@@ -122,10 +134,7 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
     const until = rounds.get(id)?.until ?? Infinity;
     return until <= now && until < ended;
   };
-  // The whole way of a late message would cross the rounds that follow.
-  const stubs = (isManual ? [...record.arrows.values()] : []).filter(
-    (it) => it.sent < now && it.ended > now && (isLate(it) || (waiting.length > WAITING_MAX && waiting.includes(it))),
-  );
+  const stubs = isManual ? stubsOf(record, now, isLate) : [];
   const crashes = record.marks.filter(({ kind }) => kind === "fault");
   /** In a row of boxes, a message arrives at the first, and leaves after the last. */
   const endOfRow = (/** @type {number} */ step, /** @type {number} */ node, /** @type {1 | -1} */ side) => {
