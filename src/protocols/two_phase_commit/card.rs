@@ -24,5 +24,6 @@ fn activity(node: &Node) -> Card {
     if !node.coordinates {
         return bank::activity(&node.disk.shard);
     }
-    Card::of(if node.disk.commits.is_empty() { "coordinates" } else { "committed" })
+    let is_committed = node.disk.commits.contains_key(&bank::Tx(node.disk.register.last));
+    Card::of(if is_committed { "committed" } else { "coordinates" })
 }

@@ -199,3 +199,14 @@ fn a_function_that_fails_or_gives_another_type_leaves_no_mark_and_no_verdict() {
         }
     }
 }
+
+#[test]
+fn an_abort_is_not_stamped_with_an_earlier_commit_that_lacks_its_acks() {
+    let text = "protocol two_phase_commit\nclients 2\npace by-hand\ndisk n2 a=100\ndisk n3 b=50\n\
+                invoke A transfer a b 30 to n1\ndeliver A->n1 Request\ndeliver n1->n2 Prepare\n\
+                deliver n1->n3 Prepare\ndeliver n2->n1 Vote\ndeliver n3->n1 Vote\ndrop n1->*\n\
+                invoke B transfer a b 500 to n1\nsettle\n";
+    let events = Session::from_text(text).unwrap().lanes(512, 0, 0).events;
+    let said = texts(&events, Kind::Stamp, 0);
+    assert_eq!(said, ["asks for votes", "committed", "asks for votes", "coordinates"]);
+}
