@@ -1,5 +1,6 @@
-// Lag on purpose: with PLAYGROUND_LAG_MS, files, frames and workers' messages come late. A walk that reads the page
-// without waiting then fails often, where a busy machine would fail it rarely.
+// Lag on purpose: with PLAYGROUND_LAG_MS, files, frames, timers and workers' messages come late, and work in time
+// slices needs more of them. A walk that reads the page without waiting then fails often, where a busy machine would
+// fail it rarely.
 import { once } from "node:events";
 import { createServer, request } from "node:http";
 
@@ -20,9 +21,21 @@ export async function laggingServer(server) {
   return { ...server, address: `http://127.0.0.1:${proxy.address().port}/` };
 }
 
-/** Slows the frames and workers of every page of a browser context. */
+/** Slows the frames, timers, time slices and workers of every page of a browser context. */
 export async function addLag(context) {
-  if (LAG_MS) await context.addInitScript(lag, LAG_MS);
+  if (!LAG_MS) return;
+  await context.addInitScript(lag, LAG_MS);
+  await context.addInitScript(slowSlices, LAG_MS / 60);
+}
+
+/** Runs in a page: each piece of sliced work takes `ms` longer, because a slice reads the clock after each piece. */
+export function slowSlices(ms) {
+  const now = performance.now.bind(performance);
+  performance.now = () => {
+    const end = now() + ms;
+    while (now() < end);
+    return end;
+  };
 }
 
 function lag(ms) {
@@ -31,6 +44,7 @@ function lag(ms) {
   // The number is that of a real frame: cancelling a timer's number would hit another caller's frame.
   globalThis.requestAnimationFrame = (draw) =>
     requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(draw), ms / 8));
+  globalThis.setTimeout = (callback, delayMs = 0, ...rest) => setTimeout(callback, Math.max(delayMs, ms), ...rest);
   Worker.prototype.postMessage = function (...message) {
     setTimeout(() => postMessage.apply(this, message), ms);
   };

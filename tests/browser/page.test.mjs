@@ -1,6 +1,7 @@
 // The page itself: what it does with bad links, panics, small screens, languages and themes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { idle } from "./idle.mjs";
 import { pause, ready, seek, state } from "./internals.mjs";
 import { browser, open, plays, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
 
@@ -256,6 +257,8 @@ for (const lang of ["en", "zh"]) {
     await page.locator(".strip-open").click();
     // Those that have arrived long ago are named, too, and none by its kind.
     await page.waitForFunction((labels) => labels.filter((label) => globalThis.written.has(label)).length >= 3, flown);
+    // Labels are read in time slices, the latest message last.
+    await idle(page);
     const written = await page.evaluate(() => [...globalThis.written]);
     assert.deepEqual(
       written.filter((text) => /^(RequestVote|AppendEntries|AppendReply)/.test(text)),
