@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { browser, open, server, showPanel, useBrowser } from "./lib.mjs";
+import { browser, hold, open, server, showPanel, useBrowser } from "./lib.mjs";
 
 const AXE = readFileSync("node_modules/axe-core/axe.min.js", "utf8");
 const SCENARIO = "?scenario=raft/leader-election";
@@ -89,8 +89,13 @@ for (const [look, options] of Object.entries(LOOKS)) {
     compare.calm();
     await compare.page.close();
     const frame = await browser.newPage({ reducedMotion: "reduce", ...options });
-    await frame.goto(`${server.address}embed/index.html${SCENARIO}`);
+    const core = await hold(frame, "*.wasm");
+    await frame.goto(`${server.address}embed/index.html${SCENARIO}`, { waitUntil: "commit" });
     await frame.locator("consensus-playground canvas").first().waitFor();
+    found.push(...(await faults(frame, "frame, loading")));
+    core.release();
+    await frame.getByRole("img", { name: /^Raft: nodes/ }).waitFor();
+    await idle(frame);
     found.push(...(await faults(frame, "frame")));
     // Taken over: with the menu of a node open, with what waits at one, and with the way back.
     await frame.locator("[data-endpoint='0']").press("Enter");

@@ -1,9 +1,11 @@
 // Pages written against released embeds keep working, and so do programs that read an exported run.
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import * as core from "../../pkg/node.js";
 import { assertKept, fieldsOf } from "../released/facts.mjs";
 import { ask, ELEMENT, framed, frameOpened, SCENARIO, useHost, visit } from "./host.mjs";
+import { slowSlices } from "./lag.mjs";
 import { browser, open, server, showPanel, unfold } from "./lib.mjs";
 
 useHost();
@@ -77,6 +79,14 @@ test("the element keeps its attributes' values, events, parts and colours", asyn
     [ELEMENT, cases],
   );
   assertKept("embed-element", [...seen.facts, ...seen.events.flatMap(([type, detail]) => fieldsOf(type, detail))]);
+  await page.close();
+});
+
+test("a seek beyond the recorded steps answers with the new position, also on a slow machine", async () => {
+  const { page } = await visit("released-seek", framed("?protocol=raft&nodes=3"));
+  await frameOpened(page);
+  await page.frames()[1].evaluate(slowSlices, 5);
+  assert.equal((await ask(page, { command: "seek", index: 200 })).state.index, 200);
   await page.close();
 });
 

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { act, openText } from "./internals.mjs";
+import { slowSlices } from "./lag.mjs";
 import { browser, open, scrollToLine, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
 
 useBrowser();
@@ -80,7 +81,10 @@ test("a question in free play is answered by the run, and a crash brings the nex
   await press(quiz, "n4");
   await shows(page, ".quiz", "Right: n4. Your score: 1 of 1.");
   await act(page, { type: "crash", node: 3 });
+  // The choice also counts where the way to the answer takes several time slices.
+  await page.evaluate(slowSlices, 5);
   await press(quiz, "n4");
+  await shows(page, ".quiz", "1 of 2.");
   const leader = await page.evaluate(() => probe.frame.nodes.find(({ view }) => view.role === "leader").name);
   await shows(page, ".quiz", `No, it is ${leader}. Your score: 1 of 2.`);
   await press(quiz, "Stop asking");

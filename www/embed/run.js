@@ -200,7 +200,9 @@ export class Player {
 
   /** @param {number} index */
   seek(index) {
-    if (this.#app.run.playground && Number.isSafeInteger(index) && index >= 0) void this.#app.playback.goTo({ index });
+    if (!this.#app.run.playground || !Number.isSafeInteger(index) || index < 0) return;
+    // The caller reads the new state right away, as the frame's answer does.
+    void this.#app.playback.goTo({ index }, true);
   }
 
   /** Back to the run that is shown, from the reader's own. */

@@ -112,8 +112,9 @@ export class RunPlayback extends Playback {
   /**
    * Goes to a time or a step, also beyond what is recorded.
    * @param {{ms: number} | {index: number}} at
+   * @param {boolean} [isBlocking] true to arrive before this returns, instead of in time slices
    */
-  async goTo(at) {
+  async goTo(at, isBlocking) {
     this.pause();
     const { page } = this;
     const { playground, frame } = page.run;
@@ -128,7 +129,8 @@ export class RunPlayback extends Playback {
     };
     try {
       playground.seek(frame.cursor.branch, "index" in at ? at.index : 0);
-      await inSlices(page, piece, isLeft);
+      if (isBlocking) while (piece() < DONE);
+      else await inSlices(page, piece, isLeft);
     } catch (error) {
       page.reportError(error);
       if (!isCoreError(error)) return;

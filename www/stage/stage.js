@@ -77,7 +77,6 @@ export class Stage {
     this.colours = readColours(host);
     this.canvas = h("canvas", {
       class: "stage-canvas",
-      role: "img",
       "aria-describedby": watched ? undefined : "sentence",
     });
     this.overlay = h("div", { class: "stage-overlay" });
@@ -132,6 +131,8 @@ export class Stage {
 
   #namesChanged() {
     this.#words = null;
+    // An image needs a name, and there is none until a run is open.
+    this.canvas.setAttribute("role", "img");
     this.canvas.setAttribute("aria-label", this.page.t(this.label, { name: this.source.sheet.title }));
   }
 

@@ -23,6 +23,8 @@ export class Quiz {
   #looked = 0;
   /** True while this class moves the run itself. */
   #isSeeking = false;
+  /** The step to which the run is skipping, which may take several time slices. @type {number | null} */
+  #destination = null;
   #root = h("section", { class: "quiz" });
   #offs;
 
@@ -68,7 +70,9 @@ export class Quiz {
     if (this.#isSeeking) return;
     const question = this.#question;
     const { index } = this.app.run.frame.cursor;
-    if (kind === "act" || kind === "jump" || this.#phase === "answered") this.#look();
+    const isUsersJump = kind === "jump" && index !== this.#destination;
+    this.#destination = null;
+    if (kind === "act" || isUsersJump || this.#phase === "answered") this.#look();
     else if (!question) {
       if (index >= this.#looked + LOOK_EVERY) this.#look();
     } else if (this.#phase === "waiting" && index >= question.from) {
@@ -86,7 +90,7 @@ export class Quiz {
   /** One frame may play several actions, so the run may have to go back. @param {number} index */
   #stopAt(index) {
     this.#isSeeking = true;
-    void this.app.playback.goTo({ index });
+    this.app.playback.seek(this.app.run.frame.cursor.branch, index);
     this.#isSeeking = false;
   }
 
@@ -98,8 +102,8 @@ export class Quiz {
 
   /** @param {number} index */
   #skipTo(index) {
-    this.#stopAt(index);
-    this.#follow("step");
+    this.#destination = index;
+    void this.app.playback.goTo({ index });
   }
 
   /** @returns {{words: string, mood?: string, actions: [string, () => void][]}} */
