@@ -49,7 +49,7 @@ test("lanes stress the messages that a figure turns on, and not those whose roun
   assert.deepEqual(shared(14), [false, true, false]);
 });
 
-test("the causal future begins at an arrow's tip, but never before an event that is concurrent", () => {
+test("the causal future begins just before an arrow's tip, but never before an event that is concurrent", () => {
   const opening = "protocol written causal-broadcast\npace by-hand\ncommand n1 write n1\ndeliver n1->n2 Line\n";
   for (const between of ["", "command n3 write n3\n"]) {
     const playground = openText(
@@ -61,7 +61,7 @@ test("the causal future begins at an arrow's tip, but never before an event that
     const edge = Math.min(...future.points.filter(({ y }) => y > board.lane(2)).map(({ x }) => x));
     const tipFrom = (node) => ways.find(({ arrow }) => arrow.from === node && arrow.to === 2).to.x;
     if (between) assert.ok(edge > ways.find(({ arrow }) => arrow.from === 2).from.x);
-    else assert.equal(edge, tipFrom(1));
+    else assert.ok(edge < tipFrom(1) && edge >= tipFrom(1) - board.em, `${edge} for ${tipFrom(1)}`);
   }
 });
 

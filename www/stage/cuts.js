@@ -94,7 +94,7 @@ export function drawCuts(context, { cuts: shapes, layout, colours, hoveredCut: h
     for (const { x, y, w, h } of smaller.flat().map((node) => layout.nodes[node])) {
       roundRect(context, x - w / 2, y - h / 2, w, h, RADIUS);
       paint(context, null, colours.bg, 2.5);
-      paint(context, null, colours.bad, 2, [6, 5]);
+      paint(context, null, colours.ink, 2, [6, 5]);
     }
   }
   for (const shape of shapes) {

@@ -102,7 +102,9 @@ export function addCone(board, marks, chosen, { us, horizon, arrived }) {
       .sort((a, b) => a.arrow.ended - b.arrow.ended);
     if (first && !(first.arrow.ended === until && counted?.name === OWN_EVENT)) {
       const { x, y } = first.to;
-      return board.plot.isDown ? [y, Math.abs(x - v)] : [x, Math.abs(y - v)];
+      const [u, across] = board.plot.isDown ? [y, x] : [x, y];
+      // On the edge itself, the arrival would belong to neither region.
+      return [u + Math.max(-board.em, margin(first.arrow.ended, -1) / 2), Math.abs(across - v)];
     }
     return counted ? [us[until] + margin(until, -1), 0] : [horizon, 0];
   });

@@ -112,6 +112,10 @@ export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, starts,
   if (mark.kind === "cut") Object.assign(box, { radius: size.h, width: 2.2 });
   if (mark.kind === "vector") Object.assign(box, vectorLook(board, mark.numbers, rect, chosen));
   board.layers.boxes.push(box);
+  if (chosen && mark.numbers === chosen) {
+    const ring = { x: rect.x + 2, y: rect.y + 2, w: rect.w - 4, h: rect.h - 4 };
+    board.layers.boxes.push({ rect: ring, radius: 4, stroke: "bg", width: 2 });
+  }
   if (hasCoin) board.coin({ x: rect.x + letters, y: middle.y }, 0.55 * letters);
   for (let place = 1; mark.kind === "vector" && place < mark.numbers.length; place++) {
     const x = rect.x + (place * rect.w) / mark.numbers.length;
