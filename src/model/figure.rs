@@ -6,6 +6,9 @@ use serde::Serialize;
 
 use crate::model::ids::{NodeId, NodeSet};
 
+/// The most nodes that get tiles. The figure of a larger cluster is its summary alone.
+pub(crate) const TILED_NODES_MAX: u16 = 9;
+
 /// The figure of a cluster at one step. Without tiles, the page draws the nodes' cards on a circle.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -252,7 +252,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         Card::default()
     }
 
-    /// The protocol's own figure, for up to nine nodes.
+    /// The protocol's own figure; for more than nine nodes, its summary alone.
     #[doc(hidden)] // For the built-in protocols alone.
     fn figure(&self, _seen: &Observation<'_, Self>) -> Figure {
         Figure::default()

@@ -4,6 +4,7 @@
 use std::any::Any;
 use std::marker::PhantomData;
 
+use crate::model::figure::TILED_NODES_MAX;
 use crate::model::history::{History, OperationRecord};
 use crate::model::ids::{MessageId, NodeId, RuleSet, TimerId};
 use crate::protocol::{Opaque, Protocol, seen};
@@ -108,6 +109,11 @@ impl<'a, P: Protocol> Observation<'a, P> {
     /// The number of nodes.
     pub(crate) fn node_count(&self) -> u16 {
         self.present.node_count()
+    }
+
+    /// True if the nodes are too many for tiles. There are no earlier steps then.
+    pub(crate) fn is_large(&self) -> bool {
+        self.node_count() > TILED_NODES_MAX
     }
 
     /// The number of keys that the scenario's clients use, up to three. It is the same at every step.

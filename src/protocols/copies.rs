@@ -124,7 +124,13 @@ pub fn add_quorums(figure: &mut Figure, rounds: &[Round<'_>], replicas: u32) {
         }
         figure.parts.push(parts::coloured(group, round.colour()));
     }
-    figure.summary = match (rounds.first(), write.zip(read)) {
+    figure.summary = summary(rounds);
+}
+
+/// How far the first round has come, or else where the quorums meet.
+pub fn summary(rounds: &[Round<'_>]) -> String {
+    let [write, read] = compared(rounds);
+    match (rounds.first(), write.zip(read)) {
         (None, _) => "No operation is under way.".to_owned(),
         (Some(round), _) if round.is_open => worded!(
             "{0} has {1} of the {2} answers that it needs.",
@@ -143,5 +149,5 @@ pub fn add_quorums(figure: &mut Figure, rounds: &[Round<'_>], replicas: u32) {
                 round.answered_by
             )
         }
-    };
+    }
 }

@@ -3,7 +3,7 @@
 use super::opening::SLICE_WORK;
 use super::{Session, TextProblem};
 use crate::model::action::ActionKind;
-use crate::model::figure::Figure;
+use crate::model::figure::{Figure, TILED_NODES_MAX};
 use crate::model::ids::NodeId;
 use crate::protocol::observation::{Observed, RecentSteps};
 use crate::scenario::{Pace, Scenario, Step};
@@ -11,8 +11,6 @@ use crate::timeline::BranchId;
 use crate::world::World;
 use stdx::worded;
 
-/// Larger clusters are drawn from their cards.
-const NODES_MAX: u16 = 9;
 /// How many steps a figure can look back.
 const STEPS_MAX: u64 = 96;
 /// The most keys for which a figure reserves room.
@@ -30,7 +28,7 @@ impl Session {
     pub(crate) fn figure_failure(&self, from: u64, to: u64) -> Option<TextProblem> {
         let (timeline, branch) = (&self.timeline, self.timeline.cursor().branch);
         let to = to.min(timeline.length(branch) + 1).min(from + STEPS_MAX);
-        if from >= to || timeline.world().config().nodes > NODES_MAX {
+        if from >= to || timeline.world().config().nodes > TILED_NODES_MAX {
             return None;
         }
         let mut before = from.checked_sub(1).map(|step| timeline.world_at(branch, step));
@@ -57,8 +55,9 @@ impl Session {
     pub(crate) fn figure(&mut self) -> Figure {
         let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
         let world = timeline.world();
-        if world.config().nodes > NODES_MAX {
-            return Figure::default();
+        let is_manual = timeline.scenario().pace == Pace::ByHand;
+        if world.config().nodes > TILED_NODES_MAX {
+            return world.figure(RecentSteps { steps: &[world], keys: 0, is_manual });
         }
         // Replaying costly actions would hold up a frame.
         let affordable = SLICE_WORK * cursor.index / world.work().max(1);
@@ -83,7 +82,6 @@ impl Session {
         for world in worlds.iter() {
             steps.push(world);
         }
-        let is_manual = timeline.scenario().pace == Pace::ByHand;
         let mut figure = world.figure(RecentSteps { steps: &steps, keys: recent.keys, is_manual });
         for node in (0..world.config().nodes).filter(|node| world.is_liar(NodeId(*node))) {
             figure.byzantine.push(node);

@@ -16,9 +16,13 @@ type Seen<'a> = Observation<'a, Gossip>;
 const ROUNDS_SHOWN: u64 = 3;
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
+    let (mut figure, current) = (Figure::default(), up_to_date(seen));
+    figure.summary = worded!("Up to date: {0} of {1} nodes.", current.len(), seen.node_count());
+    if seen.is_large() {
+        return figure;
+    }
     let size = seen.keys().max(1);
     let keys = copies::shown_keys(seen.history(), &mut stored_keys(seen), size);
-    let (mut figure, current) = (Figure::default(), up_to_date(seen));
     for id in seen.ids() {
         let standing = if current.contains(id) { "up to date" } else { "behind" };
         let (status, told) = news(seen, id, &keys).unwrap_or_else(|| (standing.to_owned(), None));
@@ -33,7 +37,6 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     // With several keys, the cards need the track's room.
     figure.parts.extend(round(seen).filter(|_| size == 1).map(|present| spread(seen, present)));
     figure.bystanders = seen.quiet_clients(|record| !record.operation.is_read());
-    figure.summary = worded!("Up to date: {0} of {1} nodes.", current.len(), seen.node_count());
     figure
 }
 
@@ -68,16 +71,27 @@ fn stored_keys<'a>(seen: &Seen<'a>) -> impl Iterator<Item = &'a Text> {
 }
 
 fn up_to_date(seen: &Seen<'_>) -> NodeSet {
-    seen.ids().filter(|id| stored_keys(seen).all(|key| has_newest(seen, *id, key))).collect()
+    // Each key is looked up once: there may be a thousand nodes.
+    let mut versions: Vec<(&Text, Option<&Version>)> = Vec::new();
+    for key in stored_keys(seen) {
+        if let Err(place) = versions.binary_search_by_key(&key, |(known, _)| known) {
+            versions.insert(place, (key, newest(seen, key)));
+        }
+    }
+    let has_all = |id: &NodeId| versions.iter().all(|(key, newest)| has(seen, *id, key, *newest));
+    seen.ids().filter(has_all).collect()
 }
 
 fn newest<'a>(seen: &Seen<'a>, key: &Text) -> Option<&'a Version> {
     seen.ids().filter_map(|id| seen.disk(id).items.get(key)).max_by_key(|version| version.stamp)
 }
 
-/// A node without the key lacks nothing if the newest version deletes it.
 fn has_newest(seen: &Seen<'_>, id: NodeId, key: &Text) -> bool {
-    let newest = newest(seen, key);
+    has(seen, id, key, newest(seen, key))
+}
+
+/// A node without the key lacks nothing if the newest version deletes it.
+fn has(seen: &Seen<'_>, id: NodeId, key: &Text, newest: Option<&Version>) -> bool {
     match seen.disk(id).items.get(key) {
         None => newest.and_then(Version::value).is_none(),
         own => own == newest,

@@ -24,10 +24,18 @@ const STEPS: [(&str, &str); 5] = [
 const NUMBERS: [u16; 7] = [0, 0, 1, 4, 5, 0, 0];
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
-    let mut figure = parts::tiers(&["", ""], &[]);
     let primaries =
         seen.ids().filter(|id| *id != VIEW_SERVICE && seen.disk(*id).view.primary == Some(*id));
     let latest = primaries.max_by_key(|id| seen.disk(*id).view.number);
+    let summary = match latest.map(|id| (id, seen.node(id), seen.disk(id).view.number)) {
+        None => "No server is the primary.".to_owned(),
+        Some((id, None, view)) => worded!("{0}, the primary of view {1}, has crashed.", id, view),
+        Some((id, _, view)) => worded!("{0} is the primary of view {1}.", id, view),
+    };
+    if seen.is_large() {
+        return Figure { summary, ..Figure::default() };
+    }
+    let mut figure = Figure { summary, ..parts::tiers(&["", ""], &[]) };
     figure.tiles.push(service(seen));
     figure.tiles.extend(seen.ids().skip(1).map(|id| server(seen, id, latest)));
     let steps = steps(seen, latest.and_then(|id| seen.node(id)));
@@ -51,11 +59,6 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
             ));
         }
     }
-    figure.summary = match latest.map(|id| (id, seen.node(id), seen.disk(id).view.number)) {
-        None => "No server is the primary.".to_owned(),
-        Some((id, None, view)) => worded!("{0}, the primary of view {1}, has crashed.", id, view),
-        Some((id, _, view)) => worded!("{0} is the primary of view {1}.", id, view),
-    };
     figure
 }
 

@@ -23,13 +23,17 @@ const WRITE: u8 = 2;
 
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let sizes = Sizes::of(seen.node_count(), seen.settings());
+    let (rounds, mut figure) = (rounds(seen, &sizes), Figure::default());
+    if seen.is_large() {
+        figure.summary = copies::summary(&rounds);
+        return figure;
+    }
     let size = seen.keys().max(1);
     let keys = copies::shown_keys(
         seen.history(),
         &mut seen.ids().flat_map(|id| seen.disk(id).data.keys()),
         size,
     );
-    let (rounds, mut figure) = (rounds(seen, &sizes), Figure::default());
     for id in seen.ids() {
         let rows = keys.iter().map(|key| copy(seen, &sizes, id, key)).collect();
         let role = if !seen.disk(id).hints.is_empty() {

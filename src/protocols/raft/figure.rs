@@ -35,6 +35,9 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         commit = commit.max(seen.node(id).map_or(0, |node| node.commit));
     }
     let mut figure = Figure { summary: summary(seen, leader), ..Figure::default() };
+    if seen.is_large() {
+        return figure;
+    }
     let has_data = seen.keys() > 0 || !seen.history().records().is_empty();
     for id in seen.ids() {
         let mut tile = Tile::of(id, vec![votes(seen, id)]);

@@ -78,8 +78,8 @@ fn every_figure_is_well_formed_and_does_not_depend_on_the_way() {
         let mut session = Session::from_text(preset.text).unwrap();
         let (nodes, kinds) =
             (session.world().config().nodes, session.world().sheet().messages.len());
-        if nodes > super::NODES_MAX {
-            assert_eq!(session.figure(), Figure::default(), "{}", preset.id);
+        if nodes > super::TILED_NODES_MAX {
+            assert_eq!(lines(session.figure()).len(), 1, "{}", preset.id);
             continue;
         }
         let length = session.timeline.own_length();
@@ -145,6 +145,24 @@ fn shows(scenario: &str, step: u64, expected: &[&str]) {
             lines.iter().any(|it| it == line),
             "{scenario} at {step} lacks {line:?}: {lines:#?}"
         );
+    }
+}
+
+#[test]
+fn a_large_cluster_has_a_summary_and_nothing_else() {
+    let elected = "raft\nnodes 11\npace by-hand\ntimeout n11 election\nsettle";
+    let write = "clients 1\npace by-hand\ninvoke A put x 1 to n1\ndeliver A->n1 Request";
+    for (text, summary) in [
+        (elected, "n11 leads term 1."),
+        (&format!("{elected}\ncrash n11"), "No node leads."),
+        (&format!("gossip\nnodes 1000\n{write}"), "Up to date: 1 of 1000 nodes."),
+        ("quorum\nnodes 100", "No operation is under way."),
+        ("primary_backup\nnodes 10", "No server is the primary."),
+        ("written election\nnodes 100\ncrash n1", "Now at 99 nodes: follower."),
+    ] {
+        let mut session = Session::from_text(&format!("protocol {text}")).unwrap();
+        let end = session.timeline.own_length();
+        assert_eq!(lines(figure_at(&mut session, end)), [summary], "{text}");
     }
 }
 

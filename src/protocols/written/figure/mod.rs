@@ -27,6 +27,11 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let Some(code) = super::code_of(seen.disk(NodeId(0))) else { return Figure::default() };
     let _meter = Meter::start(WORK_MAX);
     let sources = &Sources::new(seen, &code.program);
+    if seen.is_large() {
+        let bare = |id| Tile { status: computed_role(sources, id), ..Tile::of(id, Vec::new()) };
+        let tiles: Vec<Tile> = seen.ids().map(bare).collect();
+        return Figure { summary: summary::summary(sources, &tiles), ..Figure::default() };
+    }
     let (call, word) = sources.calls("arrange").next().unwrap_or((Call::default(), "circle"));
     let word = if word == "rows" && tile::log_source(sources).is_none() { "circle" } else { word };
     let apart = seen.ids().find(|id| call.number("apart") == Some(id.0.into()));
@@ -111,8 +116,7 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
     let parts = [table, log.filter(|_| has_log), tile::tally(sources, id)];
     let mut tile = Tile::of(id, parts.into_iter().flatten().collect());
     tile.tier = if is_row { sources.leads(id) } else { !is_apart }.into();
-    let role = sources.calls("role").find(|(_, source)| sources.field(source).is_none());
-    tile.status = role.and_then(|(_, source)| Some(sources.value(source, id)?.words(false)));
+    tile.status = computed_role(sources, id);
     if sources.seen.node(id).is_some_and(|node| node.failure.is_some()) {
         tile.status = Some("handler failed".to_owned());
     }
@@ -125,6 +129,12 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
         (tile.status, tile.chip) = (Some("Byzantine".to_owned()), Some(String::new()));
     }
     tile
+}
+
+/// A node's role, where a function gives it and not a field.
+fn computed_role(sources: &Sources<'_>, id: NodeId) -> Option<String> {
+    let (_, source) = sources.calls("role").find(|(_, source)| sources.field(source).is_none())?;
+    Some(sources.value(source, id)?.words(false))
 }
 
 fn member(id: NodeId) -> Cell {

@@ -9,6 +9,8 @@ use stdx::worded;
 
 /// The most groups of nodes that a caption has room for.
 const GROUPS_MAX: usize = 4;
+/// More nodes are counted, not named.
+const NAMES_MAX: u32 = 9;
 
 pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> String {
     let seen = sources.seen;
@@ -81,5 +83,8 @@ fn sentence(groups: &[(NodeSet, String)]) -> Option<String> {
 }
 
 fn names(nodes: NodeSet) -> String {
+    if nodes.len() > NAMES_MAX {
+        return worded!("{0} nodes", nodes.len());
+    }
     nodes.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", ")
 }
