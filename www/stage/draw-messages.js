@@ -69,11 +69,13 @@ export function drawMessages(context, placed, layout, colours, focus, partsCode)
  */
 export function drawWays(context, placed, layout, colours, focus) {
   const few = placed.length <= PATHS_MAX;
+  // The ways that end on a partition would cross those of messages that arrive.
+  const areAllLost = placed.every(({ lost }) => lost);
   context.lineCap = "round";
   for (const message of placed) {
     const { id, from, to, kind, part, lost, dead, isFaint, isCut } = message;
     const inFocus = id === focus.hovered || id === focus.selected || from === focus.node || to === focus.node;
-    if ((!few || (isFaint && !isCut && (lost || message.progress < 0.1))) && !inFocus) continue;
+    if ((!few || (isFaint && !(isCut && areAllLost) && (lost || message.progress < 0.1))) && !inFocus) continue;
     const path = pathBetween(layout, from, to, kind);
     if (!path || path.isDrawn) continue;
     context.strokeStyle = context.fillStyle = lost

@@ -15,7 +15,7 @@ const MANY = 7;
  * @param {import("./scene.js").Scene} scene
  * @param {import("./rows.js").Rows} rows
  */
-export function drawRowHead(pen, tile, whole, scene, { panel }) {
+export function drawRowHead(pen, tile, whole, scene, { panel, apart }) {
   const { frame, layout, look } = scene;
   const { em } = layout;
   const node = frame.nodes[tile.node];
@@ -27,7 +27,9 @@ export function drawRowHead(pen, tile, whole, scene, { panel }) {
   const hasSigns = node.status === "paused" || node.diskHeld || node.clockRate !== 1000;
   const fits = textWidth(pen, node.view.role, font(layout.small)) <= whole.w - (leads ? 4.5 : 3.2) * em;
   const isFlat = panel && whole.h < 3.2 * em && !hasSigns && (isDown || (leads ? isUsual && fits : !isUsual));
-  const isBare = isFlat || (isUsual && !leads);
+  // The card of a node apart names the period for all rows that share it.
+  const isShared = node.view.period === frame.nodes[apart]?.view.period;
+  const isBare = isFlat || isShared || (isUsual && !leads);
   const hasKey = tile.chip === null && tile.colour > 0 && !leads;
   const inset = hasKey && !layout.narrow ? 0.6 * em : 0;
   const box = { ...whole, x: whole.x + inset, w: whole.w - inset, isFlat, hasKey };

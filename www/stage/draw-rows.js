@@ -230,7 +230,7 @@ export function drawBands(pen, { figure, layout, colours }, rows, columns) {
       while (isMember[end + 1]) end++;
       const [top, bottom] = [rectOf(layout, order[first]), rectOf(layout, order[end])];
       roundRect(pen, x, top.y - away, w, bottom.y + bottom.h - top.y + 2 * away, columns ? 8 : 10 + away);
-      pen.globalAlpha = columns ? 0.14 : 0.24;
+      pen.globalAlpha = 0.14;
       paint(pen, colour);
       pen.globalAlpha = 1;
       paint(pen, null, colour, columns ? 2 : 3);
