@@ -578,3 +578,40 @@ test("the name of the ISR leaves a first row that is no member", () => {
   assert.ok(rect.y > rectOf(scene.layout, 2).y, `${rect.y}`);
   assert.deepEqual(faults(pen, scene), []);
 });
+
+test("the first steps of a long run fill its lanes, and no callout covers them", () => {
+  const { scene, texts } = at("raft/who-leads", 9, LAPTOP, { view: "lanes" });
+  const { ways, reached } = pictureOf(scene.layout);
+  assert.ok(reached - ways[0].from.x > 0.4 * LAPTOP[0], `${ways[0].from.x} to ${reached}`);
+  assert.deepEqual(scene.annotations, []);
+  assert.equal(texts.filter((text) => text.startsWith("leader")).length, 2);
+});
+
+test("lanes that have grown with the run are those of a jump to the same step", () => {
+  const playground = openPlayground("raft/who-leads");
+  for (const index of [16, 17, 33, 9]) {
+    playground.seek(0, index);
+    const { texts } = draw(playground, LAPTOP, { view: "lanes" });
+    assert.deepEqual(texts, at("raft/who-leads", index, LAPTOP, { view: "lanes" }).texts);
+  }
+});
+
+test("a figure shows what a node keeps or releases, and names a shared epoch once", () => {
+  const count = (id, index, word, known) =>
+    at(`written/${id}`, index, LAPTOP, known).texts.filter((it) => it === word).length;
+  assert.equal(count("a-node-joins-the-ring", 21, "bread = 1"), 1);
+  assert.deepEqual(
+    [4, 5].map((index) => count("question-and-answer", index, "delivers both")),
+    [0, 1],
+  );
+  assert.equal(count("question-and-answer", 5, "node", { view: "circle" }), 0);
+  assert.equal(count("unclean-election", 31, "epoch 3"), 1);
+});
+
+test("the tail's answer to a client passes below the words of the head", () => {
+  const { layout, placed } = at("written/read-at-every-node", 9).scene;
+  const { from, to, kind } = placed.find(({ text }) => text === "ok");
+  const path = pathBetween(layout, from, to, kind);
+  for (let part = 0; part <= 1; part += 0.01)
+    assert.ok(!touches({ ...pointAt(path, part), w: 0, h: 0 }, layout.reserved[0], 0));
+});

@@ -149,9 +149,7 @@ export class Diagram {
     const { length } = this.source.run.frame.cursor;
     if (!this.source.run.byHand || length === 0) return;
     const width = Math.max(200, this.scroller.clientWidth - 60);
-    // The cut of a snapshot needs room between the labels of messages.
-    const most = this.source.snapshotCut?.().length ? ZOOM_MAX : 2.4;
-    this.view.zoom = Math.min(most, Math.max(1, (width * 0.92) / (length * STEP_MIN_BY_HAND)));
+    this.view.zoom = Math.min(ZOOM_MAX, Math.max(1, (width * 0.92) / (length * STEP_MIN_BY_HAND)));
   }
 
   update() {

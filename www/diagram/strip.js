@@ -355,7 +355,9 @@ class Strip {
       context.globalAlpha = 1;
       context.fillStyle = colours.ink;
       const time = period > 0 ? `${app.run.sheet.period} ${period}` : "";
-      const words = [app.t("strip.leader", { node, role, time }), time, String(period || "")]
+      // “writer · write 1” would say one thing twice.
+      const named = time && role.startsWith(app.run.sheet.period) ? "" : role;
+      const words = [app.t("strip.leader", { node, role: named, time }), time, String(period || "")]
         .map((text) => text.replace(/[ ·]+$/, ""))
         .find((text) => text && context.measureText(text).width < width - 9);
       if (words) context.fillText(words, left + 5, BAR.y + BAR.height / 2 + 0.5);

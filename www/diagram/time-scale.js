@@ -12,7 +12,7 @@
 const PIXELS_PER_MS = 1.5;
 const STEP_MAX = 60;
 export const ZOOM_MIN = 0.05;
-export const ZOOM_MAX = 8;
+export const ZOOM_MAX = 12;
 /** Room before the first moment and after the last. */
 export const EDGE = 14;
 

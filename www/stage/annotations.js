@@ -45,7 +45,8 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
     ...callouts.flatMap(({ node, index, text }) => {
       // The first sentence of several is the title.
       const [, title = "", rest = text] = /^(.+?(?:[.?:] |[。？：]))(.+)$/.exec(text) ?? [];
-      if (node >= layout.count) return [];
+      // A callout that was written for cards would cover the events of lanes.
+      if (node >= layout.count || (layout.plot && figure !== frame.figure)) return [];
       const card = rectOf(layout, node);
       // On a wide stage it points at the card's head, where the name and the period stand.
       const head = layout.narrow ? card : { ...card, h: Math.min(card.h, 3.7 * layout.em) };

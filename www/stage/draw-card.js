@@ -188,8 +188,8 @@ export function drawHead(pen, tile, box, scene, tally) {
   }
   const rate = node.clockRate === 1000 ? "" : ` ×${node.clockRate / 1000}`;
   const said = tile.status ?? node.card.activity;
-  // A node's role is not that of each of its tiers.
-  const role = hasTwin(scene.figure, tile) ? "" : node.view.role || said;
+  // A node's role is not that of each of its tiers, and a figure may ask for none.
+  const role = hasTwin(scene.figure, tile) || tile.status === "" ? "" : node.view.role || said;
   const texts = isDown ? [words.down] : node.status === "paused" ? [words.paused] : [said + rate, said, role];
   const weight = isDown ? 700 : 400;
   const fitting = texts.find(

@@ -108,8 +108,14 @@ function drawTableRows(pen, { cells, size, state }, { x, y, w, h }, { layout: { 
       drawPadlock(pen, left + small / 2, middle, small, colour);
       left += 1.2 * small + 3;
     }
-    const counted = write(pen, more, x + w - pad, middle, { size: small, colour: colours.soft, align: "right" });
-    const right = x + w - pad - (counted && counted + 6);
+    const counted = more ? textWidth(pen, more, font(small)) : 0;
+    const right = x + w - pad - (counted && counted + 8);
+    // The count is of further rows, and no part of this one's remark.
+    if (counted) {
+      roundRect(pen, right + 4, box.y, counted + pad + 4, box.h, 4);
+      paint(pen, colours.panel, colours.soft);
+      write(pen, more, x + w - pad, middle, { size: small, colour: colours.soft, align: "right" });
+    }
     // The remark is left out before the text is cut. A step's disc cannot be condensed.
     const sign = STEP_SIGNS.includes(cell.note[0]) ? SIGN_WIDTH * small : 0;
     const note = textWidth(pen, cell.note.slice(sign && 2), font(small, noteWeight));

@@ -110,6 +110,21 @@ const routeAlong = (places) => (layout, from, to) => {
     const ends = [client.x - side * (client.r + 3), card.x + (side * card.w) / 2].map((x) => ({ x, y }));
     return pathAlong(a ? ends.reverse() : ends, 0);
   }
+  // The way between a client and a further node passes below the words of the ends.
+  if (client && card && !layout.narrow && places.length === layout.nodes.length) {
+    const y = Math.max(...(layout.reserved ?? []).map((words) => words.y + words.h)) + (a ? 1.2 : 3.2) * layout.em;
+    const [turn, x] = [client.left + client.w + (a ? 16 : 6), card.x - card.w / 2 + (a ? 0.8 : 1.6) * layout.em];
+    const level = client.y + (a ? -5 : 5);
+    const points = [
+      { x: client.x + client.r + 3, y: level },
+      { x: turn, y: level },
+      { x: turn, y },
+      { x, y },
+      { x, y: card.y + card.h / 2 },
+    ];
+    const hasRoom = y > 0 && y + layout.em < layout.height && turn < places[0].x - places[0].w / 2;
+    if (hasRoom) return pathAlong(a ? points.reverse() : points, 2);
+  }
   // The node apart speaks from its lower edge, which leaves its side to the clients.
   if (!layout.narrow && a && b && places.includes(a) !== places.includes(b)) {
     const [above, card] = places.includes(a) ? [b, a] : [a, b];

@@ -23,13 +23,15 @@ const STRETCH_MAX = 4;
 const TIME_WEIGHTS = [1, 0.8, 0.6, 0.4, 0.2];
 /** The most of the room that one pause takes, and the shortest time that fills the room. */
 const [PAUSE_MAX, SPAN_LEAST_MS] = [0.3, 60];
+/** What is shown of a long wait for the first event, as a share of the time after it. */
+const WAIT_SHOWN = 0.05;
 
 /**
  * The `u` of every event, the length of a message whose end is not recorded, and the room after the last event. An
- * even axis has `perMs`.
+ * even axis has `perMs`, and begins at `firstMs`.
  * @param {Board} board
  * @param {Record} record
- * @returns {{us: number[], flight: number, tail: number, perMs?: number}}
+ * @returns {{us: number[], flight: number, tail: number, perMs?: number, firstMs?: number}}
  */
 export function axis(board, record) {
   const { events, arrows, marks } = record;
@@ -51,12 +53,16 @@ export function axis(board, record) {
   const lastMs =
     events.findLast(({ at, taken, isCut }, step) => at !== null || taken !== null || isCut !== events[step - 1]?.isCut)
       ?.ms ?? 0;
-  const spanMs = lastMs - (events[0]?.ms ?? 0);
+  // Nor does a long wait for the first.
+  const [openedMs, busyMs] = [events[0]?.ms ?? 0, events[1]?.ms ?? 0];
+  const isWait = busyMs - openedMs > PAUSE_MAX * (lastMs - openedMs) && busyMs < lastMs && events[0].sent.length === 0;
+  const firstMs = isWait ? busyMs - WAIT_SHOWN * (lastMs - busyMs) : openedMs;
+  const spanMs = lastMs - firstMs;
   if (spanMs > 0) {
     const perMs =
       (plot.end - plot.start - lead - Math.max(tail, plot.isDown ? 0 : 3.5 * em)) / Math.max(SPAN_LEAST_MS, spanMs);
-    const us = events.map(({ ms }) => Math.min(plot.end, plot.start + lead + (ms - events[0].ms) * perMs));
-    if (hasRoom(board, record, us, halves, lengths)) return { us, flight, tail, perMs };
+    const us = events.map(({ ms }) => Math.min(plot.end, plot.start + lead + Math.max(0, ms - firstMs) * perMs));
+    if (hasRoom(board, record, us, halves, lengths)) return { us, flight, tail, perMs, firstMs };
   }
   const perMs = (0.9 * room) / Math.max(SPAN_LEAST_MS, spanMs);
   // A steep cut leaves the room to the messages that cross or follow it.
@@ -70,7 +76,7 @@ export function axis(board, record) {
     const isMain = !plot.isDown && (arrow?.isMain || sent.some((it) => it.isMain));
     return {
       at,
-      passed: step === 0 ? 0 : Math.max(0, Math.min(ms, lastMs) - events[step - 1].ms),
+      passed: step === 0 ? 0 : Math.max(0, Math.min(ms, lastMs) - Math.max(firstMs, events[step - 1].ms)),
       sent: arrow ? arrow.sent : -1,
       flown: arrow ? Math.max(flightOf(arrow) * em, rowHalf(arrow.sent) + rowHalf(step)) : 0,
       after: Math.max(

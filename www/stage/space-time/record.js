@@ -21,6 +21,8 @@ import { fetchWords } from "../../i18n/i18n.js";
 
 /** The most steps that are shown together: in a protocol's own figure, there on a phone, along phases, and when asked for. */
 const STEPS = { figure: 64, phone: 14, phases: 256, lanes: 512 };
+/** The steps that such a diagram of a long run begins with. */
+const STEPS_FIRST = 16;
 /** A phone shows a run of up to so many steps whole. */
 const PHONE_WHOLE = 20;
 
@@ -42,8 +44,8 @@ export function recordOf(viewer, isPhone) {
   const { branch, index, length } = frame.cursor;
   const former = kept.get(playground);
   const usual = isPhone && length > PHONE_WHOLE ? STEPS.phone : STEPS.figure;
-  const most = view === "lanes" ? STEPS.lanes : former?.hasPhases ? STEPS.phases : usual;
-  const [key, moment] = [`${branch} ${most} ${language} ${Boolean(playground.translator)}`, `${index} ${length}`];
+  const most = view === "lanes" ? stepsAskedFor(frame) : former?.hasPhases ? STEPS.phases : usual;
+  const [key, moment] = [`${branch} ${language} ${Boolean(playground.translator)}`, `${index} ${length} ${most}`];
   if (former?.key === key && former.moment === moment) return former.record;
   const old = former?.key === key ? former.record : EMPTY;
   let lanes;
@@ -61,7 +63,17 @@ export function recordOf(viewer, isPhone) {
   const record = goesOn && events.length === 0 ? old : followed(goesOn ? old : empty(first), [...overlap, ...events]);
   const hasPhases = former?.hasPhases || [...record.arrows.values()].some(({ phase }) => phase);
   kept.set(playground, { key, moment, hasPhases, record });
-  return hasPhases && most === usual ? recordOf(viewer, isPhone) : record;
+  return hasPhases && view !== "lanes" && most === usual ? recordOf(viewer, isPhone) : record;
+}
+
+/**
+ * The steps of the diagram that the user has chosen. They double as the run goes on, so that the steps to come do not
+ * squeeze its beginning into a corner.
+ * @param {RunSource["frame"]} frame
+ */
+function stepsAskedFor({ cursor, figure }) {
+  if (figure?.arrangement === "lanes" || cursor.length <= 2 * STEPS_FIRST) return STEPS.lanes;
+  return Math.min(STEPS.lanes, 2 ** Math.ceil(Math.log2(Math.max(STEPS_FIRST, cursor.index))));
 }
 
 /**

@@ -155,11 +155,14 @@ export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, starts,
  * @param {Mark} mark
  * @param {number} u
  * @param {number} [side]
+ * @param {number} [away] keeps it off a bar
  */
-export function remark(board, { node, cell: { note, colour } }, u, side) {
-  const both = board.beside(u, board.lane(node), 8, board.sizeOf(note, 700), side);
-  // It moves along the side without arrows before it takes the other.
-  const points = [0, 1].flatMap((turn) => both.filter((_, place) => place % 2 === turn));
+export function remark(board, { node, cell: { note, colour } }, u, side, away) {
+  const both = board.beside(u, board.lane(node), away ?? 8, board.sizeOf(note, 700), side);
+  // It moves along the side without arrows before it takes the other; at a bar, it would hide their tips there.
+  const points = (away && !board.plot.isDown ? [0] : [0, 1]).flatMap((turn) =>
+    both.filter((_, place) => place % 2 === turn),
+  );
   const fill = board.plot.isDown ? "bg" : undefined;
   board.say(note, points, { colour: colour ? "client" : "ink", weight: 700, fill, yields: true });
 }

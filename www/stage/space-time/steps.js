@@ -43,7 +43,7 @@ function freeSide(board, { events, arrows }, step) {
  */
 export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   const { plot, em } = board;
-  const { us, flight, tail, perMs } = axis(board, record);
+  const { us, flight, tail, perMs, firstMs = 0 } = axis(board, record);
   const past = record.events.slice(0, now + 1);
   const marks = record.marks.filter(({ step }) => step <= now);
   const chosen = chosenVector(record, now, focus);
@@ -107,8 +107,10 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   const arrived = ways.filter(({ arrow }) => arrow.ended <= now && !arrow.isLost);
   if (chosen) addCone(board, marks, chosen, { us, horizon, arrived });
   addCut(board, marks, us, horizon, !ways.some(({ isOrphan }) => isOrphan));
-  for (const mark of marks.filter(({ kind, cell }) => kind === "stamp" && cell.text === ""))
-    board.about(aboutOf(mark), () => remark(board, mark, us[mark.step], freeSide(board, record, mark.step)));
+  for (const mark of marks.filter(({ kind, cell }) => kind === "stamp" && cell.text === "")) {
+    const away = barAt(mark.node, mark.step) && barThickness(board) / 2;
+    board.about(aboutOf(mark), () => remark(board, mark, us[mark.step], freeSide(board, record, mark.step), away));
+  }
   addArrows(board, ways, now, record.arrows.size);
 
   const r = Math.max(1.5, Math.min(4.5, (plot.end - plot.start) / us.length / 2));
@@ -141,7 +143,7 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
     if (step === 0 || (step < now && event.at !== null && barAt(event.at, step))) return;
     board.about(`event ${record.first + step}`, () => addEvent(event, step));
   });
-  if (perMs) addEvenTimes(board, past[0].ms, us[0], perMs);
+  if (perMs) addEvenTimes(board, firstMs, us[0], perMs);
   else if (past.length > 0) addEventTimes(board, past, us);
   const cutSince = past.findLastIndex(({ isCut }) => !isCut) + 1;
   return { ways, reached: us[now] ?? plot.start, cutFrom: us[cutSince] ?? plot.start };

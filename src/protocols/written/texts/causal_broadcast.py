@@ -48,7 +48,7 @@ show(message = "Line", label = "[{clock}]")
 # The figure.
 
 show(arrange = "lanes", vector = "clock", note = "topic", role = "no_role")
-show(span = "wait")
+show(span = "wait", stamp = "release")
 show(table = "progress", log = "lines", rows = 2)
 
 def no_role():
@@ -68,6 +68,15 @@ def wait(nodes):
             if missing and clock[node] > my.clock[node] + (node == writer):
                 return ("held back", ("until {} is delivered", str(missing[0])))
     return "held back" if my.early else None
+
+def release(message):
+    """Marks the arrival of the only line that a held one still waits for."""
+    sender, clock = message["sender"], message["clock"]
+    if len(my.early) != 1 or clock[sender] <= my.clock[sender] or not is_due((sender, clock)):
+        return None
+    writer, held = my.early[0]
+    is_free = all(held[node] <= max(my.clock[node], clock[node]) + (node == writer) for node in range(node_count()))
+    return ("", "delivers both") if is_free else None
 
 def progress():
     return {"clock": " ".join([str(count) for count in my.clock]), "held back": len(my.early)}

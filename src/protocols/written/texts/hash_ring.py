@@ -122,13 +122,14 @@ def duty(nodes):
 
 def held(nodes):
     values = {key: value for key, value, writer in my.log}
-    rows = []
+    rows, moved = [], {}
     for key in all_keys(nodes):
         holder = owner(key, nodes[0].members)
         if key in values and holder == me:
             rows.append(("%s = %s" % (key, values[key]), "", "", colour(me)))
         elif key in values:
-            rows.append((key, ("now {}’s", "n%d" % (holder + 1)), "gone", colour(me)))
+            moved[holder] = moved.get(holder, []) + [key]
         elif holder == me:
             rows.append((key, "not here" if my.ready else "not here yet", "missing"))
-    return rows if me != 0 else None
+    gone = [(", ".join(keys), ("now {}’s", "n%d" % (to + 1)), "gone", colour(me)) for to, keys in moved.items()]
+    return gone + rows if me != 0 else None
