@@ -122,6 +122,8 @@ test("the bar says a client's request and an operator's command in words", async
   for (const [scenario, words] of [
     ["quorum/stale-read&at=0", "A sends “put x old” to n1"],
     ["written/late-holder&at=0", "n2: write"],
+    ["written/wait-until-past&at=0", "n1: write → n2"],
+    ["written/one-liar-of-four&at=1", "n1 sends “Say('attack')” to n2"],
     ["raft/figure-8&at=0", "’s timer “election” runs out"],
   ]) {
     const { page } = await open(browser, server.address, `?lang=en&scenario=${scenario}`, { reducedMotion: "reduce" });
@@ -136,10 +138,10 @@ test("the button of the rules counts what the user switched off or an invariant 
   assert.equal(await button.innerText(), "Rules");
   await button.click();
   const heading = page.locator(".panel.rules .panel-heading small").first();
-  assert.equal(await heading.innerText(), "the scenario leaves out 1 that no invariant needs");
+  assert.equal(await heading.innerText(), "1 optional rule off in this scenario");
   await page.locator('[data-key="rule-vote-once-per-term"] .switch').click();
   await button.getByText("1 off").waitFor();
-  await heading.getByText(/^1 off · the scenario leaves out 1 /).waitFor();
+  await heading.getByText(/^1 off · 1 optional rule /).waitFor();
   await page.close();
 });
 
@@ -173,5 +175,34 @@ test("a client that has asked nothing shows only while the pointer is on the sta
   };
   assert.deepEqual(await clientsAfter(640, 230), ["A", "B"]);
   assert.deepEqual(await clientsAfter(640, 20), ["A"]);
+  await page.close();
+});
+
+test("a new run that is started from the first one has a client, and says that it waits for the user", async () => {
+  const { page } = await open(browser, server.address, "?lang=en&scenario=raft/who-leads&at=1", LAPTOP);
+  await page.locator("#new-run").click();
+  await page.getByRole("radio", { name: "Two-phase commit" }).check();
+  await page.getByRole("button", { name: "Start", exact: true }).click();
+  await page.getByRole("button", { name: /^Client A/ }).waitFor();
+  await page.getByText(/^Nothing happens until you act/).waitFor();
+  await page.close();
+});
+
+test("Share offers the picture as a space-time diagram", async () => {
+  const { page } = await open(browser, server.address, "?lang=en&scenario=raft/who-leads&at=9", LAPTOP);
+  await page.getByRole("button", { name: "Share" }).click();
+  await page.locator("[data-key=fold-picture] summary").click();
+  await page.locator('.preview:not([src*="candidate"])').waitFor();
+  await page.getByRole("radio", { name: "Space-time diagram" }).check();
+  await page.locator('.preview[src*="candidate"]').waitFor();
+  await page.close();
+});
+
+test("in Chinese, the variables of a violation keep the notation of their source", async () => {
+  const { page } = await open(browser, server.address, "?lang=zh&scenario=written/unclean-election&at=27", LAPTOP);
+  assert.match(
+    await page.locator("#card details small").textContent(),
+    /n3: epoch 3, role leader, log \[\], committed 0$/,
+  );
   await page.close();
 });

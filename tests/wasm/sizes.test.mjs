@@ -18,7 +18,7 @@ const CEILINGS = {
   "part_qr.wasm": 7,
   "programs/traces_bg.wasm": 190,
   "protocol_abd.wasm": 36,
-  "protocol_gossip.wasm": 37,
+  "protocol_gossip.wasm": 38,
   "protocol_multi_paxos.wasm": 42,
   "protocol_paxos.wasm": 42,
   "protocol_paxos_commit.wasm": 46,
@@ -29,7 +29,7 @@ const CEILINGS = {
   "protocol_three_phase_commit.wasm": 40,
   "protocol_total_order.wasm": 41,
   "protocol_two_phase_commit.wasm": 41,
-  "protocol_written.wasm": 229,
+  "protocol_written.wasm": 230,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */
 const SLACK = 1.4;

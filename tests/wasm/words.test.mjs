@@ -365,7 +365,7 @@ test("a sentence with its template is said by it, and what stands in its holes i
 
 test("a blank stands where Chinese meets letters, whatever is in a hole, and none within Chinese", () => {
   const settings = (name) => filled("{name} 的设置", () => name);
-  assert.deepEqual([settings("Raft"), settings("主备复制")], ["Raft 的设置", "主备复制的设置"]);
+  assert.deepEqual([settings("Raft"), settings("主从复制")], ["Raft 的设置", "主从复制的设置"]);
   assert.equal(
     filled("应为{0}，却是“{1}”", (hole) => ["n1 或 n2", "n 3"][Number(hole)]),
     "应为 n1 或 n2，却是“n 3”",

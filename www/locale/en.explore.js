@@ -190,6 +190,7 @@ export default {
   "explore.known.atMost": "a run of {count} steps at most, found by random runs.",
   "explore.known.larger": "One of the larger searches.",
   "explore.known.go": "Find this run and play it",
+  "explore.known.nodes": "The known counterexample has {nodes|node|nodes}.",
   "explore.known.alsoOff": "This search also switches off: {names}.",
   "explore.known.title": "Without the rule “{rule}”",
 };

@@ -59,7 +59,7 @@ export default {
   "consistency.available.none": "some nodes cannot answer while the network is cut",
   "consistency.available.sticky": "while cut, nodes answer clients that stay with them",
   "consistency.available.total": "while cut, every node answers everybody",
-  "consistency.short.none": "unavailable",
+  "consistency.short.none": "unavailable in a partition",
   "consistency.short.sticky": "sticky available",
   "consistency.short.total": "totally available",
   "consistency.state.holds": "holds",

@@ -102,7 +102,7 @@ export default {
   "sentence.section": "What to watch",
   "sentence.opening": "Introduction: {words}",
   "sentence.past": "Earlier: {words}",
-  "sentence.nothing": "Watch the messages. Everything on the stage can be clicked.",
+  "sentence.nothing": "Every node, client and message can be clicked.",
   "sentence.resumed": "{title} on {nodes|node|nodes}. {down}{cut}Step back to see how the run got here, or play on.",
   "sentence.down": "Crashed: {names}. ",
   "sentence.cut": "The network is partitioned. ",

@@ -3,7 +3,7 @@
 export default {
   "rules.heading": "Rules of {title}",
   "rules.allOn": "all on",
-  "rules.offUnneeded": "the scenario leaves out {count} that no invariant needs",
+  "rules.offUnneeded": "{count|optional rule|optional rules} off in this scenario",
   "rules.off": "{count} off",
   "rules.switchOff": "Switch off from this step on",
   "rules.switchOn": "Switch on from this step on",

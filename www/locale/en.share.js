@@ -4,7 +4,7 @@ export default {
   "share.draft":
     "The code in the editor has not run, so links and files hold the last code that ran. Copy yours from the editor.",
   "share.solution":
-    "These links and files contain the task's solution. The link for students is below the source code.",
+    "These links and files contain the task's solution. The link for students appears below the source code once the task is valid.",
   "share.toStudents": "Go to the link for students",
   "share.answer": "These links and files contain the answer in the task's gaps.",
   "share.stopped": "the replay was stopped",
@@ -42,6 +42,10 @@ export default {
   "share.frame": "HTML: the run itself, in a frame",
   "share.picture": "Picture",
   "share.pictureHint": "of this step, SVG or PNG",
+  "share.view": "Kind of picture",
+  "share.view.figure": "Figure",
+  "share.view.circle": "Circle of nodes",
+  "share.view.lanes": "Space-time diagram",
   "share.theme": "Colours of the picture",
   "share.replay": "Replay",
   "share.replayHint": "one HTML file that plays anywhere",

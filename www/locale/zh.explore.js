@@ -187,6 +187,7 @@ export default {
   "explore.known.atMost": "随机运行找到的一个，至多 {count} 步。",
   "explore.known.larger": "这是较大的搜索之一。",
   "explore.known.go": "找到这个运行并播放",
+  "explore.known.nodes": "已知的反例有 {nodes} 个节点。",
   "explore.known.alsoOff": "这次搜索还关闭了：{names}。",
   "explore.known.title": "关闭规则“{rule}”",
 };

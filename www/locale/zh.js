@@ -99,7 +99,7 @@ export default {
   "sentence.section": "看点",
   "sentence.opening": "引言：{words}",
   "sentence.past": "此前：{words}",
-  "sentence.nothing": "请观察消息的传递。画面中的一切都可以点击。",
+  "sentence.nothing": "每个节点、客户端和消息都可以点击。",
   "sentence.resumed": "{title}，{nodes} 个节点。{down}{cut}可以后退看经过，或继续播放。",
   "sentence.down": "已崩溃：{names}。",
   "sentence.cut": "网络已分区。",

@@ -4,7 +4,7 @@
 export default {
   "rules.heading": "{title} 的规则",
   "rules.allOn": "全部开启",
-  "rules.offUnneeded": "场景略去了 {count} 条规则，不变式不依赖它们",
+  "rules.offUnneeded": "此场景关闭了 {count} 条可选规则",
   "rules.off": "{count} 条已关闭",
   "rules.switchOff": "从这一步起关闭",
   "rules.switchOn": "从这一步起开启",

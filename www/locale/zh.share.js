@@ -3,7 +3,7 @@
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.share.js").default>} */
 export default {
   "share.draft": "编辑器中的代码尚未运行，因此链接和文件中是上一次能运行的代码。请从编辑器中复制你的代码。",
-  "share.solution": "这些链接和文件都含有任务的解答。给学生的链接在源代码下方。",
+  "share.solution": "这些链接和文件都含有任务的解答。任务有效后，给学生的链接会出现在源代码下方。",
   "share.toStudents": "查看给学生的链接",
   "share.answer": "这些链接和文件都含有任务空缺处的答案。",
   "share.stopped": "重放已停止",
@@ -41,6 +41,10 @@ export default {
   "share.frame": "HTML：以框架嵌入运行本身",
   "share.picture": "图片",
   "share.pictureHint": "这一步的画面，SVG 或 PNG",
+  "share.view": "图片的种类",
+  "share.view.figure": "协议的图",
+  "share.view.circle": "节点排成圆圈",
+  "share.view.lanes": "时空图",
   "share.theme": "图片的颜色",
   "share.replay": "回放",
   "share.replayHint": "一个 HTML 文件，随处可播放",

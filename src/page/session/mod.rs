@@ -520,11 +520,11 @@ impl Session {
         }
     }
 
-    /// The recorded action that comes next. A request, a timeout and an operator's command are in words;
+    /// The recorded action that comes next. A request, a timeout, a command and a lie are in words;
     /// other lines of a scenario speak for themselves.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn upcoming(&self) -> String {
-        use crate::model::action::ActionKind::{Command, Fire, Invoke};
+        use crate::model::action::ActionKind::{Command, Fire, Invoke, Lie};
         let (Moment { branch, index }, world) = (self.timeline.cursor(), self.world());
         let Some(action) = self.timeline.action(branch, index) else { return String::new() };
         match &action.kind {
@@ -536,9 +536,14 @@ impl Session {
                 let name = world.sheet().timers[usize::from(timer.0)].name;
                 worded!("{0}’s timer “{1}” runs out", node, name)
             }
-            Command { node, command, argument } if node == argument => {
-                worded!("{0}: {1}", node, world.sheet().commands[usize::from(*command)].name)
+            Command { node, command, argument } => {
+                let name = world.sheet().commands[usize::from(*command)].name;
+                match node == argument {
+                    true => worded!("{0}: {1}", node, name),
+                    false => worded!("{0}: {1} → {2}", node, name, argument),
+                }
             }
+            Lie { node, to, claim } => worded!("{0} sends “{1}” to {2}", node, claim, to),
             other => world.describe(other),
         }
     }

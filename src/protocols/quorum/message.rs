@@ -137,7 +137,7 @@ impl Message {
                 (phrase!("{0} for {1}", assignment(key, version), home).english(), fields)
             }
             Message::WriteReply { round, home } => {
-                ("kept".to_owned(), vec![Field::new("for", home), round_field(*round)])
+                ("ack".to_owned(), vec![Field::new("for", home), round_field(*round)])
             }
             Message::Repair { key, versions }
             | Message::HandOff { key, versions }

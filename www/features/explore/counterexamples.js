@@ -61,7 +61,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
 
   /** Opens the empty scenario with the rule off, and searches from there. */
   async function search() {
-    const hadWork = app.run.isModified;
+    const [hadWork, formerNodes] = [app.run.isModified, app.run.about.nodes];
     isChosen = true;
     const counterexample = known.find((one) => one.entry.rule === rule);
     if (!counterexample) return searchWithout(rule);
@@ -74,11 +74,16 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       return app.reportError(error);
     }
     if (hadWork) app.savedRuns.offerLatest();
-    // The count of rules that are off would else be a riddle.
+    // The search has its own setup, and the user has asked for one change only.
     const others = app.run.frame.rules
       .filter(({ id, on }) => !on && id !== rule)
       .map(({ id }) => plain(id, app.run.sheet));
-    if (others.length > 0) app.toast(app.t("explore.known.alsoOff", { names: others.join(app.t("page.and")) }));
+    const { nodes } = app.run.about;
+    const changes = [
+      nodes !== formerNodes && app.t("explore.known.nodes", { nodes }),
+      others.length > 0 && app.t("explore.known.alsoOff", { names: others.join(app.t("page.and")) }),
+    ].filter(Boolean);
+    if (changes.length > 0) app.toast(changes.join(" "));
     searchFor(counterexample.form);
   }
 

@@ -33,8 +33,9 @@ const english = (phrase) =>
 export function reasonOf(app, violated) {
   const said = violated?.said;
   if (typeof said !== "object" || said.template !== WITH_STATE) return { why: violated?.why ?? "", state: "" };
-  const [why, state] = said.values.map((value) => app.say(english(value)));
-  return { why, state };
+  // Variables keep the names and the notation of their source.
+  const [why, state] = said.values.map(english);
+  return { why: app.say(why), state };
 }
 
 /** The violated ones come first. @param {App} app @returns {Invariant[]} */

@@ -64,6 +64,8 @@ export class Draft {
     // Another one was chosen meanwhile.
     if (protocol !== this.protocol || start !== this.start) return;
     Object.assign(this, usual);
+    // The open run may need no client, as the first one does; most protocols do nothing without one.
+    if (this.sheet.operations.length > 0) this.clients ||= this.about.clients;
     if (!isOther) return;
     const [low, high] = this.sheet.nodes_range;
     // A text that somebody is about to change is best seen with few.

@@ -89,7 +89,8 @@ export async function openNewRun(app, onError) {
     dialog.close();
     try {
       if (!(await app.run.openText(text))) return;
-      if (!prefersReducedMotion() && !app.run.byHand) app.playback.play();
+      if (app.run.playground.nextMs() === undefined) app.toast(app.t("new.idle"));
+      else if (!prefersReducedMotion() && !app.run.byHand) app.playback.play();
       if (!chosen) app.panels.show("protocol");
     } catch (error) {
       if (isCoreError(error)) onError(error);

@@ -27,6 +27,7 @@ const UPDATE_EVERY_MS = 600;
 const COST_FACTOR = 10;
 const PROGRESS_EVERY_MS = 200;
 const THEMES = /** @type {const} */ (["light", "dark"]);
+const VIEWS = /** @type {const} */ (["figure", "circle", "lanes"]);
 const SVG_TYPE = "image/svg+xml";
 /** A task's gap with the teacher's lines, and one that a student has filled. */
 const SOLUTION = /^\s*#:\s*solution\b/m;
@@ -201,12 +202,14 @@ export function create(host, app) {
   function pictures() {
     // Drawing the preview is most of this panel's work, so it waits until it is unfolded.
     const isOpen = host.querySelector("[data-key=fold-picture][open]") !== null;
+    const views = VIEWS.map((value) => ({ value, words: app.t(`share.view.${value}`) }));
     const themes = THEMES.map((value) => ({ value, words: app.t(`theme.${value}`) }));
     const copy = async () => {
       await copyPng(make.png(theme));
       app.toast(app.t("share.copiedWhat", { what: "PNG" }));
     };
     return [
+      radios("view", views, app.run.view, (view) => app.run.setView(view)),
       isOpen && html`<img class="preview" src=${dataAddress(make.svg(theme))} alt=${make.description()}>`,
       radios("theme", themes, theme, (value) => (theme = value === "dark" ? "dark" : "light")),
       buttons(
@@ -309,7 +312,7 @@ export function create(host, app) {
       </div>`;
   }
 
-  /** @param {"part" | "theme"} name @param {{value: string, words: string}[]} choices @param {string} chosen @param {(value: string) => void} choose */
+  /** @param {"part" | "view" | "theme"} name @param {{value: string, words: string}[]} choices @param {string} chosen @param {(value: string) => void} choose */
   function radios(name, choices, chosen, choose) {
     const radio = (/** @type {typeof choices[number]} */ { value, words }) => {
       const onchange = () => {

@@ -162,7 +162,7 @@ pub(super) fn set(workload: Workload, operations: &[Operation]) -> Judgement {
     let latencies = StableLatencies::among(&elements);
     let passed = sentence!(
         "spread",
-        "all {nodes} nodes hold all {count} that were acknowledged; reads found each within {median} ms \
+        "all {nodes} nodes hold all {count} acknowledged values; reads found each within {median} ms \
          (median), {most} ms (most)",
         nodes = held.len(),
         count = elements.values().filter(|element| element.acknowledged.is_some()).count(),
