@@ -75,6 +75,30 @@ fn a_snapshot_that_misses_a_coin_is_marked() {
 }
 
 #[test]
+fn a_complete_quorum_names_enough_voters_in_any_order_of_messages() {
+    for (source, start) in [
+        ("pbft", ""),
+        ("pbft", "command n1 propose n1"),
+        ("hotstuff", ""),
+        ("reliable-broadcast", "command n1 say n1"),
+    ] {
+        let mut complete = 0;
+        for seed in 0..8 {
+            let text = format!(
+                "protocol written {source}\nnodes 4\nseed {seed}\nnetwork delay 1..60\n{start}\nrun 700"
+            );
+            let events = Session::from_text(&text).unwrap().lanes(512, 0, 0).events;
+            let tallies = (0..4).flat_map(|node| marks(&events, Kind::Tally, node));
+            for tally in tallies.filter(|it| !it.cell.text.is_empty()) {
+                assert!(tally.numbers.len() as u64 >= tally.cell.to, "{text}: {tally:?}");
+                complete += 1;
+            }
+        }
+        assert!(complete >= 8, "{source}: {complete}");
+    }
+}
+
+#[test]
 fn a_quorum_keeps_the_voters_that_its_node_forgets_and_never_counts_a_lie() {
     let events = events("written/pbft-three-phases");
     for node in 0..3 {

@@ -178,6 +178,15 @@ def phase_of(message):
     return (5 * view + place, name, (needs, size, quorum()) if place > 2 else ("view {}", view))
 
 def quorums():
+    found = early(my.prepares, 3) + early(my.commits, 4)
+    if my.view not in my.accepted:
+        return found
     is_prepared = my.prepared[:1] == (my.view,)
-    found = [(5 * my.view + 3, [leader(my.view)], "prepared") if is_prepared else (5 * my.view + 3, preparers(), "")]
+    found += [(5 * my.view + 3, [leader(my.view)], "prepared") if is_prepared else (5 * my.view + 3, preparers(), "")]
     return found + [(5 * my.view + 4, committers(), "decided" if is_prepared and my.decided != None else "")]
+
+def early(votes, place):
+    """Votes that have overtaken their view's proposal, while they are all for one value."""
+    proposals = {vote[:2] for vote in votes if vote[0] not in my.accepted}
+    sole = [it for it in proposals if len([other for other in proposals if other[0] == it[0]]) == 1]
+    return [(5 * it[0] + place, [vote[2] for vote in votes if vote[:2] == it], "") for it in sole]
