@@ -206,3 +206,17 @@ test("in Chinese, the variables of a violation keep the notation of their source
   );
   await page.close();
 });
+
+test("the caption follows a client's request to its answer", async () => {
+  const { page } = await open(browser, server.address, "?lang=en&protocol=quorum&nodes=12", {
+    reducedMotion: "reduce",
+  });
+  const caption = page.locator(".sentence-words");
+  await caption.getByText(/No operation is under way\.$/).waitFor();
+  await page.getByRole("button", { name: "Request…" }).click();
+  await page.getByRole("button", { name: "Send", exact: true }).click();
+  await caption.getByText(/^Client A: Waits for “put /).waitFor();
+  await page.getByRole("button", { name: /^Play/ }).click();
+  await caption.getByText(/^Client A: “put .*” returned ok\./).waitFor();
+  await page.close();
+});

@@ -515,7 +515,7 @@ test("in a row whose narrow entries show their term, the wider ones show no valu
 
 test("beside nine logs, a candidate is named in full and its votes are counted in the panel", () => {
   const { texts } = at("raft/nine-nodes", 3);
-  for (const word of ["candidate", "votes", "1 of 9"]) assert.ok(texts.includes(word), texts.join("|"));
+  for (const word of ["candidate", "n1 · votes", "1 of 9"]) assert.ok(texts.includes(word), texts.join("|"));
 });
 
 test("a client's arrow points at the node that it waits on, and at the client once that has its answer", () => {

@@ -1,10 +1,12 @@
 // The space-time diagram under the stage: a lane per node, messages as lines between them, and the
 // present moment as a handle to drag. Only what the window shows is asked of the core.
 
-import { endpointName } from "../stage/names.js";
+import { endpointName } from "../run/names.js";
 import { isCoreError } from "../core/errors.js";
+import { addWords } from "../i18n/i18n.js";
 import { h } from "../lib/dom.js";
 import { readColours, prefersReducedMotion } from "../lib/theme.js";
+import english from "../locale/en.diagram.js";
 import { draw } from "./draw.js";
 import { formatMs } from "./labels.js";
 import { layoutOf } from "./layout.js";
@@ -34,6 +36,8 @@ import { EDGE, ZOOM_MAX, momentAt, stepWidth, windowOf, xOf, zoomAround } from "
  * @property {() => import("../run/panels.js").DiagramOverlay | null} [overlay]
  * @property {(ids: string[]) => string} [named] the names of invariants
  */
+
+addWords(english, () => import("../locale/zh.diagram.js"));
 
 /** Room for one action at least, in pixels at zoom 1; by hand no time passes and more room is better. */
 const STEP_MIN = 7;

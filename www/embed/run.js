@@ -2,7 +2,7 @@
 // with the element.
 
 import { prefersReducedMotion } from "../lib/theme.js";
-import { nodeName } from "../stage/names.js";
+import { nodeName } from "../run/names.js";
 import { isCoreError, isLost } from "../core/errors.js";
 import { noteWords } from "../core/frame.js";
 import { fill, h, icon } from "../lib/dom.js";

@@ -37,7 +37,7 @@ export default {
   "new.network.rough.text": "One in twenty never arrives, and one in twenty arrives twice.",
   "new.network.hand": "until I deliver them",
   "new.network.hand.text": "Nothing happens by itself: you are the network and the clocks.",
-  "new.without": "Leave {count|rule|rules} off, as in the run that is open",
+  "new.without": "Leave off, as in the open run: {names}",
   "new.settings": "All settings of {title}",
   "new.seed": "seed",
   "new.seedAbout": "Decides everything that is left to chance; the same seed gives the same run.",

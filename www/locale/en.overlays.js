@@ -1,6 +1,7 @@
 // The words of what opens only when it is asked for, in English.
 
 export default {
+  "header.help": "Help and keys",
   "inspector.all": "All nodes",
   "inspector.allHint": "choose one to look inside",
   "inspector.back": "All nodes",

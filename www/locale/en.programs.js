@@ -1,6 +1,7 @@
 // The words of the page of people's own programs, in English.
 
 export default {
+  "client.waiting": "{what}, waits",
   "programs.title": "Your own programs",
   "programs.stage":
     "Your programs as nodes on a ring, clients on the left, messages between them. The list beside it names them all.",

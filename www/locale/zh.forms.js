@@ -38,7 +38,7 @@ export default {
   "new.network.rough.text": "二十条中有一条永远不会到达，还有一条会到达两次。",
   "new.network.hand": "等我送达",
   "new.network.hand.text": "什么都不会自己发生：网络和时钟都由你来掌管。",
-  "new.without": "与打开的运行一样，关闭 {count} 条规则",
+  "new.without": "与打开的运行一样，关闭：{names}",
   "new.settings": "{title} 的所有设置",
   "new.seed": "种子",
   "new.seedAbout": "决定一切随机的事；相同的种子给出相同的运行。",

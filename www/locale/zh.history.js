@@ -52,6 +52,7 @@ export default {
   "consistency.progress": "已有结论的模型",
   "consistency.stop": "停止",
   "consistency.map": "各种模型，强者在上，蕴含其下",
+  "consistency.availability": "每个模型下方是它在分区期间的可用性。",
   "consistency.legend": "网络分区期间",
   "consistency.reading":
     "连线向下通到被蕴含的模型。标记：✓ 成立，✕ 不成立，⚠ 放弃，⋯ 未知或不适用。边框表示网络分区期间：",

@@ -2,6 +2,7 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.programs.js").default>} */
 export default {
+  "client.waiting": "{what}，等待中",
   "programs.title": "你自己的程序",
   "programs.stage": "你的程序是环上的节点，客户端在左侧，消息在它们之间。旁边的列表列出全部。",
   "programs.noRun": "还没有打开任何运行。",

@@ -2,6 +2,7 @@
 // holds.
 
 import { fetchMore } from "../core/engine.js";
+import { clientSentence } from "./names.js";
 import { replayed } from "./slices.js";
 
 /** @typedef {import("./run-page.js").RunPage} RunPage */
@@ -154,7 +155,7 @@ export class UndoStack {
 const DESCRIBED = new Set([
   ...["crash", "restart", "pause", "resume", "lose-disk", "hold-disk", "sync-disk", "fire"],
   ...["drop", "duplicate", "delay", "deliver", "cut", "partition", "heal", "heal-all"],
-  ...["invoke", "retry", "give-up"],
+  ...["invoke", "retry", "give-up", "corrupt"],
 ]);
 
 /**
@@ -174,6 +175,7 @@ export function actionWords(page, action) {
   return page.t(DESCRIBED.has(action.type) ? `userAction.${action.type}` : "userAction.other", {
     node: nodes[action.node]?.name ?? "",
     client: clients[action.client]?.name ?? "",
+    state: clients[action.client] ? clientSentence(page, action.client) : "",
     from: named(action.from ?? action.side),
     to: named(action.to),
   });

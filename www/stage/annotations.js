@@ -70,7 +70,9 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
   const annotations = [];
   for (const label of labels) {
     const taken = [obstacles, endRects(layout), layout.ways ?? []].flat();
-    const placed = place(pen, layout, label, taken, JSON.stringify([label, obstacles]));
+    const put = (/** @type {Label} */ it) => place(pen, layout, it, taken, JSON.stringify([it, obstacles]));
+    // Short of room, a group keeps its name.
+    const placed = put(label) ?? (label.title && !label.isCallout && put({ ...label, text: "" }));
     if (!placed) continue;
     annotations.push(placed);
     obstacles.push(placed.rect);

@@ -146,7 +146,10 @@ export function drawPanel(pen, scene, { box, dots, r }) {
   }
   const summary = { x: box.x + PAD, y: box.y + box.h - PAD - SUMMARY, w: box.w - 2 * PAD, h: SUMMARY };
   const candidate = figure.tiles.find((tile) => tile.tier > 0 && !isLeader(tile, frame.nodes[tile.node]));
-  const tally = partOfKind(figure, "tally") ?? (candidate && partOfKind(candidate, "tally"));
+  const own = candidate && partOfKind(candidate, "tally");
+  // Without its node's name, a candidate's count would pass for the leader's.
+  const tally =
+    partOfKind(figure, "tally") ?? (own && { ...own, name: `${frame.nodes[candidate.node].name} · ${own.name}` });
   if (tally?.cells.length) drawCount(pen, scene, tally, { ...summary, y: summary.y - TALLY - 6, h: TALLY });
   drawSummary(pen, scene, focus, summary);
 }

@@ -2,7 +2,7 @@
 
 import { fill, h } from "../lib/dom.js";
 import { CLIENT_BASE } from "../core/types.js";
-import { clientSentence, nodeName } from "./names.js";
+import { clientSentence, nodeName } from "../run/names.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
 

@@ -6,7 +6,7 @@ import { changeSetup } from "../run/change-setup.js";
 import { workloadChoices } from "../run/workloads.js";
 import { OperationForm } from "../ui/operation-form.js";
 import { closePopover, closing, note, openPanel, popTitle } from "../ui/popover.js";
-import { clientSentence } from "./names.js";
+import { clientSentence } from "../run/names.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
 

@@ -94,8 +94,36 @@ function rows(count, whole) {
 
 /** @type {import("./layout.js").Draw} */
 function drawDots(context, { frame: { nodes }, layout, colours, look }) {
-  nodes.forEach((node, index) => drawDot(context, node, index, layout, colours, look));
-  drawKey(context, nodes, layout, colours, look);
+  const groups = groupsOf(nodes, look);
+  for (const { members, isRare } of groups)
+    for (const index of members) drawDot(context, nodes[index], { index, isRare }, layout, colours, look);
+  drawKey(context, groups, layout, colours, look);
+}
+
+/**
+ * The nodes that have the same, the largest group first. A group is rare if a larger one has its period.
+ * @param {NodeState[]} nodes
+ * @param {Look} look
+ */
+function groupsOf(nodes, look) {
+  /** @type {Map<string, {what: string, period: number, members: number[]}>} */
+  const groups = new Map();
+  nodes.forEach((node, index) => {
+    const newest = newestOf(node);
+    const what = newest ? `${newest.period > 0 ? `${newest.period} ` : ""}${newest.text}` : look.words.nothing;
+    if (!groups.has(what)) groups.set(what, { what, period: newest?.period ?? 0, members: [] });
+    groups.get(what)?.members.push(index);
+  });
+  const sorted = [...groups.values()].sort((one, other) => other.members.length - one.members.length);
+  return sorted.map((group) => ({ ...group, isRare: sorted.find(({ period }) => period === group.period) !== group }));
+}
+
+/** Fills the present path; palely for a rare group. @param {Context} context @param {string} colour @param {boolean} isRare */
+function fillDot(context, colour, isRare) {
+  context.fillStyle = colour;
+  context.globalAlpha = isRare ? 0.25 : 1;
+  context.fill();
+  context.globalAlpha = 1;
 }
 
 /** The newest of what a node has. @param {NodeState} node @returns {LogCell | undefined} */
@@ -105,12 +133,12 @@ const newestOf = ({ card: { cells } }) =>
 /**
  * @param {Context} context
  * @param {NodeState} node
- * @param {number} index
+ * @param {{index: number, isRare: boolean}} dot
  * @param {Layout} layout
  * @param {Colours} colours
  * @param {Look} look
  */
-function drawDot(context, node, index, layout, colours, look) {
+function drawDot(context, node, { index, isRare }, layout, colours, look) {
   const place = layout.nodes[index];
   const isDown = node.status === "down";
   const r = place.w / 2;
@@ -127,8 +155,7 @@ function drawDot(context, node, index, layout, colours, look) {
   }
   const newest = newestOf(node);
   circle(r);
-  context.fillStyle = newest ? colourOfPeriod(colours, newest.period) : colours.panel;
-  context.fill();
+  fillDot(context, newest ? colourOfPeriod(colours, newest.period) : colours.panel, isRare);
   context.lineWidth = look.touchedNode === index ? 2.4 : 1.2;
   context.strokeStyle = look.badNode === index ? colours.bad : isDown ? colours.soft : colours.ink;
   context.setLineDash(isDown ? [2, 3] : (DASHES[node.view.shape] ?? []));
@@ -136,6 +163,7 @@ function drawDot(context, node, index, layout, colours, look) {
   context.setLineDash([]);
   if (node.view.shape === "double" && !isDown) {
     circle(r + 3);
+    context.lineWidth = 3;
     context.stroke();
   }
   context.textAlign = "center";
@@ -159,38 +187,26 @@ function drawDot(context, node, index, layout, colours, look) {
 /**
  * The legend of the dots' colours, with the number of nodes for each: the most usual ones, as far as there is room.
  * @param {Context} context
- * @param {NodeState[]} nodes
+ * @param {ReturnType<typeof groupsOf>} groups
  * @param {Layout} layout
  * @param {Colours} colours
  * @param {Look} look
  */
-function drawKey(context, nodes, layout, colours, look) {
-  /** @type {Map<string, {period: number, count: number}>} */
-  const groups = new Map();
-  for (const node of nodes) {
-    const newest = newestOf(node);
-    const what = newest ? `${newest.period > 0 ? `${newest.period} ` : ""}${newest.text}` : look.words.nothing;
-    const group = groups.get(what);
-    if (group) group.count++;
-    else groups.set(what, { period: newest?.period ?? 0, count: 1 });
-  }
+function drawKey(context, groups, layout, colours, look) {
   const style = font(12.5);
-  const entries = [...groups]
-    .sort(([, one], [, other]) => other.count - one.count)
-    .map(([what, { period, count }]) => ({ period, text: look.words.has(what, count, nodes.length) }));
   const left = Math.max(14, ...layout.clients.filter(() => !layout.narrow).map(({ left, w }) => left + w + KEY_GAP));
   const bottom = Math.min(layout.height, ...layout.clients.filter(() => layout.narrow).map(({ y, h }) => y - h / 2));
   const y = bottom - KEY_HEIGHT / 2 - 2;
   let x = left;
   context.textBaseline = "middle";
   context.textAlign = "left";
-  for (const { period, text } of entries) {
+  for (const { what, period, members, isRare } of groups) {
+    const text = look.words.has(what, members.length, layout.count);
     const w = 17 + textWidth(context, text, style);
     if (x + w > layout.width - 10 && x > left) return;
     context.beginPath();
     context.arc(x + 5.5, y, 5.5, 0, 2 * Math.PI);
-    context.fillStyle = colourOfPeriod(colours, period);
-    context.fill();
+    fillDot(context, colourOfPeriod(colours, period), isRare);
     context.lineWidth = 1.2;
     context.strokeStyle = colours.ink;
     context.stroke();

@@ -67,8 +67,8 @@ export function arrowsOf({ frame: { figure, clients, nodes }, layout, placed }) 
     const isAnswered = isClient && state === "open" && !clients[from - CLIENT_BASE]?.open;
     const path = from !== to && pathBetween(layout, isAnswered ? to : from, isAnswered ? from : to, kind);
     if (isRemark(arrow)) return [];
-    // A detour is worth it only for a client that waits, and has room for one.
-    const isPlain = layout.narrow ? !layout.drawNodes : !clients[from - CLIENT_BASE]?.open;
+    // A detour is worth it only for a client that waits and has room for one, or where the arrangement provides it.
+    const isPlain = layout.narrow ? !layout.drawNodes : !clients[from - CLIENT_BASE]?.open && !(path && path.isDetour);
     if (isClient && isPlain && path && !path.isStraight && (arrow.text === "" || (layout.narrow && state === "bad")))
       return [];
     // What a node said before it crashed would look like a sign of life.

@@ -2,7 +2,7 @@
 // a click undelivered messages and armed timers as buttons, the next due first. A click delivers; the menu drops,
 // copies or delays. These are real buttons, so keyboard and screen reader get them for free.
 
-import { endpointName } from "./names.js";
+import { endpointName } from "../run/names.js";
 import { activeBeside, fill, h, icon } from "../lib/dom.js";
 import { CLIENT_BASE } from "../core/types.js";
 import { inboxes, takeItem } from "./inbox.js";

@@ -112,8 +112,10 @@ const routeAlong = (places) => (layout, from, to) => {
   }
   // The way between a client and a further node passes below the words of the ends.
   if (client && card && !layout.narrow && places.length === layout.nodes.length) {
-    const y = Math.max(...(layout.reserved ?? []).map((words) => words.y + words.h)) + (a ? 1.2 : 3.2) * layout.em;
-    const [turn, x] = [client.left + client.w + (a ? 16 : 6), card.x - card.w / 2 + (a ? 0.8 : 1.6) * layout.em];
+    // The ways of higher clients lie inside those of lower ones.
+    const aside = 10 * layout.clients.filter((other) => other.y < client.y).length + (a ? 0 : 5);
+    const y = Math.max(...(layout.reserved ?? []).map((words) => words.y + words.h)) + 1.2 * layout.em + 3 * aside;
+    const [turn, x] = [client.left + client.w + Math.max(2, 36 - aside), card.x - card.w / 2 + 10 + aside];
     const level = client.y + (a ? -5 : 5);
     const points = [
       { x: client.x + client.r + 3, y: level },
@@ -123,7 +125,7 @@ const routeAlong = (places) => (layout, from, to) => {
       { x, y: card.y + card.h / 2 },
     ];
     const hasRoom = y > 0 && y + layout.em < layout.height && turn < places[0].x - places[0].w / 2;
-    if (hasRoom) return pathAlong(a ? points.reverse() : points, 2);
+    if (hasRoom) return { ...pathAlong(a ? points.reverse() : points, 2), isDetour: true };
   }
   // The node apart speaks from its lower edge, which leaves its side to the clients.
   if (!layout.narrow && a && b && places.includes(a) !== places.includes(b)) {

@@ -1,6 +1,6 @@
 // The menus of the stage: what can be done to a node or a message, what is impossible now and why.
 
-import { endpointName } from "./names.js";
+import { endpointName } from "../run/names.js";
 import { isCoreError } from "../core/errors.js";
 import { fetchMore, isMoreThere } from "../core/engine.js";
 import { h, icon } from "../lib/dom.js";

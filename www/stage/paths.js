@@ -8,8 +8,9 @@ import { isPlaceholder } from "./figure.js";
  * A quadratic curve, and the part of it that lies outside both ends' outlines.
  * @typedef {{ax: number, ay: number, qx: number, qy: number, bx: number, by: number,
  *   start: number, end: number, length: number, spans: Map<number, {start: number, end: number} | null>,
- *   ends?: Outline[], way?: Way, isDrawn?: boolean, isStraight?: boolean}} Path `ends` stand for the outlines, where those are not the ends'
- *   own; `isDrawn` says that the arrangement has drawn an arrow along it
+ *   ends?: Outline[], way?: Way, isDrawn?: boolean, isStraight?: boolean, isDetour?: boolean}} Path `ends` stand for the
+ *   outlines, where those are not the ends' own; `isDrawn` says that the arrangement has drawn an arrow along it; a detour
+ *   goes round words that a straight way could cross
  * @typedef {{at: (part: number) => {x: number, y: number}, trace: (pen: CanvasRenderingContext2D, from: number, to: number) => void,
  *   span: (w: number, h: number) => {start: number, end: number} | null}} Way another shape in place of the curve
  * @typedef {{x: number, y: number, halfW: number, halfH: number}} Outline
@@ -80,9 +81,11 @@ export function pathBetween(layout, from, to, kind = -1) {
       : box;
   });
   if (!a || !b) return null;
+  const routed = layout.route?.(layout, from, to);
+  const isOfClient = from >= CLIENT_BASE !== to >= CLIENT_BASE;
   const path =
-    (Math.max(from, to) >= CLIENT_BASE && Math.min(from, to) < CLIENT_BASE ? straight(layout, from, to) : null) ??
-    layout.route?.(layout, from, to) ??
+    (isOfClient && !routed?.isDetour ? straight(layout, from, to) : null) ??
+    routed ??
     (from === to ? loop(a) : layout.isDots ? bowed(a, b, 0) : freePath(layout, a, b, from, to));
   const margin = path.isStraight ? 6 : layout.isDots || layout.route ? 3 : MARGIN;
   path.ends ??= [a, b];

@@ -82,7 +82,9 @@ export function routeRound(nodes, rows, edge, tiles) {
       const hasThird = slots > 2 && card && !isCardRight;
       const isMiddle = hasClient || slots < 2 || (isApart && hasThird);
       const away = isMiddle ? 3 : Math.min(hasThird ? slot : slot / 2, h / 2 - 9);
-      return across(isRight ? rows.x + rows.w : rows.x, x, y + side * away);
+      // What comes to a hub takes the outer line, so it enters on the side that faces away from most rows.
+      const turn = !isRight && isHub(end) && y > rows.y + rows.h / 2 + 1 ? -1 : 1;
+      return across(isRight ? rows.x + rows.w : rows.x, x, y + turn * side * away);
     };
     // Between a client and the node apart there is no row to stand in front of.
     if (!isRow(from) && !isRow(to)) return isRight && hasClient ? upToCard(layout, card, from, to) : undefined;

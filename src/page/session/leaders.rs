@@ -16,7 +16,7 @@ use crate::world::World;
 const PORTION: u64 = 200;
 /// Up to so many actions and nodes every step is looked at. Beyond, a step is far narrower than a pixel.
 const EXACT_ACTIONS_MAX: u64 = 3000;
-const EXACT_NODES_MAX: u64 = 50;
+const EXACT_NODES_MAX: u64 = 24;
 
 /// The leaders that are known so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]

@@ -130,6 +130,13 @@ fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
         }
     }
     match (candidate, leader) {
+        (Some(id), Some(old)) => worded!(
+            "{0} timed out and asks for votes in term {1}. {2} still leads term {3}.",
+            id,
+            term_of(id),
+            old,
+            term_of(old)
+        ),
         (Some(id), _) => worded!("{0} timed out and asks for votes in term {1}.", id, term_of(id)),
         (_, Some(id)) => worded!("{0} leads term {1}.", id, term_of(id)),
         _ => "No node leads.".to_owned(),

@@ -233,7 +233,11 @@ impl Message {
                 let short = match result {
                     AppendResult::Accepted { match_index } => {
                         fields.push(Field::new("agrees up to", match_index));
-                        worded!("ok {0}", match_index)
+                        match match_index {
+                            ..10 => worded!("ok up to {0}", match_index),
+                            // A longer label has no room beside the logs.
+                            _ => worded!("ok {0}", match_index),
+                        }
                     }
                     AppendResult::Rejected { conflict_index, conflict_term } => {
                         fields.push(Field::new("conflict at", conflict_index));

@@ -234,10 +234,13 @@ function nameOperation({ page, layout, labels, nowMs }, operation) {
     if (isAnswered && labels.naming(row, box, [name, ...values], isWrite ? beside(box) : after(box))) return true;
     return labels.naming(row, box, isWrite ? [name, ...values] : [verb], before(box)) !== null && isWrite;
   };
-  /** A short mark takes its value in smaller type. @param {string[]} texts @param {string} [look] */
+  const padded = { ...box, x: box.x + 2, width: box.width - 4 };
+  const size = Math.min(layout.font, FONT_MIN);
+  /** A short mark takes its value in smaller type, and then in thinner. @param {string[]} texts @param {string} [look] */
   const valueInside = (texts, look) =>
-    labels.inside(box, texts, { ...STRONG, look }) ??
-    labels.inside(box, texts, { ...STRONG, look, size: Math.min(layout.font, FONT_MIN) });
+    labels.inside(padded, texts, { ...STRONG, look }) ??
+    labels.inside(padded, texts, { ...STRONG, look, size }) ??
+    labels.inside(box, texts, { look, size });
   if (isStale) {
     valueInside(values, "inverse");
     const text = page.t(isStillStale ? "bands.stillStale" : "bands.staleRead");
@@ -265,7 +268,7 @@ function nameOperation({ page, layout, labels, nowMs }, operation) {
     return path(shafts + head(from, 7) + head(to, -7), "arrows");
   } else if (!labels.inside(box, [name], STRONG)) {
     const short = isLeftOpen && !isWrite ? ["?"] : values;
-    const hasValue = valueInside(short) ?? labels.inside(box, short);
+    const hasValue = valueInside(short);
     const left = (/** @type {number} */ width) => beside(box)(width).reverse();
     if (hasValue) labels.naming(row, box, [verb], left);
     else nameBeside();

@@ -52,7 +52,7 @@ export function layOut({ endMs, panels, clients, replicas }, width, height) {
         /** Where the partition's shade begins. */
         top: y + heading,
         clients: clients.map((_, client) => rowAt(top + client * row, 2)),
-        replicas: replicas.map((_, replica) => rowAt(top + (clients.length + replica) * row + 2, 3)),
+        replicas: replicas.map((_, replica) => rowAt(top + (clients.length + replica) * row + 2, row >= 30 ? 4 : 3)),
       };
     }),
   };

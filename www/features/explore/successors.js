@@ -3,7 +3,7 @@
 
 import { h } from "../../lib/dom.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
-import { endpointName } from "../../stage/names.js";
+import { endpointName } from "../../run/names.js";
 import { button, details, heading, quiet } from "../../ui/components.js";
 import { guard, html, render, repeat } from "../../ui/html.js";
 

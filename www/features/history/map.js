@@ -60,7 +60,7 @@ export function mapOf(app, record, models, selected, choose) {
     // In hundredths of a column and of a row; a button is 73 of them high.
     return svg`
       <path d="M${x1 * 100 + 50} ${y1 * 100 + 73}L${x2 * 100 + 50} ${y2 * 100}"
-        class=${stateOf(record, from) === "holds" && "lit"} vector-effect="non-scaling-stroke" />`;
+        class=${[from, to].every((id) => stateOf(record, id) === "holds") && "lit"} vector-effect="non-scaling-stroke" />`;
   });
   const buttons = models.models.map((model) => {
     const { id, availability } = model;
@@ -80,6 +80,7 @@ export function mapOf(app, record, models, selected, choose) {
     (kind) => html`<li class=${kind}><i></i>${app.t(`consistency.available.${kind}`)}</li>`,
   );
   return html`
+    <p class="model-legend">${app.t("consistency.availability")}</p>
     <div class="model-map" role="group" aria-label=${app.t("consistency.map")}>
       <svg viewBox="0 0 300 ${ROWS * 100}" preserveAspectRatio="none" aria-hidden="true">${arrows}</svg>
       ${buttons}

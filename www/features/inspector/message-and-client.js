@@ -2,7 +2,7 @@
 
 import { KIND_REPLY, KIND_REQUEST, MESSAGE } from "../../core/types.js";
 import { messageRow } from "../../stage/menus.js";
-import { endpointName } from "../../stage/names.js";
+import { endpointName } from "../../run/names.js";
 import { heading, onSubmit, quiet } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { actionButton, buttonGroup, factTable } from "./facts.js";

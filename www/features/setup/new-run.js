@@ -3,6 +3,7 @@
 
 import { fetchMore } from "../../core/engine.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
+import { plain } from "../../core/names.js";
 import { sourceOf, termTable } from "../../core/search-terms.js";
 import { pageSettings } from "../../lib/query.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
@@ -77,6 +78,8 @@ export async function openNewRun(app, onError) {
     chosen = subject;
     if (subject) await draft.choose(subject.protocol, sourceOf(subject));
     else await draft.choose(own.protocol, draft.present.protocol === own.protocol ? "" : own.subject);
+    // The user's own source may yet get requests.
+    if (subject && subject === chosen && draft.sheet.operations.length === 0) draft.clients = 0;
     await change(subject?.nodes && subject === chosen ? { nodes: subject.nodes } : {});
   }
 
@@ -199,7 +202,7 @@ export async function openNewRun(app, onError) {
           <label class="new-without" ?hidden=${draft.rulesOff.length === 0}>
             <input type="checkbox" id="new-without" .checked=${live(draft.keepsOff)}
               @change=${withValue((_, { checked }) => change({ keepsOff: checked }))}>
-            <span>${app.t("new.without", { count: draft.rulesOff.length })}</span>
+            <span>${app.t("new.without", { names: draft.rulesOff.map((id) => plain(id, draft.sheet)).join(app.t("page.and")) })}</span>
           </label>
           ${details(app.t("new.settings", { title: draft.sheet.title }), settings())}
         </div>

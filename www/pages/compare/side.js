@@ -4,7 +4,7 @@
 import { noteWords } from "../../core/frame.js";
 import { h } from "../../lib/dom.js";
 import { throttle } from "../../lib/throttle.js";
-import { nodeName } from "../../stage/names.js";
+import { nodeName } from "../../run/names.js";
 import { Stage } from "../../stage/stage.js";
 import { button, icon, options, withValue } from "../../ui/components.js";
 import { html, noChange, render } from "../../ui/html.js";

@@ -28,9 +28,10 @@ export function createCaption(host, app, overlays) {
   /** True for a run that was opened at a later step, as from a link. */
   let isResumed = false;
   app.on("open", ({ isSame }) => (isResumed = isSame ? isResumed : app.run.frame.cursor.index > 0));
+  const withSummary = (/** @type {string} */ text) => `${text} ${app.run.frame.figure?.summary ?? ""}`.trim();
   /** For a run without narration: what it is, and its faults at this moment. */
   const untold = () => {
-    if (!isResumed) return app.t("sentence.nothing");
+    if (!isResumed) return withSummary(app.t("sentence.nothing"));
     const { nodes, cuts } = app.run.frame;
     const down = nodes.filter(({ status }) => status === "down").map(({ name }) => name);
     return app.t("sentence.resumed", {
@@ -45,7 +46,7 @@ export function createCaption(host, app, overlays) {
     const { last } = app.undo;
     const told =
       last && !note
-        ? `${actionWords(app, last.action)} ${app.run.frame.figure?.summary ?? ""}`.trim()
+        ? withSummary(actionWords(app, last.action))
         : noteWords(note, app) || app.words(app.run.about.about) || untold();
     const text = headline?.words ?? told;
     const className = `sentence-words ${headline?.mood ?? ""}`;

@@ -1,7 +1,7 @@
 // The next action, in a few words: the recorded action, or else what is due first by itself.
 
 import { CODE, Code, MESSAGE as MESSAGE_ID } from "../../core/action-rows.js";
-import { endpointName } from "../../stage/names.js";
+import { endpointName } from "../../run/names.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 
 /** @import { Key } from "../../locale/keys.js" */

@@ -156,9 +156,13 @@ fn a_large_cluster_has_a_summary_and_nothing_else() {
         (elected, "n11 leads term 1."),
         (&format!("{elected}\ncrash n11"), "No node leads."),
         (&format!("gossip\nnodes 1000\n{write}"), "Up to date: 1 of 1000 nodes."),
+        (
+            &format!("{elected}\npartition n2\nrule pre-vote off\ntimeout n2 election"),
+            "n2 timed out and asks for votes in term 2. n11 still leads term 1.",
+        ),
         ("quorum\nnodes 100", "No operation is under way."),
         ("primary_backup\nnodes 10", "No server is the primary."),
-        ("written election\nnodes 100\ncrash n1", "Now at 99 nodes: follower."),
+        ("written election\nnodes 100\ncrash n1", "State of 99 nodes: follower."),
     ] {
         let mut session = Session::from_text(&format!("protocol {text}")).unwrap();
         let end = session.timeline.own_length();

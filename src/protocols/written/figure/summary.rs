@@ -79,7 +79,7 @@ fn groups(nodes: NodeSet, words: &dyn Fn(NodeId) -> Option<String>) -> Vec<(Node
 fn sentence(groups: &[(NodeSet, String)]) -> Option<String> {
     let clauses = groups.iter().map(|(nodes, words)| worded!("{0}: {1}", names(*nodes), words));
     let listed = clauses.take(GROUPS_MAX).reduce(|all, next| worded!("{0}; {1}", all, next))?;
-    Some(worded!("Now at {0}.", listed))
+    Some(worded!("State of {0}.", listed))
 }
 
 fn names(nodes: NodeSet) -> String {

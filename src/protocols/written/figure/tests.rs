@@ -93,15 +93,15 @@ fn a_dictionary_without_room_for_its_values_names_its_keys() {
 fn the_summary_says_who_leads_or_who_has_noticed() {
     for (name, expected) in [
         ("unclean-election", &["n2 leads epoch 1.", "No node leads.", "n3 leads epoch 3."][..]),
-        ("late-holder", &["Now at n1: lease 2 for n3."]),
+        ("late-holder", &["State of n1: lease 2 for n3."]),
         ("two-leaders", &["Several nodes claim to lead: n1, n2."]),
-        ("slow-node-objects", &["Now at n1, n3: suspects n2; n2: refutes."]),
+        ("slow-node-objects", &["State of n1, n3: suspects n2; n2: refutes."]),
     ] {
         let all: Vec<String> = shipped(name).into_iter().map(|it| it.summary).collect();
         assert!(expected.iter().all(|it| all.iter().any(|said| said == it)), "{name}: {all:?}");
     }
     let source = "memory(a = 0)\ndef on_start():\n    my.a = me // 2\n";
-    assert_eq!(own(source).summary, "Now at n1, n2: a = 0; n3: a = 1.");
+    assert_eq!(own(source).summary, "State of n1, n2: a = 0; n3: a = 1.");
 }
 
 #[test]

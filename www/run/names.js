@@ -2,10 +2,10 @@
 
 import { CLIENT_BASE } from "../core/types.js";
 
-/** @typedef {import("./stage.js").StageSource} StageSource */
+/** @typedef {{frame: import("../core/types.js").Frame, sheet: {period: string}}} Source */
 
 /**
- * @param {Pick<StageSource, "frame">} source
+ * @param {Pick<Source, "frame">} source
  * @param {number} endpoint
  */
 export function endpointName({ frame: { nodes, clients } }, endpoint) {
@@ -14,8 +14,8 @@ export function endpointName({ frame: { nodes, clients } }, endpoint) {
 
 /**
  * "Node n3, candidate, term 4, log 2, commit 1".
- * @param {import("../run/page.js").Page} page
- * @param {StageSource} source
+ * @param {import("./page.js").Page} page
+ * @param {Source} source
  * @param {number} node
  */
 export function nodeName(page, { frame, sheet }, node) {
@@ -32,7 +32,7 @@ export function nodeName(page, { frame, sheet }, node) {
 
 /**
  * A client's open operation, or the outcome of its last one.
- * @param {import("../run/run-page.js").RunPage} page
+ * @param {import("./run-page.js").RunPage} page
  * @param {number} client
  */
 export function clientSentence(page, client) {

@@ -1,0 +1,16 @@
+// The words of the diagram below the stage, in English.
+
+export default {
+  "timeline.label": "Space-time diagram: the current step",
+  "timeline.value": "{ms}, step {index} of {length}: {text}",
+  "timeline.beginning": "The beginning: nothing has happened yet.",
+  "timeline.action": "step {index}",
+  "timeline.crashed": "crashed",
+  "timeline.paused": "paused",
+  "timeline.open": "open",
+  "timeline.snapshot": "snapshot",
+  "timeline.gave-up": "gave up",
+  "timeline.zoomIn": "Zoom in",
+  "timeline.zoomOut": "Zoom out",
+  "timeline.branchPresent": "Branch {branch}, the present one",
+};

@@ -1,0 +1,17 @@
+// The words of the diagram below the stage, in Chinese.
+
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.diagram.js").default>} */
+export default {
+  "timeline.label": "时空图：当前步",
+  "timeline.value": "{ms}，第 {index} 步，共 {length} 步：{text}",
+  "timeline.beginning": "起点：还什么都没有发生。",
+  "timeline.action": "第 {index} 步",
+  "timeline.crashed": "已崩溃",
+  "timeline.paused": "已暂停",
+  "timeline.open": "未完成",
+  "timeline.snapshot": "快照",
+  "timeline.gave-up": "已放弃",
+  "timeline.zoomIn": "放大",
+  "timeline.zoomOut": "缩小",
+  "timeline.branchPresent": "分支 {branch}（当前分支）",
+};
