@@ -29,7 +29,7 @@ const CEILINGS = {
   "protocol_three_phase_commit.wasm": 40,
   "protocol_total_order.wasm": 41,
   "protocol_two_phase_commit.wasm": 41,
-  "protocol_written.wasm": 230,
+  "protocol_written.wasm": 231,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */
 const SLACK = 1.4;

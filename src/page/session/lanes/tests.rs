@@ -116,6 +116,41 @@ fn a_quorum_keeps_the_voters_that_its_node_forgets_and_never_counts_a_lie() {
     assert_eq!(forged[0].phase.as_ref().unwrap().text, "prepare");
 }
 
+/// The last tally of n2 in a phase, among four nodes of which n4 is Byzantine.
+fn last_tally(source: &str, steps: &[&str], phase: u64) -> (String, Vec<u64>) {
+    let head = format!("protocol written {source}\nnodes 4\npace by-hand\ncorrupt n4\n");
+    let events = Session::from_text(&(head + &steps.join("\n"))).unwrap().lanes(512, 0, 0).events;
+    let last = *marks(&events, Kind::Tally, 1).iter().rfind(|it| it.slot == phase).unwrap();
+    let mut voters = last.numbers.clone();
+    voters.sort_unstable();
+    (last.cell.text.clone(), voters)
+}
+
+#[test]
+fn early_votes_count_only_for_their_own_value() {
+    let steps = [
+        "command n1 propose n1\ndeliver n1->n3 PrePrepare\ndeliver n3->n2 Prepare",
+        "lie n4 n2 Prepare(0, 'milk')\ndeliver n4->n2 Prepare",
+        "deliver n1->n2 PrePrepare",
+    ];
+    assert_eq!(last_tally("pbft", &steps, 3), ("prepared".to_owned(), vec![0, 1, 2]));
+    let steps = [
+        "command n1 propose n1\nlie n4 n2 Commit(0, 'milk')\ndeliver n4->n2 Commit",
+        "deliver n1->n2 PrePrepare",
+    ];
+    assert_eq!(last_tally("pbft", &steps[..1], 4).1, [3]);
+    assert_eq!(last_tally("pbft", &steps, 4), (String::new(), vec![]));
+}
+
+#[test]
+fn an_echo_of_another_value_is_not_in_the_quorum() {
+    let steps = [
+        "command n1 say n1\nlie n4 n2 Echo('retreat')\ndeliver n4->n2 Echo",
+        "deliver n1->n3 Say\ndeliver n3->n2 Echo\nsettle",
+    ];
+    assert_eq!(last_tally("reliable-broadcast", &steps, 1), ("ready".to_owned(), vec![0, 1, 2]));
+}
+
 #[test]
 fn a_paused_holder_believes_in_its_lease_after_it_has_expired() {
     let events = events("written/late-holder");

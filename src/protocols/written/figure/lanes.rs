@@ -26,19 +26,18 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
     let seen_before = seen.before();
     let before = seen_before.as_ref().map(|seen| Sources::new(seen, &code.program));
     let phases: Vec<_> = sent.iter().map(|(from, message)| phase(now, *from, message)).collect();
-    let (present, former) = (state(now), before.as_ref().map(state).unwrap_or_default());
-    let in_slot = |mark: &LaneMark| {
-        former.iter().find(|it| (it.kind, it.node, it.slot) == (mark.kind, mark.node, mark.slot))
-    };
+    let (present, earlier) = (state(now), before.as_ref().map(state).unwrap_or_default());
     let mut marks = Vec::new();
-    for mark in &present {
-        let former = in_slot(mark);
+    for mark in present.iter().filter(|mark| shown(&present, mark) == Some(mark)) {
+        let former = shown(&earlier, mark);
         let is_new = match (mark.kind, former) {
             // A node forgets its votes once it has enough; the diagram keeps them.
             (Kind::Tally, Some(former)) if !mark.cell.text.is_empty() => {
                 former.cell.text.is_empty()
             }
-            (Kind::Tally, _) if mark.numbers.is_empty() && mark.cell.text.is_empty() => false,
+            (Kind::Tally, _) if mark.numbers.is_empty() && mark.cell.text.is_empty() => {
+                former.is_some_and(|it| it.cell.note != mark.cell.note && !it.numbers.is_empty())
+            }
             // The column of a named stamp stands before any node has a value for it.
             (Kind::Stamp, None) if !mark.name.is_empty() => true,
             (Kind::Stamp | Kind::Span | Kind::Cut, None) => mark.cell.state != CellState::Missing,
@@ -57,7 +56,9 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
             });
             let own = phases.iter().flatten().any(is_of_phase).then_some(id);
             let late = last.map(|(from, _)| from).into_iter().chain(own).map(|id| id.0.into());
-            let mut voters = former.map(|it| it.numbers.clone()).unwrap_or_default();
+            let same =
+                earlier.iter().find(|it| share_slot(it, &mark) && it.cell.note == mark.cell.note);
+            let mut voters = same.map(|it| it.numbers.clone()).unwrap_or_default();
             for voter in late.chain(mark.numbers.iter().copied()) {
                 if !voters.contains(&voter) {
                     voters.push(voter);
@@ -74,6 +75,16 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
         sent.iter().map(|(from, message)| now.is_main(*from, &message.held).then_some(0)).collect()
     });
     Some(LaneAdditions { marks, phases, main })
+}
+
+fn share_slot(one: &LaneMark, other: &LaneMark) -> bool {
+    (one.kind, one.node, one.slot) == (other.kind, other.node, other.slot)
+}
+
+/// What is drawn in a mark's slot. Of tallies for different values, that is the one nearest to a quorum.
+fn shown<'a>(marks: &'a [LaneMark], mark: &LaneMark) -> Option<&'a LaneMark> {
+    let rivals = marks.iter().filter(|it| share_slot(it, mark));
+    rivals.max_by_key(|it| (!it.cell.text.is_empty(), it.numbers.len()))
 }
 
 /// A message's phase, from `(number, name, remark)`.
@@ -185,11 +196,11 @@ fn needed(sources: &Sources<'_>, call: Call<'_>, id: NodeId) -> Option<u64> {
     call.number("need").or_else(|| sources.value(call.text("need")?, id)?.number())
 }
 
-/// From `(phase, nodes, outcome)`.
+/// From `(phase, nodes, outcome, value)`.
 fn quorum(sources: &Sources<'_>, id: NodeId, row: &Datum, need: u64) -> Option<LaneMark> {
-    let parts = row.first(3);
-    let text = parts.get(2).map(|outcome| outcome.words(false)).unwrap_or_default();
-    let cell = Cell { to: need.min(sources.count() as u64), text, ..Cell::default() };
+    let parts = row.first(4);
+    let [text, note] = [2, 3].map(|at| parts.get(at).map(|it| it.words(false)).unwrap_or_default());
+    let cell = Cell { to: need.min(sources.count() as u64), text, note, ..Cell::default() };
     let numbers = parts.get(1)?.nodes(sources.count()).iter().map(|id| id.0.into()).collect();
     Some(LaneMark { numbers, ..LaneMark::new(Kind::Tally, id.0, parts.first()?.number()?, cell) })
 }

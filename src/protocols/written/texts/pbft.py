@@ -179,14 +179,16 @@ def phase_of(message):
 
 def quorums():
     found = early(my.prepares, 3) + early(my.commits, 4)
-    if my.view not in my.accepted:
-        return found
     is_prepared = my.prepared[:1] == (my.view,)
-    found += [(5 * my.view + 3, [leader(my.view)], "prepared") if is_prepared else (5 * my.view + 3, preparers(), "")]
-    return found + [(5 * my.view + 4, committers(), "decided" if is_prepared and my.decided != None else "")]
+    value = my.accepted.get(my.view)
+    if my.view in my.accepted:
+        found.append((5 * my.view + 3, preparers() or [leader(my.view)], "prepared" if is_prepared else "", value))
+    if my.view in my.accepted or my.decided != None:
+        outcome = "" if my.decided == None else "decided" if is_prepared else "decided earlier"
+        found.append((5 * my.view + 4, committers(), outcome, value))
+    return found
 
 def early(votes, place):
-    """Votes that have overtaken their view's proposal, while they are all for one value."""
-    proposals = {vote[:2] for vote in votes if vote[0] not in my.accepted}
-    sole = [it for it in proposals if len([other for other in proposals if other[0] == it[0]]) == 1]
-    return [(5 * it[0] + place, [vote[2] for vote in votes if vote[:2] == it], "") for it in sole]
+    """Votes that have overtaken their view's proposal."""
+    proposals = sorted({vote[:2] for vote in votes if vote[0] not in my.accepted})
+    return [(5 * it[0] + place, [vote[2] for vote in votes if vote[:2] == it], "", it[1]) for it in proposals]

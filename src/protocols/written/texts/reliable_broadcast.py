@@ -133,16 +133,16 @@ def phase_of(message):
     remark = ("needs {} of {}", enough(), node_count()) if place > 0 else ""
     return (place, ["send", "echo", "ready"][place], remark)
 
-def leading(said):
-    """Those who have said what most have said; nobody in a tie."""
-    return [sender for heard, sender in said if 2 * count(said, heard) > len(said)]
-
 def quorums():
     # A node that joins f + 1 ready ones has not had its quorum of echoes.
     others = [sender for heard, sender in my.readies if heard == my.ready and sender != me]
     by_echoes = my.ready != None and my.taken == None and len(others) <= liars()
-    found = [(1, leading(my.echoes), "ready" if by_echoes else "")]
-    return found + [(2, leading(my.readies), "") if my.taken == None else (2, [], "delivered")]
+    found = tallies(1, my.echoes) + tallies(2, my.readies)
+    return found + [(1, [], "ready", my.ready)] * by_echoes + [(2, [], "delivered", my.taken)] * (my.taken != None)
+
+def tallies(phase, said):
+    values = sorted({heard for heard, sender in said})
+    return [(phase, [sender for heard, sender in said if heard == value], "", value) for value in values]
 
 def cause(message):
     """The value that a message makes this node pass on, and why."""

@@ -69,7 +69,10 @@ show(arrange = "lanes", order = "lanes", stamp = "in_channel", role = "no_role")
 show(stamp = "payment")
 show(span = "early", name = "held back")
 show(coins = "heaps", need = "at_start", name = "snapshot")
-show(table = ["money", "saved", "way"])
+show(table = "amounts", rows = 3)
+
+def amounts():
+    return {"money": my.money, "saved": my.saved, "in channels": my.way}
 
 def lanes():
     """The last node starts the count of the built-in run, so it stands between the others."""
