@@ -8,10 +8,13 @@ import { openText } from "../../xtask/picture.mjs";
 import { sample, scaled } from "./sample.mjs";
 import { LAPTOP, PHONE, folder, faults, draw } from "./drawn.mjs";
 
+const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
+
 /** A subject on so many nodes, after the first request of each client and the commands of its pictured scenario. */
-function begun(id, nodes) {
+function begun(id, nodes, clientCount) {
   const lines = readFileSync(new URL(`${id}.txt`, folder), "utf8").split("\n");
-  const head = [...lines.filter((line) => /^(protocol|clients) /.test(line)), `nodes ${nodes}`];
+  const given = (word) => lines.find((line) => line.startsWith(word)) ?? "";
+  const head = [given("protocol "), clientCount ? `clients ${clientCount}` : given("clients "), `nodes ${nodes}`];
   const clients = new Set();
   const requests = lines
     .filter((line) => /^command /.test(line) || (/^invoke /.test(line) && clients.size < clients.add(line[7]).size))
@@ -28,7 +31,6 @@ function begun(id, nodes) {
 }
 
 test("every subject stays legible with one to nine nodes while the user interferes", (context) => {
-  const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
   const found = new Map();
   let [state, pictures, faultsDone] = [1, 0, 0];
   const below = (count) => (state = (state * 48271) % 2147483647) % count;
@@ -69,4 +71,26 @@ test("every subject stays legible with one to nine nodes while the user interfer
   context.diagnostic(`${pictures} pictures after ${faultsDone} interventions`);
   assert.deepEqual([...found.values()], []);
   assert.ok(faultsDone > scaled(1000), `${faultsDone} interventions`);
+});
+
+test("every subject keeps its own figure with two to nine nodes and up to three clients", () => {
+  const found = [];
+  for (const { picture } of sample(families.flatMap(({ subjects }) => subjects))) {
+    for (let nodes = 2; nodes <= 9; nodes++) {
+      for (const clients of [1, 2, 3]) {
+        const playground = begun(picture.scenario, nodes, clients);
+        if (!playground) continue;
+        for (let step = 0; step < 3 * nodes; step++) playground.forward();
+        for (const size of [LAPTOP, PHONE]) {
+          const { pen, scene } = draw(playground, size);
+          const { drawBehind, drawNodes, seatsEnd, isDots } = scene.layout;
+          const isOwn = !isDots && (scene.figure.arrangement === "circle" || drawBehind || drawNodes || seatsEnd);
+          for (const fault of isOwn ? faults(pen, scene) : ["it has fallen back"])
+            found.push(`${picture.scenario}, ${nodes} nodes, ${clients} clients, ${size[0]}: ${fault}`);
+        }
+        playground.free();
+      }
+    }
+  }
+  assert.deepEqual(found, []);
 });

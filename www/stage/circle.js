@@ -26,7 +26,7 @@ export function circleLayout({ figure, count, box, narrow, ems, isSeated, width 
   const isSmall = isSeated && count <= 3;
   // Clients stand on both sides. A group without a name keeps room for the words on a node that groups share.
   const hasTop = isSmall && figure.parts.some(({ kind, name }) => kind === "group" && name === "");
-  if (isSmall) box = { ...box, right: width - box.left };
+  if (isSmall) box = { ...box, right: Math.min(box.right, width - box.left) };
   if (hasTop) box = { ...box, top: box.top + 2.2 * ems[0], bottom: box.bottom - 18 };
   for (let lines = linesWanted(tiles); lines >= -1; lines--) {
     const widths = lines > 1 ? WIDTHS.slice(0, 3) : [...WIDTHS, ...WIDTHS_BRIEF].slice(0, lines > 0 ? 5 : 7);

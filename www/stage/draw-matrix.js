@@ -35,9 +35,11 @@ export function drawMatrix(pen, box, { figure, layout, colours }) {
     // Beside a disagreement, what all agree on steps back.
     const inks = isQuiet || cell.colour > 0 ? colours : { ...colours, ink: colours.soft, soft: colours.line };
     const colour = isInner ? drawCell(pen, cell, room, inks) : isLast ? truth : colours.ink;
-    const style = { size: small, colour, room: room.w - 4, align: /** @type {const} */ ("center") };
+    const style = { size: small, colour, room: room.w - (to > 0 ? 4 : 0), align: /** @type {const} */ ("center") };
     const weight = isInner && cell.colour === 0 ? 400 : 700;
-    const title = fitting([...(isTop ? [`${note} ${text}`] : []), text, text.slice(0, 4)], style.room, weight);
+    const sign = cell.state === "bad" ? "✗" : "✓";
+    const brief = !isLast ? text.slice(0, 4) : to > 0 ? sign : text.slice(text.lastIndexOf(" ") + 1);
+    const title = fitting([...(isTop ? [`${note} ${text}`] : []), text, brief], style.room, weight);
     const notes = isInner && note ? [`${name} ${note}`.trim(), note] : [note];
     const remark = room.h >= 2.3 * small && !isTop ? fitting(notes, style.room) : "";
     const [x, y] = [room.x + room.w / 2, room.y + room.h / 2];

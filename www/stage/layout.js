@@ -118,7 +118,8 @@ export function computeLayout({ figure, count, clients: clientCount, width, heig
   ];
   const { clients, box } = (narrow ? clientRows : clientColumn)(clientCount, width, height);
   const race = partOfKind(figure, "race") ? takeRace(box, count, narrow) : null;
-  const banner = partOfKind(figure, "track") && box.bottom - box.top > 380 ? takeTop(box, narrow ? 30 : 60) : null;
+  const banner =
+    partOfKind(figure, "track") && box.bottom - box.top > 380 ? takeTop(box, narrow || count > 8 ? 30 : 60) : null;
   if (banner && asked) [banner.x, banner.w] = [EDGE, width - 2 * EDGE];
   const room = { figure, count, clients: clientCount, width, height, box, narrow, ems, isSeated: Boolean(asked) };
   const own = figure.arrangement === "circle" ? null : drawingCode(figure.arrangement);

@@ -1,27 +1,29 @@
 // The arrangement in a line: nodes one behind the other, joined by arrows, below those that stand apart. On a phone
-// the line runs downwards.
+// the line runs downwards. One that is too long turns back at its middle.
 
 import { CLIENT_BASE } from "../core/types.js";
-import { drawTip } from "./draw-tip.js";
+import { drawLinks, linkPath } from "./line-links.js";
 import { cardHeight, FLAT_WIDTH, linesWanted, partOfKind } from "./figure.js";
-import { bowed, endpointBox, pathBetween } from "./paths.js";
+import { bowed, endpointBox } from "./paths.js";
 import { font, paint, textWidth, write } from "./pen.js";
 import { wordsOf } from "./row-words.js";
 import { pathAlong } from "./ways.js";
 
 /** The widths of a card, and the least room between two cards along the line and across it; in em. */
 const WIDTH = { most: 16, least: 11.5 };
-const BETWEEN = { along: 4, down: 2.4, across: 4 };
+const BETWEEN = { along: 4, down: 2.4, tight: 1.4, across: 4 };
 /** The height of the words below the ends, in em. */
 const ENDS = 3.4;
 /** Beside a line that has the whole width, in px. */
 const MARGIN = 28;
+/** A line of fewer nodes is never folded. */
+const FOLDED_LEAST = 4;
 
 /**
  * @param {import("./layout.js").Room} room
  * @returns {import("./layout.js").Arranged | null}
  */
-function arrange({ figure, clients: clientCount, width, box: given, narrow, ems, isSeated }) {
+function straight({ figure, clients: clientCount, width, box: given, narrow, ems, isSeated }) {
   const { tiles } = figure;
   const chain = tiles.filter(({ tier }) => tier > 0);
   const apart = tiles.find(({ tier }) => tier === 0);
@@ -62,10 +64,51 @@ function arrange({ figure, clients: clientCount, width, box: given, narrow, ems,
       /** @type {import("./layout.js").Draw} */
       const drawBehind = (pen, scene) => {
         if (hasBorder) drawBorder(pen, scene, border);
-        drawArrows(pen, scene);
+        drawLinks(pen, scene);
         if (below) drawEnds(pen, scene, places[0].y + h / 2);
       };
       return { nodes, em, lines, reserved, route: routeAlong(places), drawBehind, box };
+    }
+  }
+  return null;
+}
+
+/**
+ * A line in the shape of a U, below the node apart. Its ends stand side by side, and their cards name them.
+ * @param {import("./layout.js").Room} room
+ * @returns {import("./layout.js").Arranged | null}
+ */
+function folded({ figure: { tiles }, box, narrow, ems }) {
+  const chain = tiles.filter(({ tier }) => tier > 0);
+  const above = tiles.length - chain.length;
+  if (chain.length < FOLDED_LEAST || above > 1) return null;
+  const half = Math.ceil(chain.length / 2);
+  const [columns, rows] = narrow ? [2, half + above] : [half, 2 + above];
+  // The labels of the clients' messages stand in front of the ends.
+  const left = box.left + (narrow || above || box.left < 40 ? 0 : (box.right - box.left) / (3 * columns));
+  const [wide, high] = [box.right - left, box.bottom - box.top];
+  for (let lines = linesWanted(tiles); lines >= 0; lines--) {
+    for (const em of ems) {
+      const between = BETWEEN.along * em;
+      const roomy = narrow ? (wide - between) / 2 - 1 : (wide + 2 * between) / columns - 2 * between;
+      const w = Math.round(Math.max(WIDTH.least * em, Math.min(WIDTH.most * em, roomy)));
+      const h = cardHeight(null, { em, lines, isFlat: narrow });
+      const [dx, dy] = [(wide - w) / (columns - 1), Math.min(h + 8 * em, (high - h) / (rows - 1))];
+      if (dx < w + between || dy < h + (narrow && em === ems.at(-1) ? BETWEEN.tight : BETWEEN.down) * em) continue;
+      const nodes = tiles.map((tile) => {
+        const place = chain.indexOf(tile);
+        const [along, side] = place < half ? [place, 0] : [2 * half - 1 - place, 1];
+        const [column, row] = place < 0 ? [narrow ? 0.5 : 0, -1] : narrow ? [side, along] : [along, side];
+        const y = box.top + high / 2 + (row + above - (rows - 1) / 2) * dy;
+        const [x, isFlat] = [left + w / 2 + column * dx, narrow && place >= 0];
+        return { x: Math.round(x), y: Math.round(y), w, h: cardHeight(tile, { em, lines, isFlat }), isFlat };
+      });
+      /** @type {import("./layout.js").Arranged["route"]} */
+      const route = (_, from, to) => {
+        const [a, b] = [from, to].map((end) => chain.findIndex(({ node }) => node === end));
+        return a >= 0 && b >= 0 && Math.abs(b - a) === 1 ? linkPath(nodes[from], nodes[to], b > a, em) : undefined;
+      };
+      return { nodes, em, lines, route, seatsEnd: left, drawBehind: drawLinks };
     }
   }
   return null;
@@ -148,10 +191,7 @@ const routeAlong = (places) => (layout, from, to) => {
     const hasRoom = places.length === layout.nodes.length && rise > one.halfH + 2 * layout.em;
     return hasRoom ? { ...bowed(one, other, 0), qy: a.y - 2 * rise } : undefined;
   }
-  const aside = steps > 0 ? 0 : (layout.narrow ? 4.2 : -2.3) * layout.em;
-  const end = (/** @type {typeof a} */ { x, y, w, h }, /** @type {number} */ side) =>
-    layout.narrow ? { x: x + aside, y: y + (side * h) / 2 } : { x: x + (side * w) / 2, y: y + aside };
-  return pathAlong([end(a, steps), end(b, -steps)], 0);
+  return linkPath(a, b, steps > 0, layout.em);
 };
 
 /**
@@ -169,49 +209,10 @@ function drawEnds(pen, { figure, layout: { nodes, em, small }, colours }, top) {
   }
 }
 
-/** An arrow from each node to its successor. It goes round nodes that have left. @type {import("./layout.js").Draw} */
-function drawArrows(pen, { figure, layout, colours }) {
-  const { nodes, narrow, em } = layout;
-  for (const path of layout.paths.values()) path.isDrawn = false;
-  const order = partOfKind(figure, "order")?.cells.map(({ at }) => nodes[at]) ?? [];
-  const [along, size] = narrow ? /** @type {const} */ (["y", "h"]) : /** @type {const} */ (["x", "w"]);
-  const across = narrow ? "x" : "y";
-  order.slice(1).forEach((to, place) => {
-    const from = order[place];
-    const sign = Math.sign(to[along] - from[along]);
-    const isBetween = (/** @type {typeof to} */ other) =>
-      other[across] === to[across] && (other[along] - from[along]) * (other[along] - to[along]) < 0;
-    if (nodes.some(isBetween)) {
-      // Below the line, and on a phone on its left.
-      const [side, depth] = narrow ? [-1, to.w / 2] : [1, to.h / 2];
-      const at = (/** @type {typeof to} */ card, /** @type {number} */ inwards, /** @type {number} */ away) => {
-        const [a, b] = [card[along] + inwards * sign * (card[size] / 2 - em), to[across] + side * (depth + away)];
-        return /** @type {[number, number]} */ (narrow ? [b, a] : [a, b]);
-      };
-      pen.beginPath();
-      pen.moveTo(...at(from, 1, 0));
-      for (const corner of [at(from, 1, 1.3 * em), at(to, -1, 1.3 * em), at(to, -1, 8)]) pen.lineTo(...corner);
-      paint(pen, null, colours.append, 4);
-      return drawTip(pen, ...at(to, -1, 0), narrow ? 0 : -Math.PI / 2, colours.append, 16);
-    }
-    const path = sign > 0 && pathBetween(layout, nodes.indexOf(from), nodes.indexOf(to));
-    if (path) path.isDrawn = true;
-    const [start, tip] = [from[along] + (sign * from[size]) / 2, to[along] - sign * (to[size] / 2 + 2)];
-    const neck = tip - sign * (narrow ? 1.3 : 1.6) * em;
-    const half = [
-      [start, 0.7 * em],
-      [neck, 0.7 * em],
-      [neck, 1.5 * em],
-    ];
-    pen.beginPath();
-    [...half, [tip, 0], ...half.map(([at, aside]) => [at, -aside]).reverse()].forEach(([at, aside], point) => {
-      const [x, y] = narrow ? [to.x + aside, at] : [at, to.y + aside];
-      if (point === 0) pen.moveTo(x, y);
-      else pen.lineTo(x, y);
-    });
-    pen.closePath();
-    paint(pen, colours.append);
-  });
+/** The line is folded only if its cards then show more. @param {import("./layout.js").Room} room */
+function arrange(room) {
+  const [one, other] = [straight(room), folded(room)];
+  return one && one.lines >= (other?.lines ?? 0) ? one : other;
 }
 
 export default { arrange };

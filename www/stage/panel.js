@@ -11,7 +11,11 @@ import parts from "./parts.js";
 import { giveLabels } from "./place.js";
 
 /** The least sizes, in px: of a ring, and of a matrix's column and row. */
-const LEAST = { ring: 220, column: 58, row: 24 };
+const LEAST = { ring: 220, column: 36, row: 19 };
+/** A column of so many px holds a whole word. */
+const WORD_COLUMN = 56;
+/** What a phone keeps for the cards below a matrix, in px. */
+const BELOW_MATRIX = 265;
 /** In em: the width of a card beside a ring, and the room between the two. */
 const [CARD, BESIDE] = [14.5, { least: 3, most: 4 }];
 /** The most that a client takes of its column, in px. */
@@ -32,20 +36,28 @@ function arrange(room) {
   const label = isRing ? labelForOwners : undefined;
   const centred = isRing && !narrow ? amidClients(room) : null;
   if (centred) return { ...centred, label };
-  const w = narrow ? wide : Math.min(wide * 0.44, isRing ? high : 140 * (count + 1));
-  const h = narrow
-    ? isRing
-      ? Math.max(240, Math.min(wide, high - 290))
-      : 34 * (count + 2)
-    : isRing
-      ? w
-      : Math.min(high, 100 * (count + 1));
+  const { w, h } = (isRing ? ringSize : matrixSize)(room, wide, high);
   if (isRing ? Math.min(w, h) < LEAST.ring : w < LEAST.column * (count + 1) || h < LEAST.row * (count + 2)) return null;
   const panel = { x: box.right - w, y: narrow ? box.top : box.top + (high - h) / 2, w, h };
   const rest = narrow ? { ...box, top: box.top + h + 10 } : { ...box, right: panel.x - 24 };
   const arranged = circleLayout({ ...room, box: rest });
   const draw = isRing ? drawRing : drawMatrix;
   return arranged && { ...arranged, label, reserved: [panel], drawBehind: (pen, scene) => draw(pen, panel, scene) };
+}
+
+/** @typedef {(room: import("./layout.js").Room, wide: number, high: number) => {w: number, h: number}} PanelSize */
+
+/** @type {PanelSize} */
+function ringSize({ narrow }, wide, high) {
+  const side = Math.min(wide * 0.44, high);
+  return narrow ? { w: wide, h: Math.max(240, Math.min(wide, high - 290)) } : { w: side, h: side };
+}
+
+/** @type {PanelSize} */
+function matrixSize({ narrow, count }, wide, high) {
+  if (narrow) return { w: wide, h: Math.min(34 * (count + 2), count > 5 ? high - BELOW_MATRIX : high) };
+  const needed = Math.min(wide / 2, WORD_COLUMN * (count + 1));
+  return { w: Math.max(needed, Math.min(wide * 0.44, 140 * (count + 1))), h: Math.min(high, 100 * (count + 1)) };
 }
 
 /**

@@ -104,7 +104,11 @@ function arrange({ figure, count, clients, width, box: given, narrow, ems }) {
   const top = box.top + above + (high - above - below - 4 - tall) / 2;
   // Clients on the left of a card have their upright line in front of it.
   const cardX = isCardRight ? box.right - cardW / 2 : box.left + (narrow ? 0 : 6) + cardW / 2;
-  const cardTop = narrow ? top - above : isCardRight && clients < CLIENTS.most ? top - 1.8 * em : box.top;
+  const cardTop = narrow
+    ? top - above
+    : isCardRight && clients < Math.min(count, CLIENTS.most)
+      ? top - 1.8 * em
+      : box.top;
   const nodes = tiles.map((tile) =>
     tile === apart
       ? { x: cardX, y: cardTop + (card - 14) / 2, w: cardW, h: card - 14 }

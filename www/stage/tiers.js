@@ -14,7 +14,7 @@ import { paint, write } from "./pen.js";
 /** The widths of a card, in em: of one alone in its tier, the most, the usual, the least with parts and without, and that of a role not in use. */
 const WIDTH = { alone: 22, most: 19, usual: 14.5, least: 12, narrow: 9.4, bare: 7.2, unused: 3.2, aside: 11.5 };
 /** The least room between two tiers, for messages, and the most; in em. */
-const BETWEEN = { least: 3.4, most: 10, mostNarrow: 15 };
+const BETWEEN = { least: 3.4, slanted: 7, most: 10, mostNarrow: 15 };
 /** Further font sizes for more than five nodes. */
 const EMS_CROWDED = [13, 12];
 const NAME = { beside: 8, above: 1.5, below: 4 };
@@ -118,6 +118,8 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
   const spare = bands.reduce((rest, { high }) => rest - high, box.bottom - box.top - (hasFoot ? NAME.below * em : 8));
   const between = Math.min(BETWEEN[isTight ? "mostNarrow" : "most"] * em, spare / Math.max(1, bands.length - 1));
   if (across < 1 || between < (bands.length > 1 ? BETWEEN.least * em : 0)) return null;
+  // A message from one end of a full tier to the other end of the next must pass between them.
+  if (hasFoot && bands.every(({ tiles }) => tiles.length > 3) && between < BETWEEN.slanted * em) return null;
   if (!mayWrap && bands.some(({ rows }) => rows > 1)) return null;
 
   /** @type {import("./layout.js").NodePlace[]} */
