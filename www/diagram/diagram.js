@@ -34,6 +34,7 @@ import { EDGE, ZOOM_MAX, momentAt, stepWidth, windowOf, xOf, zoomAround } from "
  * @property {() => number} [revealedUntil] the last step that may be shown
  * @property {() => number[]} [snapshotCut] the step at which each node recorded its state
  * @property {() => import("../run/panels.js").DiagramOverlay | null} [overlay]
+ * @property {() => import("./states.js").State[]} [states]
  * @property {(ids: string[]) => string} [named] the names of invariants
  */
 
@@ -337,6 +338,7 @@ export class Diagram {
       window,
       actionName: (index) => page.t("timeline.action", { index }),
       next: cursor.index < cursor.length ? cursor.index : -2,
+      states: source.states?.() ?? [],
       labelOf: (line) => source.label(line),
       timerName: (timer) => source.run.sheet.timers[timer]?.name ?? "",
       word: (key) => page.t(`timeline.${key}`),

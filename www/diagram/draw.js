@@ -8,12 +8,13 @@ import { drawFlag } from "./glyphs.js";
 import { Places, widthOf } from "./labels.js";
 import { laneY } from "./layout.js";
 import { strokesOf } from "./sight.js";
+import { drawStates } from "./draw-states.js";
 
 /**
  * @typedef {{ colours: import("../lib/theme.js").Colours, playheadX: number, atEnd: boolean, spacing: number,
  *   hover: number, hoverMoment: number, hoverX: number, grabbed: boolean, window: import("./time-scale.js").Window,
  *   next: number, labelOf: (line: import("./scene.js").Line) => import("../core/types.js").MessageLabel | null | undefined,
- *   actionName: (index: number) => string, timerName: (timer: number) => string,
+ *   actionName: (index: number) => string, timerName: (timer: number) => string, states: import("./states.js").State[],
  *   word: (key: "crashed"|"paused"|"cut"|"open"|"gave-up"|"violated"|"snapshot") => string, colon: string }} Look
  * `spacing`: pixels per action, which decides how much detail there is room for; `next`: the action that comes next.
  * @typedef {import("./scene.js").Scene} Scene
@@ -69,6 +70,7 @@ export function draw(context, scene, layout, look) {
   drawMarks(context, scene, layout, look, places);
   drawSpanWords(context, scene, layout, look, places);
   drawRuler(context, layout, look, places);
+  drawStates(context, layout, look, places);
   drawLabels(context, scene, layout, look, places);
   drawHover(context, scene, layout, look);
   drawPlayhead(context, layout, look);

@@ -2,6 +2,7 @@
 
 import { Diagram } from "./diagram.js";
 import { MessageLabels } from "./message-labels.js";
+import { followStates } from "./states.js";
 
 /**
  * @param {HTMLElement} host
@@ -18,6 +19,7 @@ export function createRunDiagram(host, page) {
     nowMs: () => playback.viewMs,
     revealedUntil: () => lesson.revealedUntil,
     snapshotCut: () => (run.hasSource ? [...run.playground.snapshotCut()] : []),
+    states: followStates(page, () => diagram.update()),
     overlay: () => panels?.overlay ?? null,
     label: (line) => labels.of(line),
     named: (ids) => run.named(ids),
