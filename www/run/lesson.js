@@ -9,16 +9,18 @@ export class Lesson {
   step = 0;
   /** Replaces the run's own title, which may give an answer away. @type {Words | null} */
   title = null;
+  /** Replaces the name of the protocol, which may only serve as an example. @type {Words | null} */
+  chapter = null;
   /** The run's last step that may be shown; its own notes are hidden unless this is infinite. */
   revealedUntil = Infinity;
 
-  /** @param {{id: string, title: Words}} item @param {number} step */
-  enter({ id, title }, step) {
-    Object.assign(this, { id, title, step });
+  /** @param {{id: string, title: Words, chapter: Words}} item @param {number} step */
+  enter({ id, title, chapter }, step) {
+    Object.assign(this, { id, title, chapter, step });
   }
 
   leave() {
-    this.id = this.title = null;
+    this.id = this.title = this.chapter = null;
   }
 
   /** @param {number} step */

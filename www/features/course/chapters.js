@@ -11,7 +11,7 @@ import { textOf } from "../../lib/files.js";
 /** @typedef {import("../../../src/page/types.js").Lesson} Lesson */
 /** @typedef {import("../../../src/page/types.js").Challenge} Challenge */
 /** @typedef {import("../../../src/page/types.js").Item} ItemOfRust */
-/** @typedef {Omit<ItemOfRust, "task"> & {task: import("../../core/types.js").OneOf<ItemOfRust["task"]>}} Item */
+/** @typedef {Omit<ItemOfRust, "task"> & {task: import("../../core/types.js").OneOf<ItemOfRust["task"]>, chapter: Words}} Item */
 /** @typedef {{id: string, title: Words, items: Item[]}} Chapter */
 
 /** @type {Promise<Chapter[]> | null} */
@@ -32,7 +32,8 @@ async function read() {
       .split("\n")
       .map((name) => text(`${name}.txt`)),
   );
-  return Promise.all(texts.map((source) => callCoreAsync(() => courseChapter(source))));
+  const all = await Promise.all(texts.map((source) => callCoreAsync(() => courseChapter(source))));
+  return all.map((one) => ({ ...one, items: one.items.map((item) => ({ ...item, chapter: one.title })) }));
 }
 
 /** @param {string} name */

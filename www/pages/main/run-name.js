@@ -35,11 +35,11 @@ export function createRunName(host, app, overlays, onError) {
     if (!app.run.sheet) return;
     const name =
       app.words(app.lesson.title ?? app.run.about.title) || app.t("header.unnamed", { nodes: app.run.about.nodes });
-    protocol.textContent = app.run.sheet.title;
+    protocol.textContent = app.words(app.lesson.chapter) || app.run.sheet.title;
     title.textContent = name;
     asks.textContent = `${app.t("header.choose")}: `;
     chooser.title = name;
-    document.title = `${name} · ${app.run.sheet.title} · Consensus Playground`;
+    document.title = `${name} · ${protocol.textContent} · Consensus Playground`;
   };
   app.on(["open", "language", "title"], relabel);
   app.on("undo", showUndo);
