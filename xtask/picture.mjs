@@ -199,7 +199,7 @@ export async function picture(
     zoom,
     language: lang === "zh" ? "zh-Hans" : "en",
     title: titleOf(moment, words),
-    description: `${sentenceOf(moment, { words, t })} (${momentWords(moment, t, lang)})`,
+    description: `${sentenceOf(moment, { words, t, language: lang })} (${momentWords(moment, t, lang)})`,
   });
 }
 

@@ -125,11 +125,45 @@ test("the bar says a client's request and an operator's command in words", async
     ["written/wait-until-past&at=0", "n1: write → n2"],
     ["written/one-liar-of-four&at=1", "n1 sends “Say('attack')” to n2"],
     ["raft/figure-8&at=0", "’s timer “election” runs out"],
+    ["written/slow-node-objects&at=1", "n1’s timer “ask” runs out. Asks the next node"],
   ]) {
     const { page } = await open(browser, server.address, `?lang=en&scenario=${scenario}`, { reducedMotion: "reduce" });
     await page.locator("#bar").getByText(words).waitFor();
     await page.close();
   }
+});
+
+test("a lesson stands under its chapter, and the course reaches Raft in its second", async () => {
+  const { page } = await open(browser, server.address, "?lang=en&lesson=copies", LAPTOP);
+  await page.locator(".crumb-protocol", { hasText: "What is consistency?" }).waitFor();
+  await page.getByRole("button", { name: "Course", exact: true }).first().click();
+  assert.equal(await page.locator(".course-chapter h2").nth(1).textContent(), "Raft");
+  await page.close();
+});
+
+test("the menu leads to making a task", async () => {
+  const { page } = await open(browser, server.address, "?lang=en&scenario=written/chain&at=1", LAPTOP);
+  await page.getByRole("button", { name: /^More/ }).click();
+  await page.getByRole("menuitem", { name: "Task for students…" }).click();
+  await page.getByRole("button", { name: "Make a task" }).waitFor();
+  assert.match(await page.locator(".toast").innerText(), /elect the lines/);
+  await page.close();
+});
+
+test("the diagram below the stage has vector clocks at its events", async () => {
+  const { page } = await open(browser, server.address, "?lang=en&scenario=written/past-and-future&at=9", LAPTOP);
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    window.written = new Set();
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
+      if (this.canvas.closest(".timeline-plot")) window.written.add(text);
+      fillText.call(this, text, ...place);
+    };
+  });
+  await page.getByRole("button", { name: "Diagram" }).click();
+  // No message carries this vector: n3 has it after the answer is delivered.
+  await page.waitForFunction(() => window.written.has("[1, 1, 1]"));
+  await page.close();
 });
 
 test("the button of the rules counts what the user switched off or an invariant needs; the panel counts all", async () => {

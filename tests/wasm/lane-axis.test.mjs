@@ -1,6 +1,8 @@
 // Where events and regions stand along the lanes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { sentenceOf } from "../../www/features/share/picture.js";
+import { pick, translate } from "../../www/i18n/i18n.js";
 import { pictureOf } from "../../www/stage/space-time/picture.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, at, draw } from "./drawn.mjs";
@@ -27,6 +29,14 @@ test("the first steps of a long run fill its lanes, and no callout covers them",
   assert.ok(reached - ways[0].from.x > 0.4 * LAPTOP[0], `${ways[0].from.x} to ${reached}`);
   assert.deepEqual(scene.annotations, []);
   assert.equal(texts.filter((text) => text.startsWith("leader")).length, 2);
+});
+
+test("in chosen lanes a callout continues the caption", () => {
+  const { frame } = at("raft/figure-8", 86).scene;
+  const style = { language: "en", words: (words) => pick("en", words), t: (...all) => translate("en", ...all) };
+  const caption = (view) => sentenceOf({ frame, about: {}, view }, style);
+  assert.match(caption("lanes"), /overwrites it.* \[n5\] Why n5 could win: its last entry/);
+  for (const view of ["figure", "circle"]) assert.doesNotMatch(caption(view), /could win/);
 });
 
 test("lanes that have grown with the run are those of a jump to the same step", () => {

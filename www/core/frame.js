@@ -27,8 +27,9 @@ export function frameOf(playground) {
  * what is to come, and is shown as the introduction.
  * @param {import("./types.js").Note | null} note
  * @param {{words: (words: import("./types.js").Words | null) => string, t: import("../locale/keys.js").Translate}} page
+ * @param {string} [callouts] those that the figure does not draw
  */
-export function noteWords(note, page) {
-  const words = page.words(note);
+export function noteWords(note, page, callouts = "") {
+  const words = page.words(note) + callouts;
   return words && note?.isPast ? page.t(note.index ? "sentence.past" : "sentence.opening", { words }) : words;
 }

@@ -5,6 +5,7 @@ import { prefersReducedMotion } from "../lib/theme.js";
 import { nodeName } from "../run/names.js";
 import { isCoreError, isLost } from "../core/errors.js";
 import { noteWords } from "../core/frame.js";
+import { calloutWords } from "../stage/annotations.js";
 import { fill, h, icon } from "../lib/dom.js";
 import { callCoreAsync, isMoreThere } from "../core/engine.js";
 import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
@@ -387,7 +388,7 @@ export class Player {
     const { note, last, cursor, figure } = app.run.frame;
     if (app.said) return app.said;
     const about = cursor.index <= app.run.about.openAt ? app.words(app.run.about.about) : "";
-    const told = app.isOwn ? "" : noteWords(note, app) || about;
+    const told = app.isOwn ? "" : noteWords(note, app, calloutWords(app.run)) || about;
     const bad = last.violated.length > 0;
     // The action's notation is for programs. A reader gets the outcome.
     return { text: told || last.text, bad, outcome: told || bad ? "" : figure?.summary };

@@ -61,7 +61,7 @@ export default {
   "bar.next": " · next: ",
   "bar.arrives": "{from}’s “{what}” reaches {to}",
   "bar.isLost": "{from}’s “{what}” for {to} is lost",
-  "bar.runsOut": "{node}’s timer “{timer}” runs out",
+  "bar.runsOut": "{node}’s timer “{name}” runs out. {text}",
   "bar.ask": "Request…",
   "bar.cut": "Cut…",
 
@@ -123,16 +123,8 @@ export default {
   "client.none": "This scenario has no clients.",
 
   "partition.healAll": "Heal all",
-  "partition.drawNow": "Draw a line across the ring, or a loop around some nodes. Esc ends.",
-  "partition.missed": "That line leaves all nodes on one side.",
 
-  "inbox.of": "Inbox of {name}",
-  "inbox.how": "Click to deliver; right-click or hold for more.",
   "inbox.chip": "Inbox of {name}: {count}",
-  "inbox.in": "{ms} ms",
-  "inbox.due": "due at {ms} ms",
-  "inbox.deliver": "Deliver to {name} from {from}: {what}",
-  "inbox.fire": "Fire at {name}: {what}",
 
   "a11y.nodes": "Nodes and clients",
   "a11y.node": "Node {name}",

@@ -60,9 +60,19 @@ export default {
   "more.run": "This run",
   "more.text": "This run as text",
   "more.quiz": "Ask me what happens next",
+  "more.task": "Task for students…",
+  "more.taskSelect": "Select the lines that students are to write, and press “Make a task”.",
+  "more.taskChoose": "Choose an example, select the lines that students are to write, and press “Make a task”.",
   "more.protocol": "Write a protocol",
   "landing.next": "Why is there never a second leader in one term?",
   "landing.lesson": "Open the Raft lesson",
+  "inbox.of": "Inbox of {name}",
+  "inbox.how": "Click to deliver; right-click or hold for more.",
+  "inbox.in": "{ms} ms",
+  "inbox.due": "due at {ms} ms",
+  "inbox.deliver": "Deliver to {name} from {from}: {what}",
+  "inbox.fire": "Fire at {name}: {what}",
+
   "view.menu": "Picture",
   "view.figure": "The protocol’s figure",
   "view.circle": "Circle of nodes",
@@ -129,6 +139,8 @@ export default {
   "client.byThemselves": "Let clients send requests by themselves",
   "client.startsAnew": "The run starts anew with it. The Settings tab has more.",
 
+  "partition.drawNow": "Draw a line across the figure, or a loop around some nodes. Esc ends.",
+  "partition.missed": "That line leaves all nodes on one side.",
   "partition.title": "Partition the cluster",
   "partition.how":
     "Messages between the two sides no longer arrive. You can also drag a node away from the others to cut it off, or from one node to another to cut that one direction.",

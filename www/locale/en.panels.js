@@ -8,8 +8,6 @@ export default {
   "timeline.branch": "branch {branch}",
   "timeline.branchGo": "Go to branch {branch}",
 
-  "inspector.paused": "paused",
-
   "action.crash": "Crash",
   "action.restart": "Restart",
 

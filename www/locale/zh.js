@@ -58,7 +58,7 @@ export default {
   "bar.next": " · 接下来：",
   "bar.arrives": "{from} 的“{what}”到达 {to}",
   "bar.isLost": "{from} 发给 {to} 的“{what}”丢失",
-  "bar.runsOut": "{node} 的定时器“{timer}”到期",
+  "bar.runsOut": "{node} 的定时器“{name}”到期。{text}",
   "bar.ask": "请求…",
   "bar.cut": "切断…",
 
@@ -120,16 +120,8 @@ export default {
   "client.none": "这个场景没有客户端。",
 
   "partition.healAll": "全部恢复",
-  "partition.drawNow": "画一条线穿过圆环，或画一个圈围住若干节点。按 Esc 取消。",
-  "partition.missed": "这条线没有把节点分成两边。",
 
-  "inbox.of": "{name} 的收件箱",
-  "inbox.how": "点击即送达；右键或长按查看更多操作。",
   "inbox.chip": "{name} 的收件箱：{count} 条",
-  "inbox.in": "{ms} ms",
-  "inbox.due": "{ms} 毫秒时到期",
-  "inbox.deliver": "送达 {name}，来自 {from}：{what}",
-  "inbox.fire": "触发 {name} 的定时器：{what}",
 
   "a11y.nodes": "节点与客户端",
   "a11y.node": "节点 {name}",

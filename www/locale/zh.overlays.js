@@ -61,9 +61,19 @@ export default {
   "more.run": "本次运行",
   "more.text": "本次运行的文本",
   "more.quiz": "考考我接下来会怎样",
+  "more.task": "给学生出题…",
+  "more.taskSelect": "选中要让学生编写的行，再按“布置任务”。",
+  "more.taskChoose": "先选一个示例，选中要让学生编写的行，再按“布置任务”。",
   "more.protocol": "编写协议",
   "landing.next": "为什么一个任期内不会有第二个领导者？",
   "landing.lesson": "打开 Raft 这一课",
+  "inbox.of": "{name} 的收件箱",
+  "inbox.how": "点击即送达；右键或长按查看更多操作。",
+  "inbox.in": "{ms} ms",
+  "inbox.due": "{ms} 毫秒时到期",
+  "inbox.deliver": "送达 {name}，来自 {from}：{what}",
+  "inbox.fire": "触发 {name} 的定时器：{what}",
+
   "view.menu": "显示方式",
   "view.figure": "协议自己的图",
   "view.circle": "节点排成圆圈",
@@ -130,6 +140,8 @@ export default {
   "client.byThemselves": "让客户端自行发出请求",
   "client.startsAnew": "更改后运行将重新开始。“设置”标签页中有更多选项。",
 
+  "partition.drawNow": "画一条线穿过圆环，或画一个圈围住若干节点。按 Esc 取消。",
+  "partition.missed": "这条线没有把节点分成两边。",
   "partition.title": "划分网络分区",
   "partition.how":
     "两侧之间的消息将不再送达。你也可以把节点拖出圆环使其隔离，或从一个节点拖到另一个节点，切断这一个方向。",

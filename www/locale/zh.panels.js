@@ -9,8 +9,6 @@ export default {
   "timeline.branch": "分支 {branch}",
   "timeline.branchGo": "转到分支 {branch}",
 
-  "inspector.paused": "已暂停",
-
   "action.crash": "崩溃",
   "action.restart": "重启",
 

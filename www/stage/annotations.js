@@ -28,6 +28,16 @@ const WIDTHS = [14, 10.5, 29, 7.5, 5.6],
   BESIDE = 7.4;
 const GRID = 8;
 
+/** @param {import("../core/types.js").Frame} frame @param {string} [view] */
+const areLanesChosen = (frame, view) => view === "lanes" && frame.figure?.arrangement !== view;
+
+/**
+ * A callout that was written for cards would cover the events of lanes, so there it continues the caption.
+ * @param {{frame: import("../core/types.js").Frame, view?: string, callouts: Callout[]}} run
+ */
+export const calloutWords = ({ frame, view, callouts }) =>
+  areLanesChosen(frame, view) ? callouts.map(({ node, text }) => ` [n${node + 1}] ${text}`).join("") : "";
+
 /**
  * @param {import("./pen.js").Context} pen
  * @param {import("./layout.js").Layout} layout
@@ -45,8 +55,7 @@ export function annotate(pen, layout, { figure, frame, callouts, cutWords, inBot
     ...callouts.flatMap(({ node, index, text }) => {
       // The first sentence of several is the title.
       const [, title = "", rest = text] = /^(.+?(?:[.?:] |[。？：]))(.+)$/.exec(text) ?? [];
-      // A callout that was written for cards would cover the events of lanes.
-      if (node >= layout.count || (layout.plot && figure !== frame.figure)) return [];
+      if (node >= layout.count || areLanesChosen(frame, figure.arrangement)) return [];
       const card = rectOf(layout, node);
       // On a wide stage it points at the card's head, where the name and the period stand.
       const head = layout.narrow ? card : { ...card, h: Math.min(card.h, 3.7 * layout.em) };

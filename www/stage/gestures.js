@@ -3,7 +3,6 @@
 
 import { CLIENT_BASE } from "../core/types.js";
 import { drawingCode } from "./drawing-code.js";
-import { isInside } from "./place.js";
 
 /** @typedef {{x: number, y: number}} Point */
 
@@ -16,8 +15,8 @@ const TOLERANCE_MOUSE = 13;
 const TOLERANCE_TOUCH = 22;
 
 export class Gestures {
-  /** True if the next drag over the stage is a line or lasso that cuts. */
-  cutting = false;
+  /** Set if the next drag over the stage is a line or lasso that cuts. @type {((points: Point[]) => void) | null} */
+  cutting = null;
   /** @type {{kind: "lasso"|"link", node: number, points: Point[], pointer: number, long: number} | null} */
   #drag = null;
   #moved = false;
@@ -41,13 +40,10 @@ export class Gestures {
     area.addEventListener("contextmenu", (event) => this.#contextMenu(event));
   }
 
-  /**
-   * @param {boolean} on
-   */
-  setCutting(on) {
-    this.cutting = on;
-    this.stage.area.classList.toggle("cutting", on);
-    if (on) this.app.toast(this.app.t("partition.drawNow"));
+  /** @param {Gestures["cutting"]} cut */
+  setCutting(cut) {
+    this.cutting = cut;
+    this.stage.area.classList.toggle("cutting", cut !== null);
   }
 
   /** @param {MouseEvent} event */
@@ -143,7 +139,7 @@ export class Gestures {
     const point = this.#point(event);
     if (this.#moved) {
       this.#swallowClick = true;
-      if (drag.kind === "lasso") this.#cutAlong(drag.points);
+      if (drag.kind === "lasso") this.cutting?.(drag.points);
       else if (drag.node >= 0) this.#dropNode(drag.node, point);
     }
     this.#end();
@@ -177,33 +173,6 @@ export class Gestures {
     const away = (/** @type {Point} */ { x, y }) => Math.hypot(x - middle.x, y - middle.y);
     const isOutside = isBeyond("x") || isBeyond("y") || away(point) > away(layout.nodes[node]) + OUTSIDE_PX;
     if (isOutside) app.run.act({ type: "partition", side: [node] });
-  }
-
-  /**
-   * A closed stroke takes the nodes inside it; an open one parts the nodes left and right of it.
-   * @param {Point[]} points
-   */
-  #cutAlong(points) {
-    const { app } = this;
-    const { layout } = this.stage;
-    this.setCutting(false);
-    const first = points[0];
-    const last = points[points.length - 1];
-    let length = 0;
-    for (let at = 1; at < points.length; at++)
-      length += Math.hypot(points[at].x - points[at - 1].x, points[at].y - points[at - 1].y);
-    const closed = Math.hypot(last.x - first.x, last.y - first.y) < length * 0.35;
-    const side = layout.nodes.slice(0, layout.count).flatMap((place, node) => {
-      const taken = closed
-        ? isInside(place, points)
-        : (last.x - first.x) * (place.y - first.y) - (last.y - first.y) * (place.x - first.x) > 0;
-      return taken ? [node] : [];
-    });
-    if (side.length === 0 || side.length === layout.count) {
-      app.toast(app.t("partition.missed"), "bad");
-      return;
-    }
-    app.run.act({ type: "partition", side });
   }
 
   /** @param {MouseEvent} event */

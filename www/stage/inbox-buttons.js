@@ -3,12 +3,14 @@
 // copies or delays. These are real buttons, so keyboard and screen reader get them for free.
 
 import { endpointName } from "../run/names.js";
-import { activeBeside, fill, h, icon } from "../lib/dom.js";
+import { activeBeside, fill, h, icon, ICON_PATHS } from "../lib/dom.js";
 import { CLIENT_BASE } from "../core/types.js";
 import { inboxes, takeItem } from "./inbox.js";
 import { endpointBox } from "./paths.js";
 
 /** @typedef {import("./inbox.js").InboxItem} InboxItem */
+
+Object.assign(ICON_PATHS, { inbox: "M2 9.5h3.4L6.6 11h2.8l1.2-1.5H14M2 9.5 4 3h8l2 6.5V13H2z" });
 
 const CHIP = { w: 40, h: 22 };
 /** With more nodes than this there are no counts: a node's menu tells. */
@@ -147,18 +149,18 @@ export default class Inboxes {
    * @param {Element} opener
    */
   #openAll(receiver, items, opener) {
-    const title = this.app.t("inbox.of", { name: endpointName(this.app.run, receiver) });
-    const list = h(
-      "div",
-      { class: "inbox-all" },
-      items.slice(0, 200).map((item) => {
-        const button = this.#button(receiver, item);
-        button.addEventListener("click", () => this.overlays.close());
-        return button;
-      }),
-    );
     const anchor = opener.getBoundingClientRect();
     this.overlays.open(({ openPanel }) => {
+      const title = this.app.t("inbox.of", { name: endpointName(this.app.run, receiver) });
+      const list = h(
+        "div",
+        { class: "inbox-all" },
+        items.slice(0, 200).map((item) => {
+          const button = this.#button(receiver, item);
+          button.addEventListener("click", () => this.overlays.close());
+          return button;
+        }),
+      );
       const head = [h("div", { class: "pop-title" }, title), h("p", { class: "pop-note" }, this.app.t("inbox.how"))];
       openPanel(anchor, { title }, [...head, list]);
     });

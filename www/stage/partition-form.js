@@ -3,13 +3,14 @@
 import { button, buttons, onSubmit } from "../ui/components.js";
 import { html, render } from "../ui/html.js";
 import { closePopover, closing, note, openPanel, popTitle } from "../ui/popover.js";
+import { startLasso } from "./lasso.js";
 
 /**
  * @param {import("../run/run-page.js").RunPage} app
  * @param {import("../ui/popover.js").Anchor} anchor
- * @param {() => void} drawLine starts the mode in which a line over the stage cuts
+ * @param {import("./controls.js").StageControls} controls
  */
-export function openPartitionForm(app, anchor, drawLine) {
+export function openPartitionForm(app, anchor, controls) {
   const title = app.t("partition.title");
   const { nodes } = app.run.frame;
   const healAll = { type: "heal-all" };
@@ -34,7 +35,10 @@ export function openPartitionForm(app, anchor, drawLine) {
       <p class="problem" role="alert">${problem}</p>
       ${buttons(
         html`<button type="submit" class="primary">${app.t("partition.cut")}</button>`,
-        button(app.t("partition.draw"), closing(drawLine)),
+        button(
+          app.t("partition.draw"),
+          closing(() => startLasso(controls)),
+        ),
         button(
           app.t("partition.healAll"),
           closing(() => app.run.act(healAll)),

@@ -520,21 +520,17 @@ impl Session {
         }
     }
 
-    /// The recorded action that comes next. A request, a timeout, a command and a lie are in words;
+    /// The recorded action that comes next. A request, a command and a lie are in words;
     /// other lines of a scenario speak for themselves.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn upcoming(&self) -> String {
-        use crate::model::action::ActionKind::{Command, Fire, Invoke, Lie};
+        use crate::model::action::ActionKind::{Command, Invoke, Lie};
         let (Moment { branch, index }, world) = (self.timeline.cursor(), self.world());
         let Some(action) = self.timeline.action(branch, index) else { return String::new() };
         match &action.kind {
             Invoke { client, node, operation } => {
                 let to = node.or(world.client(*client).map(|client| client.contact));
                 worded!("{0} sends “{1}” to {2}", client, operation, to.unwrap_or(NodeId(0)))
-            }
-            Fire { node, timer } => {
-                let name = world.sheet().timers[usize::from(timer.0)].name;
-                worded!("{0}’s timer “{1}” runs out", node, name)
             }
             Command { node, command, argument } => {
                 let name = world.sheet().commands[usize::from(*command)].name;

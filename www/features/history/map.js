@@ -32,7 +32,7 @@ export const SIGNS = {
   holds: "check",
   violated: "cross",
   "gave-up": "warning",
-  "not-applicable": "more",
+  "not-applicable": "minus",
   open: "more",
 };
 

@@ -26,7 +26,7 @@ export function overview(app) {
         ${nameCell(name, { type: "node", node })}
         <td>
           <span class="role shape-${view.shape}">${view.role}</span>
-          ${status === "paused" && html`<span class="role status">${app.t("inspector.paused")}</span>`}
+          ${status === "paused" && html`<span class="role status">${app.t("node.paused")}</span>`}
         </td>
         <td>${sheet.period && view.period}</td>
         <td class="quiet">${view.badges.join(" · ")}</td>

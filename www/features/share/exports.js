@@ -49,7 +49,7 @@ export function makers(app) {
   const title = () => titleOf(app.run, words);
   const description = () => {
     const present = moment();
-    return `${sentenceOf(present, { words, t })} (${momentWords(present, t, app.language)})`;
+    return `${sentenceOf(present, { words, t, language: app.language })} (${momentWords(present, t, app.language)})`;
   };
   const language = () => (app.language === "zh" ? "zh-Hans" : "en");
 

@@ -4,7 +4,7 @@
 import { noteWords } from "../../core/frame.js";
 import { calloutsOf } from "../../i18n/i18n.js";
 import "../../stage/all-drawing-code.js";
-import { annotate } from "../../stage/annotations.js";
+import { annotate, calloutWords } from "../../stage/annotations.js";
 import { figureOf } from "../../stage/figure.js";
 import { computeLayout, layoutInput, layoutKey } from "../../stage/layout.js";
 import { Motion } from "../../stage/motion.js";
@@ -66,12 +66,13 @@ export function momentOf(playground, frame, known) {
 
 /**
  * The caption of a moment, in a sentence or a few.
- * @param {Pick<Moment, "frame"|"about">} moment
- * @param {Pick<Style, "words" | "t">} style
+ * @param {Pick<Moment, "frame" | "about" | "view">} moment
+ * @param {Pick<Style, "words" | "t" | "language">} style
  */
-export function sentenceOf({ frame, about }, { words, t }) {
+export function sentenceOf({ frame, about, view }, { words, t, language }) {
+  const callouts = calloutWords({ frame, view, callouts: calloutsOf(language, frame.note) });
   const opening = frame.cursor.index <= about.openAt ? words(about.about) : "";
-  return noteWords(frame.note, { words, t }) || opening || frame.last.text;
+  return noteWords(frame.note, { words, t }, callouts) || opening || frame.last.text;
 }
 
 /**

@@ -174,7 +174,7 @@ export async function film(playground, { measure, t, words, language, view, onPr
       return label;
     };
     const moment = momentOf(playground, frame, { about, sheet, labelOf, view });
-    const sentence = sentenceOf(moment, { words, t });
+    const sentence = sentenceOf(moment, { words, t, language });
     const step =
       steps.push({
         index: at,

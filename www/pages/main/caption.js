@@ -2,6 +2,7 @@
 // long; its place stays as high as it is.
 
 import { noteWords } from "../../core/frame.js";
+import { calloutWords } from "../../stage/annotations.js";
 import { actionWords } from "../../run/undo.js";
 import { fill, h, icon } from "../../lib/dom.js";
 
@@ -47,7 +48,7 @@ export function createCaption(host, app, overlays) {
     const told =
       last && !note
         ? withSummary(actionWords(app, last.action))
-        : noteWords(note, app) || app.words(app.run.about.about) || untold();
+        : noteWords(note, app, calloutWords(app.run)) || app.words(app.run.about.about) || untold();
     const text = headline?.words ?? told;
     const className = `sentence-words ${headline?.mood ?? ""}`;
     if (words.className !== className) words.className = className;

@@ -25,7 +25,7 @@ export function createKeys(app, controls, overlays, helpButton) {
       void app.undo.pop().then((isDone) => isDone || app.toast(app.t("toast.nothingDone")));
       return;
     }
-    if (event.key === "Escape" && controls.gestures.cutting) return controls.gestures.setCutting(false);
+    if (event.key === "Escape" && controls.gestures.cutting) return controls.gestures.setCutting(null);
     if (event.key === "f") return overlays.open(({ togglePresentation }) => togglePresentation(app));
     const run = handler(app, controls, () => overlays.open(({ openHelp }) => openHelp(app, helpButton)), event);
     if (!run) return;

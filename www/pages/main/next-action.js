@@ -1,6 +1,6 @@
 // The next action, in a few words: the recorded action, or else what is due first by itself.
 
-import { CODE, Code, MESSAGE as MESSAGE_ID } from "../../core/action-rows.js";
+import { A, B, CODE, Code, MESSAGE as MESSAGE_ID } from "../../core/action-rows.js";
 import { endpointName } from "../../run/names.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 
@@ -21,6 +21,7 @@ export function nextWords(app) {
   if (app.lesson.revealedUntil <= index) return "";
   if (index < length) {
     const row = app.run.playground.diagram(branch, index, index + 1);
+    if (row[CODE] === Code.FIRE) return timerWords(app, endpointName(app.run, row[A]), row[B]);
     const fate = FATES.get(row[CODE]);
     return (fate && flight(app, MESSAGE.id, row[MESSAGE_ID], fate)) || app.run.playground.upcoming();
   }
@@ -58,7 +59,13 @@ function flight(app, column, wanted, fate) {
 function timeout(app, due) {
   for (const { name, timers } of app.run.frame.nodes) {
     const timer = timers.find(({ dueMs }) => dueMs === due);
-    if (timer) return app.t("bar.runsOut", { node: name, timer: timer.name });
+    if (timer) return timerWords(app, name, timer.timer);
   }
   return "";
 }
+
+/**
+ * A name such as `again` says little, so the timer's effect follows it.
+ * @param {App} app @param {string} node @param {number} timer
+ */
+const timerWords = (app, node, timer) => app.t("bar.runsOut", { node, ...app.run.sheet.timers[timer] });

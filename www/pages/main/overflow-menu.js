@@ -40,10 +40,18 @@ export function openOverflowMenu(app, button, onError) {
       run: () => openViewMenu(app, button),
     },
     { heading: app.t("more.run") },
-    { label: app.t("more.nodes"), icon: "inbox", run: () => app.panels.show("inspector") },
+    { label: app.t("more.nodes"), icon: "search", run: () => app.panels.show("inspector") },
     { label: app.t("tabs.settings"), icon: "timer", run: () => app.panels.show("settings") },
     { label: app.t("more.text"), icon: "command", run: () => app.panels.show("scenario") },
     { label: app.t("more.protocol"), icon: "pen", run: () => app.panels.show("protocol", { focus: true }) },
+    {
+      label: app.t("more.task"),
+      icon: "steps",
+      run: () => {
+        app.panels.show("protocol", { focus: true });
+        app.toast(app.t(app.run.hasSource ? "more.taskSelect" : "more.taskChoose"), "offer");
+      },
+    },
     { label: app.t("more.quiz"), icon: "help", run: () => void openQuiz(app) },
     { label: app.t("bar.speed"), icon: "step-forward", run: () => openSpeedMenu(app, button) },
     { heading: app.t("more.page") },

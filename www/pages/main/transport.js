@@ -55,10 +55,7 @@ export function createTransport(host, app, overlays, controls) {
   ask.button.addEventListener("click", () => askAsClient(app, controls));
   cut.button.addEventListener("click", () => {
     overlays.open(({ anchorOf, openPartitionForm, standBelow }) => {
-      standBelow(
-        openPartitionForm(app, anchorOf(cut.button), () => controls.gestures.setCutting(true)),
-        cut.button,
-      );
+      standBelow(openPartitionForm(app, anchorOf(cut.button), controls), cut.button);
     });
   });
   rules.button.addEventListener("click", () => app.panels.show("rules"));
