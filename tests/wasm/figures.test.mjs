@@ -18,7 +18,7 @@ test("the figures in lanes have the words of their idea, and none of a later ste
     ["past-and-future", 9, ["question", "answer", "until [1, 0, 0] is delivered"], ["write"]],
     ["pbft-three-phases", 18, ["n1 proposes “tea”", "needs 2f + 1 = 3"], []],
     ["pbft-three-phases", 1, ["pre-prepare"], ["n1 proposes “tea”"]],
-    ["later-write-wins", 16, ["max(0, 61)", "61 + 1: writes milk", "x=tea, time 61"], ["put x tea"]],
+    ["later-write-wins", 16, ["max(0, 61)", "61 + 1: writes “milk”", "x=tea, time 61"], ["put x tea"]],
     ["wait-until-past", 18, ["timestamp 13", "13 is past", "commit at 13"], ["13 past?"]],
     ["money-counted", 3, ["pays 1", "records", "so far"], ["✓ as expected", "adds it to the channel"]],
     ["money-counted", 9, ["1 coin", "adds it to the channel", "✓ as expected", "30"], []],

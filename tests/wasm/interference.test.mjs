@@ -94,3 +94,31 @@ test("every subject keeps its own figure with two to nine nodes and up to three 
   }
   assert.deepEqual(found, []);
 });
+
+/** The texts at the end of a run of a written protocol. */
+function textsAfter(...lines) {
+  const playground = openText(`protocol written ${lines.join("\n")}`);
+  playground.seek(0, playground.cursor().length);
+  return draw(playground, LAPTOP).texts;
+}
+
+test("a node that is cut off ends no view of the others", () => {
+  const texts = textsAfter("viewstamped", "nodes 5", "partition n5", "run 2000");
+  assert.ok(texts.includes("view 0: n1") && !texts.includes("over"), texts.join(" | "));
+});
+
+test("an ISR that is too long for its row is counted", () => {
+  assert.ok(textsAfter("in-sync", "nodes 9", "run 100").includes("8/8"));
+});
+
+test("votes for different values name them, and every phase of a view change has its title", () => {
+  const opening = ["pbft", "nodes 4", "clients 0", "pace by-hand", "corrupt n4", "command n1 propose n1"];
+  assert.ok(textsAfter(...opening, "lie n4 n3 Prepare(0, 'milk')", "deliver n4->n3 Prepare").includes("milk: 1 of 3"));
+  const texts = textsAfter(
+    ...opening,
+    ...["deliver n1->n2 PrePrepare", "deliver n1->n3 PrePrepare", "deliver n2->n3 Prepare"],
+    ...["n1", "n2", "n3"].map((node) => `timeout ${node} suspect`),
+    ...["deliver n1->n2 ViewChange", "deliver n3->n2 ViewChange", "deliver n2->n3 NewView"],
+  );
+  for (const title of ["pre-prepare", "view change", "new view"]) assert.ok(texts.includes(title), title);
+});

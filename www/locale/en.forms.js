@@ -8,7 +8,7 @@ export default {
   "new.title": "New run",
   "new.protocol": "Protocol",
   "new.start": "Start",
-  "new.idle": "Nothing happens until you act: click a client to send a request, or click a node.",
+  "new.idle": "Nothing happens until you act: send a request or click a node, then press Play.",
   "new.stays": "Your current run is saved under its name.",
   "new.name": "{title}, {count|node|nodes}",
   "new.compare": "Two side by side",

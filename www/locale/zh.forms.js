@@ -9,7 +9,7 @@ export default {
   "new.title": "新的运行",
   "new.protocol": "协议",
   "new.start": "开始",
-  "new.idle": "你不动手就不会有事发生：点击客户端发送请求，或点击一个节点。",
+  "new.idle": "在你操作之前不会发生任何事：发送请求或点击节点，再按“播放”。",
   "new.stays": "离开的运行会以它的名字保留。",
   "new.name": "{title}，{count} 个节点",
   "new.compare": "两个并排",

@@ -140,7 +140,7 @@ export default {
   "client.byThemselves": "让客户端自行发出请求",
   "client.startsAnew": "更改后运行将重新开始。“设置”标签页中有更多选项。",
 
-  "partition.drawNow": "画一条线穿过圆环，或画一个圈围住若干节点。按 Esc 取消。",
+  "partition.drawNow": "画一条线穿过图，或画一个圈围住若干节点。按 Esc 取消。",
   "partition.missed": "这条线没有把节点分成两边。",
   "partition.title": "划分网络分区",
   "partition.how":

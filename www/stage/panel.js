@@ -42,7 +42,15 @@ function arrange(room) {
   const rest = narrow ? { ...box, top: box.top + h + 10 } : { ...box, right: panel.x - 24 };
   const arranged = circleLayout({ ...room, box: rest });
   const draw = isRing ? drawRing : drawMatrix;
-  return arranged && { ...arranged, label, reserved: [panel], drawBehind: (pen, scene) => draw(pen, panel, scene) };
+  return (
+    arranged && {
+      ...arranged,
+      label,
+      cutBox: rest,
+      reserved: [panel],
+      drawBehind: (pen, scene) => draw(pen, panel, scene),
+    }
+  );
 }
 
 /** @typedef {(room: import("./layout.js").Room, wide: number, high: number) => {w: number, h: number}} PanelSize */

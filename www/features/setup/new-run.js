@@ -92,8 +92,10 @@ export async function openNewRun(app, onError) {
     dialog.close();
     try {
       if (!(await app.run.openText(text))) return;
-      if (app.run.playground.nextMs() === undefined) app.toast(app.t("new.idle"));
-      else if (!prefersReducedMotion() && !app.run.byHand) app.playback.play();
+      if (app.run.playground.nextMs() === undefined) {
+        app.playback.pause();
+        app.toast(app.t("new.idle"));
+      } else if (!prefersReducedMotion() && !app.run.byHand) app.playback.play();
       if (!chosen) app.panels.show("protocol");
     } catch (error) {
       if (isCoreError(error)) onError(error);

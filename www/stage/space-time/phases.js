@@ -46,11 +46,14 @@ function columnsOf(board, { arrows, marks }, end) {
     });
     const spare = end - start - sumOf(tallies);
     // A long name widens its column, unless a neighbour shares it.
-    const wider = sorted.map(({ text }, place) => {
+    const needs = sorted.map(({ text }, place) => {
       const isShared = plot.isDown || [-1, 1].some((by) => sorted[place + by]?.text === text);
-      return isShared ? 0 : Math.max(0, board.width(text, 700) + 1.2 * em - tallies[place] - spare / sorted.length);
+      return isShared ? 0 : board.width(text, 700) + 0.6 * em - tallies[place];
     });
-    const each = Math.min(22 * em, (spare - sumOf(wider)) / sorted.length);
+    const widest = [...needs].sort((a, b) => b - a);
+    const shares = widest.map((_, count) => (spare - sumOf(widest.slice(0, count))) / (sorted.length - count));
+    const each = spare < sumOf(needs) ? 0 : Math.min(22 * em, ...shares);
+    const wider = needs.map((need) => Math.max(0, need - each));
     if (each - lead - title < (plot.isDown ? LEAST.down : LEAST.across) * em) continue;
     let from = start;
     /** @type {Column[]} */
@@ -116,13 +119,15 @@ function addRemark(board, { from, to, colour }, notes) {
  * @param {Board} board
  * @param {Mark} mark
  * @param {Column} column
+ * @param {boolean} isContested true if nodes count votes for different values
  */
-function addQuorum(board, { node, cell, numbers }, { to, tally, colour }) {
+function addQuorum(board, { node, cell, numbers }, { to, tally, colour }, isContested) {
   const { small, plot, names } = board;
   const [isDone, chip] = [cell.text !== "", chipSize(board)];
   const places = isDone ? numbers.length : Math.max(cell.to, numbers.length);
   const at = board.point(to - tally / 2 - 2, board.lane(node));
-  const count = board.t("stage.of", { count: numbers.length, of: cell.to });
+  const value = isContested && cell.note ? `${cell.note}: ` : "";
+  const count = value + board.t("stage.of", { count: numbers.length, of: cell.to });
   const size = { w: places * chip + 6, h: chip + 4 };
   const fits =
     places > 0 && size.w < (plot.isDown ? plot.apart - 6 : tally) && (plot.isDown || size.h < plot.apart - 4);
@@ -201,9 +206,11 @@ export function alongPhases(board, record, now, frame) {
   if (unknown > 0) addBand(board, { from: end - unknown, to: end, colour: "soft" }, "…");
   if (last > 0) addBand(board, { from: end, to: end + last, colour: "ok" }, outcomes[0].name);
 
+  const isContested = new Set(tallies.flatMap(({ cell }) => cell.note || [])).size > 1;
   for (const mark of tallies) {
     const column = columnOf(mark.slot);
-    if (column?.tally) board.about(`tally ${mark.node} ${mark.slot}`, () => addQuorum(board, mark, column));
+    if (column?.tally)
+      board.about(`tally ${mark.node} ${mark.slot}`, () => addQuorum(board, mark, column, isContested));
   }
   const startOf = (/** @type {Column} */ { from }) => from + title + Math.max(0.5 * em, lead / 2 + 3);
   /** The latest stamp of each node in each column. @type {Map<string, {mark: Mark, u: number}>} */

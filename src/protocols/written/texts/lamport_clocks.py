@@ -46,7 +46,7 @@ def start():
 
 def written():
     own = [entry for entry in my.log if entry[1] == me]
-    return (own[-1][0], ("{} + 1: writes {}", own[-1][0] - 1, own[-1][3]), "", own[-1][0]) if own else None
+    return (own[-1][0], ("{} + 1: writes “{}”", own[-1][0] - 1, own[-1][3]), "", own[-1][0]) if own else None
 
 def received(message):
     if rule("clock-follows-messages"):

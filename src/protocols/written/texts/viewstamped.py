@@ -144,8 +144,8 @@ def duty():
     return "primary" if my.role == "leader" else "backup"
 
 def turns(nodes):
-    """The latest view between its neighbours, each with the node whose turn it is."""
-    view = max([a.view for a in nodes])
+    """The view that a majority has reached, between its neighbours, each with the node whose turn it is."""
+    view = max([sorted([a.view for a in nodes])[(len(nodes) - 1) // 2]] + [a.normal for a in nodes])
     primary = nodes[view % node_count()]
     now = "primary" if primary.view == view and primary.normal == view else "view change"
     steps = []
