@@ -245,3 +245,67 @@ test("an unused client waits for the mouse, and is always drawn on a tablet", as
     await page.close();
   }
 });
+
+test("logs that are copied while a run plays look as drawn ones do, at every step", async () => {
+  const options = { ...LAPTOP, deviceScaleFactor: 1.25 };
+  const { page } = await open(browser, server.address, "?scenario=raft/nine-nodes", options);
+  await idle(page);
+  const { copies, unlike } = await page.evaluate(() => {
+    const canvas = document.querySelector(".stage-canvas");
+    const pen = canvas.getContext("2d");
+    const result = { copies: 0, unlike: [] };
+    const drawImage = pen.drawImage.bind(pen);
+    pen.drawImage = (...all) => {
+      result.copies++;
+      drawImage(...all);
+    };
+    let wallMs = performance.now();
+    const pixelsAfter = (frames) => {
+      for (let frame = 0; frame < frames; frame++) probe.draw((wallMs += 1000));
+      // In the panel on the right, labels may still be gliding.
+      return pen.getImageData(0, 0, 0.7 * canvas.width, canvas.height).data;
+    };
+    for (let index = 0; index <= probe.frame.cursor.length; index++) {
+      probe.playThrough([index]);
+      const copied = pixelsAfter(12);
+      probe.pause();
+      const drawn = pixelsAfter(1);
+      // The edges of shapes may be smoothed differently.
+      if (drawn.some((value, at) => Math.abs(copied[at] - value) > 64)) result.unlike.push(index);
+    }
+    return result;
+  });
+  assert.ok(copies > 1000, `${copies} copies`);
+  assert.deepEqual(unlike, []);
+  await page.close();
+});
+
+test("the diagram below the stage fits a timed run to its width, until the user zooms", async () => {
+  const { page } = await open(browser, server.address, "?scenario=written/late-holder", LAPTOP);
+  await page.locator(".strip-open").click();
+  const plot = page.locator(".timeline-plot");
+  const isEndAt = async (share) => {
+    await idle(page);
+    await plot.click({ position: { x: (await plot.boundingBox()).width * share, y: 20 } });
+    await idle(page);
+    return page.evaluate(() => probe.frame.cursor.index === probe.frame.cursor.length);
+  };
+  assert.deepEqual([await isEndAt(0.75), await isEndAt(0.97)], [false, true]);
+  await page.setViewportSize({ width: 1900, height: 720 });
+  assert.deepEqual([await isEndAt(0.75), await isEndAt(0.97)], [false, true]);
+  for (let presses = 0; presses < 3; presses++) await plot.press("-");
+  await page.setViewportSize({ width: 1800, height: 720 });
+  assert.equal(await isEndAt(0.75), true);
+  await page.close();
+});
+
+test("a command is named in the caption, and an inbox that empties hands its focus to its node", async () => {
+  const { page } = await open(browser, server.address, "?scenario=written/pbft-three-phases", LAPTOP);
+  await page.evaluate(() => probe.openText("protocol written pbft\nnodes 4\nclients 0\npace by-hand"));
+  await act(page, { type: "command", node: 0, command: 0, argument: 0 });
+  await page.locator("#sentence").getByText("n1 has received the command “propose”.").waitFor();
+  await page.locator('.inbox-chip[data-receiver="1"]').focus();
+  await page.evaluate(() => [probe.seek(0), probe.act({ type: "crash", node: 1 })]);
+  await page.locator('.endpoint[data-endpoint="1"]:focus').waitFor();
+  await page.close();
+});

@@ -107,8 +107,9 @@ test("a node that is cut off ends no view of the others", () => {
   assert.ok(texts.includes("view 0: n1") && !texts.includes("over"), texts.join(" | "));
 });
 
-test("an ISR that is too long for its row is counted", () => {
-  assert.ok(textsAfter("in-sync", "nodes 9", "run 100").includes("8/8"));
+test("an ISR that is too long for its row names its first members and counts the others", () => {
+  const row = textsAfter("in-sync", "nodes 9", "run 100").find((text) => /^n2( n\d)* \+\d$/.test(text));
+  assert.equal(row.match(/n/g).length + Number(row.at(-1)), 8);
 });
 
 test("votes for different values name them, and every phase of a view change has its title", () => {

@@ -16,7 +16,7 @@ import { FOLLOW_AT, playheadIn, shiftIntoSight, shiftWhilePlaying } from "./play
 import { listen } from "./pointer.js";
 import { Rows } from "./rows.js";
 import { hit, sceneOf } from "./scene.js";
-import { EDGE, ZOOM_MAX, momentAt, stepWidth, windowOf, xOf, zoomAround } from "./time-scale.js";
+import { EDGE, ZOOM_MAX, momentAt, stepWidth, windowOf, xOf, zoomAround, zoomToFit } from "./time-scale.js";
 
 /** @typedef {import("../run/page.js").Page} Page */
 /** @typedef {import("../core/types.js").Playground} Playground */
@@ -71,6 +71,8 @@ export class Diagram {
   /** @type {{ key: string, at: number, cost: number, operations: import("./scene.js").Operation[], notes: import("../core/types.js").Note[], snapshot: number[] }} */
   memo = { key: "", at: 0, cost: 0, operations: [], notes: [], snapshot: [] };
   broken = false;
+  /** The width to which the zoom was fitted; null once the user has zoomed. @type {number | null} */
+  fittedWidth = 0;
 
   /** @param {HTMLElement} host @param {Page} page @param {DiagramSource} source */
   constructor(host, page, source) {
@@ -137,7 +139,7 @@ export class Diagram {
     this.memo.key = "";
     this.seenIndex = this.seenBranch = -1;
     this.following = true;
-    this.fitShortRun();
+    this.fittedWidth = 0;
     this.update();
   }
 
@@ -149,12 +151,19 @@ export class Diagram {
     });
   }
 
-  /** A run of a few actions, made by hand, is spread over the width instead of huddling at the left. */
-  fitShortRun() {
-    const { length } = this.source.run.frame.cursor;
-    if (!this.source.run.byHand || length === 0) return;
-    const width = Math.max(200, this.scroller.clientWidth - 60);
-    this.view.zoom = Math.min(ZOOM_MAX, Math.max(1, (width * 0.92) / (length * STEP_MIN_BY_HAND)));
+  /**
+   * Spreads a short run over the width. One that outgrows it gets half, so that the scale changes seldom.
+   * @param {import("./time-scale.js").Plot} plot
+   */
+  fitShortRun(plot) {
+    const { view, fittedWidth } = this;
+    const isFitted = fittedWidth === plot.width;
+    if (fittedWidth === null || this.scrubbing || (isFitted && view.zoom === 1)) return;
+    const fitting = zoomToFit(plot);
+    if (isFitted && fitting >= view.zoom) return;
+    view.zoom = Math.min(ZOOM_MAX, Math.max(1, fitting * (isFitted ? 0.5 : 0.92)));
+    if (fitting > 1) [view.anchor, view.anchorX] = [0, EDGE];
+    this.fittedWidth = plot.width;
   }
 
   update() {
@@ -211,6 +220,7 @@ export class Diagram {
   /** @param {number} x @param {number} factor */
   zoom(x, factor) {
     if (!this.window) return;
+    this.fittedWidth = null;
     zoomAround(this.view, this.window, x, factor);
     this.ask();
   }
@@ -290,6 +300,7 @@ export class Diagram {
       endRoom: layout.plotWidth * (1 - FOLLOW_AT),
       atMs: (/** @type {number} */ index) => this.rows.atMs(cursor.branch, index, cursor.length),
     };
+    this.fitShortRun(plot);
     let window = windowOf(view, plot);
     this.playheadX = this.findPlayhead(window);
     const shift = this.followShift(layout.plotWidth);

@@ -9,6 +9,11 @@
  * @typedef {{ first: number, last: number, xs: Float64Array, ms: Float64Array }} Window
  */
 
+/**
+ * @typedef {{ width: number, margin: number, length: number, stepMin: number, endRoom: number,
+ *   atMs: (index: number) => number }} Plot `endRoom`: how much of the plot may stay empty at the end
+ */
+
 const PIXELS_PER_MS = 1.5;
 const STEP_MAX = 60;
 export const ZOOM_MIN = 0.05;
@@ -23,12 +28,20 @@ export function stepWidth(elapsedMs, zoom, stepMin) {
   return Math.min(STEP_MAX, Math.max(stepMin, elapsedMs * PIXELS_PER_MS)) * zoom;
 }
 
+/** The zoom at which a run fills the plot; 1 for one that is empty or too long for it. @param {Plot} plot */
+export function zoomToFit({ width, length, stepMin, atMs }) {
+  const room = width - 2 * EDGE;
+  let whole = 0;
+  for (let index = 0; index < length && whole < room; index++)
+    whole += stepWidth(atMs(index) - atMs(index - 1), 1, stepMin);
+  return whole === 0 ? 1 : Math.max(1, room / whole);
+}
+
 /**
  * Works out the moments within `margin` pixels of the plot, outwards from the view's anchor, keeps
  * the run inside the plot, and moves the anchor along so that the next time is as cheap.
  * @param {View} view
- * @param {{ width: number, margin: number, length: number, stepMin: number, endRoom: number,
- *   atMs: (index: number) => number }} plot `endRoom`: how much of the plot may stay empty at the end
+ * @param {Plot} plot
  * @returns {Window}
  */
 export function windowOf(view, { width, margin, length, stepMin, endRoom, atMs }) {

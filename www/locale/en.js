@@ -95,6 +95,7 @@ export default {
   "userAction.ruleOff": "From here on this does not hold: {rule}",
   "userAction.ruleOn": "From here on this holds: {rule}",
   "userAction.corrupt": "{node} is Byzantine: it can lie. Forge messages in its menu.",
+  "userAction.command": "{node} has received the command “{command}”.",
   "userAction.other": "You have changed this run.",
 
   "sentence.write": "Write a note for this step, or the title",

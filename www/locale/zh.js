@@ -92,6 +92,7 @@ export default {
   "userAction.ruleOff": "从这里起，这一条不再成立：{rule}",
   "userAction.ruleOn": "从这里起，这一条成立：{rule}",
   "userAction.corrupt": "{node} 成了拜占庭节点：它可以说谎。在它的菜单里伪造消息。",
+  "userAction.command": "{node} 收到了命令“{command}”。",
   "userAction.other": "你改变了这个运行。",
 
   "sentence.write": "为这一步写旁白，或改标题",

@@ -155,7 +155,7 @@ export class UndoStack {
 const DESCRIBED = new Set([
   ...["crash", "restart", "pause", "resume", "lose-disk", "hold-disk", "sync-disk", "fire"],
   ...["drop", "duplicate", "delay", "deliver", "cut", "partition", "heal", "heal-all"],
-  ...["invoke", "retry", "give-up", "corrupt"],
+  ...["invoke", "retry", "give-up", "corrupt", "command"],
 ]);
 
 /**
@@ -172,11 +172,13 @@ export function actionWords(page, action) {
     const rule = sheet.rules.find(({ id }) => id === action.rule)?.text ?? "";
     return page.t(action.on ? "userAction.ruleOn" : "userAction.ruleOff", { rule });
   }
+  const command = sheet.commands[action.command]?.name ?? "";
   return page.t(DESCRIBED.has(action.type) ? `userAction.${action.type}` : "userAction.other", {
     node: nodes[action.node]?.name ?? "",
     client: clients[action.client]?.name ?? "",
     state: clients[action.client] ? clientSentence(page, action.client) : "",
     from: named(action.from ?? action.side),
     to: named(action.to),
+    command: sheet.names?.[command] ?? command,
   });
 }

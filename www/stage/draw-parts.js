@@ -1,6 +1,7 @@
 // Draws the parts that are made of cells: tables, tracks, and the end of a log. Cells look alike in all of them.
 
 import { colourOfPeriod } from "../lib/theme.js";
+import { fitRow } from "./fit-row.js";
 import { CLOSEST, font, paint, roundRect, SIGN_WIDTH, STEP_SIGNS, textWidth, write } from "./pen.js";
 
 /**
@@ -116,15 +117,18 @@ function drawTableRows(pen, { cells, size, state }, { x, y, w, h }, { layout: { 
       paint(pen, colours.panel, colours.soft);
       write(pen, more, x + w - pad, middle, { size: small, colour: colours.soft, align: "right" });
     }
-    // The remark is left out before the text is cut. A step's disc cannot be condensed.
+    // A step's disc cannot be condensed.
     const sign = STEP_SIGNS.includes(cell.note[0]) ? SIGN_WIDTH * small : 0;
-    const note = textWidth(pen, cell.note.slice(sign && 2), font(small, noteWeight));
-    const wide = textWidth(pen, cell.text, font(small, weight));
-    const hasNote = note > 0 && wide * CLOSEST + note * CLOSEST + sign + 6 <= right - left;
-    const squeeze = hasNote ? Math.min(1, (right - left - sign - 6) / (wide + note)) : 1;
+    const room = right - left - sign - 6;
+    const textWide = (/** @type {string} */ text) => textWidth(pen, text, font(small, weight));
+    const noteWide = (/** @type {string} */ text) => textWidth(pen, text.slice(sign && 2), font(small, noteWeight));
+    const shown = fitRow(cell, (text, note) => (textWide(text) + noteWide(note)) * CLOSEST <= room);
+    const [wide, note] = [textWide(shown.text), noteWide(shown.note)];
+    const hasNote = note > 0;
+    const squeeze = hasNote ? Math.min(1, room / (wide + note)) : 1;
     // Where there is room, the value is larger than its version and its remark.
     const isRoomy = weight === 700 && (wide * em) / small + note + sign + em / 2 <= right - left;
-    const [, version, text = cell.text] = (isRoomy && VERSIONED.exec(cell.text)) || [];
+    const [, version, text = shown.text] = (isRoomy && VERSIONED.exec(shown.text)) || [];
     if (version) left += write(pen, version, left, middle, { size: small, colour }) + em / 2;
     const written = write(pen, text, left, middle, {
       size: version ? em : small,
@@ -139,7 +143,7 @@ function drawTableRows(pen, { cells, size, state }, { x, y, w, h }, { layout: { 
       colour: cell.state === "bad" ? colours.bad : colour,
       room: sign + note * squeeze,
     };
-    if (hasNote) write(pen, cell.note, right, middle, { ...remark, weight: noteWeight, align: "right" });
+    if (hasNote) write(pen, shown.note, right, middle, { ...remark, weight: noteWeight, align: "right" });
   });
 }
 

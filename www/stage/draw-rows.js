@@ -2,6 +2,7 @@
 
 import { drawCard, drawOutline, RADIUS } from "./draw-card.js";
 import { drawPanel, focusOf } from "./beside-rows.js";
+import { bitmapCache } from "./bitmap-cache.js";
 import { drawFold } from "./draw-fold.js";
 import { drawCell } from "./draw-parts.js";
 import { drawRowHead } from "./draw-row-head.js";
@@ -100,7 +101,8 @@ export function drawRows(pen, scene, rows) {
   const [longest] = results.sort((a, b) => textWidth(pen, b, font(small)) - textWidth(pen, a, font(small)));
   // A band would run through the results below the logs.
   if (hasResults || longest === "") drawBands(pen, scene, rows, columns);
-  const narrowest = Math.min(...columns.filter(({ at, to }) => at === to).map(({ w }) => w));
+  // The words of rows may arrive after the first frame.
+  const drawCached = bitmapCache(pen, scene, [columns, t("rows.lags")]);
   tiles.forEach((tile, row) => {
     const whole = rectOf(layout, tile.node);
     const said = partOfKind(tile, "table")?.cells[0];
@@ -115,27 +117,13 @@ export function drawRows(pen, scene, rows) {
     const arcs = figure.parts.find(({ kind, size }) => kind === "arcs" && size === tile.node);
     const inset = box.h > 6 * em ? 12 : box.h > 3 * em ? INSET + 1 : box.h > 2.3 * em ? 5 : 3;
     const above = arcs && box.h > 3.4 * em ? box.h * 0.3 : 0;
-    const lacked = columns.find(
-      (column) => !reaches(logs[row], column) && (column.to <= settled || hubs.some((log) => reaches(log, column))),
+    const lacked = columns.findIndex(
+      (column) =>
+        !isTable && !reaches(logs[row], column) && (column.to <= settled || hubs.some((log) => reaches(log, column))),
     );
-    for (const column of columns) {
-      const isFold = column.to > column.at;
-      const side = column.w < 2.1 * small ? 1 : column.w < 3.5 * small || isFold ? 2 : column.w < 6 * small ? 3 : 8;
-      const room = {
-        x: column.x + side,
-        y: box.y + inset + above,
-        w: column.w - 2 * side,
-        h: box.h - 2 * inset - above,
-      };
-      if (isFold) drawFold(pen, logs[row], column, room, scene);
-      else drawColumn(pen, logs[row], column, room, scene, narrowest);
-      // Among large cells, an empty outline shows the first entry that a hub or a mark has and this node lacks.
-      if (column !== lacked || isTable || isFold || column.w < 3.5 * small) continue;
-      const colour = drawCell(pen, { colour: 0, state: "missing" }, room, scene.colours);
-      const lags = t("rows.lags");
-      if (column.to <= settled && textWidth(pen, lags, font(small)) < room.w - 6)
-        write(pen, lags, room.x + room.w / 2, room.y + room.h / 2, { size: small, colour, align: "center" });
-    }
+    const [y, h] = [box.y + inset + above, box.h - 2 * inset - above];
+    const entries = { log: logs[row], y, h, lacked, lags: columns[lacked]?.to <= settled };
+    drawCached(row, box, entries, (own) => drawEntries(own, entries, columns, scene));
     if (arcs && above) drawArcs(pen, arcs, columns, { ...box, w: box.w - result, h: inset + above }, scene);
   });
   drawHeadings(pen, scene, rows, columns);
@@ -144,6 +132,31 @@ export function drawRows(pen, scene, rows) {
   if (scene.stage && !scene.stage.watched) drawFoldHint(pen, scene, rows, folds, free);
   buttons?.show(folds, rows.panel?.dots ?? []);
   pointAtEntries(pen, scene, columns, rows.gap);
+}
+
+/**
+ * @param {Context} pen
+ * @param {{log: import("./figure.js").Cell[], y: number, h: number, lacked: number, lags: boolean}} row `lacked` is the
+ *   first column that a hub or a mark has and this log lacks; `lags` says that a mark has it
+ * @param {Column[]} columns
+ * @param {Scene} scene
+ */
+function drawEntries(pen, { log, y, h, lacked, lags }, columns, scene) {
+  const { small } = scene.layout;
+  const narrowest = Math.min(...columns.filter(({ at, to }) => at === to).map(({ w }) => w));
+  columns.forEach((column, place) => {
+    const isFold = column.to > column.at;
+    const side = column.w < 2.1 * small ? 1 : column.w < 3.5 * small || isFold ? 2 : column.w < 6 * small ? 3 : 8;
+    const room = { x: column.x + side, y, w: column.w - 2 * side, h };
+    if (isFold) drawFold(pen, log, column, room, scene);
+    else drawColumn(pen, log, column, room, scene, narrowest);
+    // Only among large cells does an empty outline show what is lacking.
+    if (place !== lacked || isFold || column.w < 3.5 * small) return;
+    const colour = drawCell(pen, { colour: 0, state: "missing" }, room, scene.colours);
+    const word = scene.look.words.t("rows.lags");
+    if (lags && textWidth(pen, word, font(small)) < room.w - 6)
+      write(pen, word, room.x + room.w / 2, y + h / 2, { size: small, colour, align: "center" });
+  });
 }
 
 /**

@@ -3,7 +3,7 @@
 // copies or delays. These are real buttons, so keyboard and screen reader get them for free.
 
 import { endpointName } from "../run/names.js";
-import { activeBeside, fill, h, icon, ICON_PATHS } from "../lib/dom.js";
+import { activeBeside, h, icon, ICON_PATHS } from "../lib/dom.js";
 import { CLIENT_BASE } from "../core/types.js";
 import { inboxes, takeItem } from "./inbox.js";
 import { endpointBox } from "./paths.js";
@@ -19,6 +19,8 @@ const NODES_MAX = 24;
 export default class Inboxes {
   /** The node or client that somebody points at. */
   #near = -1;
+  /** By receiver. A step changes few of them. @type {Map<number, HTMLElement>} */
+  #chips = new Map();
 
   /**
    * @param {import("./controls.js").StageControls} controls
@@ -51,20 +53,17 @@ export default class Inboxes {
    * @param {boolean} visible
    */
   update(layout, visible) {
-    if (!visible || layout.count > NODES_MAX) {
-      if (this.host.childElementCount > 0) fill(this.host);
-      return;
-    }
     const active = activeBeside(this.host);
-    const focused = active instanceof HTMLElement && this.host.contains(active) ? active.dataset : null;
-    /** @type {HTMLElement[]} */
-    const chips = [];
-    for (const [receiver, items] of [...inboxes(this.app)].sort(([a], [b]) => a - b)) {
-      const chip = this.#chip(layout, receiver, items);
-      if (chip) chips.push(chip);
+    const focused = active instanceof HTMLElement && this.host.contains(active) ? active : null;
+    const shown = visible && layout.count <= NODES_MAX ? [...inboxes(this.app)].sort(([a], [b]) => a - b) : [];
+    const chips = shown.flatMap(([receiver, items]) => this.#chip(layout, receiver, items.length) ?? []);
+    const { children } = this.host;
+    for (const chip of this.#chips.values()) if (!chips.includes(chip)) chip.remove();
+    chips.forEach((chip, at) => children[at] === chip || this.host.insertBefore(chip, children[at] ?? null));
+    if (visible && focused && !focused.isConnected) {
+      const owner = this.stage.overlay.querySelector(`[data-endpoint="${focused.dataset.receiver}"]`);
+      /** @type {HTMLElement | null} */ (owner)?.focus({ preventScroll: true });
     }
-    fill(this.host, chips);
-    this.#refocus(focused);
     this.show(this.#near);
   }
 
@@ -85,70 +84,43 @@ export default class Inboxes {
   }
 
   /**
-   * The button that had the focus, or the next one in the same inbox.
-   * @param {DOMStringMap | null} focused
-   */
-  #refocus(focused) {
-    if (!focused?.receiver) return;
-    const same = /** @type {HTMLElement[]} */ ([
-      ...this.host.querySelectorAll(`[data-receiver="${focused.receiver}"]`),
-    ]);
-    const target = same.find((button) => button.dataset.key === focused.key) ?? same[0];
-    const root = /** @type {Document | ShadowRoot} */ (this.host.getRootNode());
-    (target ?? /** @type {HTMLElement | null} */ (root.querySelector(`[data-endpoint="${focused.receiver}"]`)))?.focus({
-      preventScroll: true,
-    });
-  }
-
-  /**
    * The count of waiting messages, on the outer edge of the card; the list comes on a click.
    * @param {import("./layout.js").Layout} layout
    * @param {number} receiver
-   * @param {InboxItem[]} items
+   * @param {number} count
    */
-  #chip(layout, receiver, items) {
+  #chip(layout, receiver, count) {
     const box = endpointBox(layout, receiver);
     if (!box) return null;
     const isAbove = receiver < CLIENT_BASE && box.y < (layout.box.top + layout.box.bottom) / 2;
     const x = Math.min(box.x + box.halfW - CHIP.w / 2 - 8, layout.width - CHIP.w - 2);
     const y = isAbove ? Math.max(0, box.y - box.halfH - CHIP.h + 7) : box.y + box.halfH - 7;
-    const chip = this.#moreButton(receiver, items, String(items.length));
-    chip.className = "inbox-chip";
-    chip.prepend(icon("inbox", 13));
-    chip.setAttribute(
-      "aria-label",
-      this.app.t("inbox.chip", { name: endpointName(this.app.run, receiver), count: items.length }),
-    );
+    const chip = this.#chips.get(receiver) ?? this.#newChip(receiver);
+    const label = this.app.t("inbox.chip", { name: endpointName(this.app.run, receiver), count });
+    if (chip.getAttribute("aria-label") !== label) {
+      chip.setAttribute("aria-label", label);
+      /** @type {Text} */ (chip.lastChild).data = String(count);
+    }
     chip.style.left = `${x}px`;
     chip.style.top = `${Math.min(y, layout.height - CHIP.h)}px`;
     return chip;
   }
 
-  /**
-   * @param {number} receiver
-   * @param {InboxItem[]} items
-   * @param {string} words
-   */
-  #moreButton(receiver, items, words) {
-    return h(
-      "button",
-      {
-        type: "button",
-        class: "inbox-more",
-        data: { receiver: String(receiver), key: "more" },
-        onclick: (/** @type {Event} */ event) =>
-          this.#openAll(receiver, items, /** @type {Element} */ (event.currentTarget)),
-      },
-      words,
-    );
+  /** @param {number} receiver */
+  #newChip(receiver) {
+    const data = { receiver: String(receiver) };
+    const chip = h("button", { type: "button", class: "inbox-chip", data }, icon("inbox", 13), "0");
+    chip.addEventListener("click", () => this.#openAll(receiver, chip));
+    this.#chips.set(receiver, chip);
+    return chip;
   }
 
   /**
    * @param {number} receiver
-   * @param {InboxItem[]} items
    * @param {Element} opener
    */
-  #openAll(receiver, items, opener) {
+  #openAll(receiver, opener) {
+    const items = inboxes(this.app).get(receiver) ?? [];
     const anchor = opener.getBoundingClientRect();
     this.overlays.open(({ openPanel }) => {
       const title = this.app.t("inbox.of", { name: endpointName(this.app.run, receiver) });
@@ -187,7 +159,7 @@ export default class Inboxes {
         type: "button",
         class: `inbox-item${isMessage ? ` tone-${item.tone}` : " timer"}${isMessage && item.reply ? " reply" : ""}${isMessage && item.dead ? " dead" : ""}${flying ? " flying" : ""}`,
         title: due ? `${accessible} · ${due}` : accessible,
-        data: { receiver: String(receiver), key: isMessage ? `m${item.id}` : `t${item.timer}` },
+        data: { receiver: String(receiver) },
         onclick: () => takeItem(app, item),
         oncontextmenu: (/** @type {MouseEvent} */ event) => {
           event.preventDefault();

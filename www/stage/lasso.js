@@ -34,5 +34,7 @@ function cutAlong(app, layout, points) {
     app.toast(app.t("partition.missed"), "bad");
     return;
   }
-  app.run.act({ type: "partition", side });
+  // The caption names the side that is cut off.
+  const others = [...Array(layout.count).keys()].filter((node) => !side.includes(node));
+  app.run.act({ type: "partition", side: closed || side.length <= others.length ? side : others });
 }

@@ -132,9 +132,18 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
   const fixed = [...obstacles, ...(layout.isDots ? [] : endRects(layout))];
   /** @type {Placed[]} */
   const labelled = [];
-  const rank = (/** @type {Placed} */ { id, isNext }) => (isNext ? 0 : wanted.has(id) ? 1 : before.has(id) ? 2 : 3);
+  // A newer label gives way to an older one, or the two would push each other back and forth.
+  const newestFirst = [...before.keys()].reverse();
+  const rank = (/** @type {Placed} */ { id, isNext }) =>
+    isNext ? before.size + 1 : wanted.has(id) ? before.size : newestFirst.indexOf(id);
   const queue = placed.filter(({ id, isNext, isFaint }) => !(isCrowd || isFaint) || isNext || wanted.has(id));
-  queue.sort((a, b) => rank(a) - rank(b) || a.id - b.id);
+  queue.sort((a, b) => rank(b) - rank(a) || a.id - b.id);
+  const areTwins = (/** @type {Placed} */ a, /** @type {Placed} */ b) =>
+    a !== b &&
+    a.from === b.from &&
+    a.to === b.to &&
+    a.lost === b.lost &&
+    labelOf(a.id).short === (b.remark ?? labelOf(b.id).short);
 
   /**
    * Puts a label on its way, as near to its message as there is room.
@@ -148,7 +157,12 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
     const words = layout.numbered(message.kind, text);
     const w = pillWidth(measure(words), layout);
     const former = before.get(message.id);
-    const tries = (former === undefined ? offsets : [former * 0.94, ...offsets]).map((by) => message.progress + by);
+    // A displaced label glides back until something is in its way, and stays there.
+    // Twins do not glide: they would merge and part for ever.
+    const glide = queue.some((other) => areTwins(other, message)) ? 1 : 0.94;
+    const tries = (former === undefined ? offsets : [former * glide, former, ...offsets]).map(
+      (by) => message.progress + by,
+    );
     const taken = [...fixed, ...labelled.flatMap((other) => (other === message ? [] : pillOf(other)))];
     const gap = former === undefined && !isAside ? GAP.new : GAP.old;
     const spot = path && spotOn(layout, path, w, message.h, tries, taken, gap, isAside);
@@ -165,8 +179,7 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
    */
   const share = (message, short) =>
     labelled.some((host) => {
-      if (host.from !== message.from || host.to !== message.to || host.lost !== message.lost) return false;
-      if (labelOf(host.id).short !== short || !put(host, `${short} ×${host.count + 1}`, NEAR)) return false;
+      if (!areTwins(host, message) || !put(host, `${short} ×${host.count + 1}`, NEAR)) return false;
       host.count++;
       return true;
     });

@@ -122,6 +122,4 @@ show(table = "decided", rows = 2)
 
 def decided():
     in_sync = " ".join(["n%d" % (node + 1) for node in my.in_sync])
-    if len(my.in_sync) > 4:
-        in_sync = "%d/%d" % (len(my.in_sync), node_count() - 1)
     return [("leader", "n%d" % (my.leader + 1)), ("ISR", in_sync)] if me == 0 else None
