@@ -299,6 +299,21 @@ test("the diagram below the stage fits a timed run to its width, until the user 
   await page.close();
 });
 
+test("the name of a node catches up with a crash while the run waits for its reader", async () => {
+  const { page } = await open(browser, server.address, "?scenario=raft/nine-nodes", LAPTOP);
+  await page.evaluate(() => probe.playThrough([0, 1]));
+  await page.getByRole("button", { name: /^Node n9, crashed/ }).waitFor();
+  await page.close();
+});
+
+test("the arrow keys move through an inbox", async () => {
+  const { page } = await open(browser, server.address, "?scenario=raft/figure-8&at=5", LAPTOP);
+  await page.locator('.inbox-chip[data-receiver="0"]').press("Enter");
+  await page.locator(".inbox-item").first().press("ArrowDown");
+  await page.locator(".inbox-item:nth-child(2):focus").waitFor();
+  await page.close();
+});
+
 test("a command is named in the caption, and an inbox that empties hands its focus to its node", async () => {
   const { page } = await open(browser, server.address, "?scenario=written/pbft-three-phases", LAPTOP);
   await page.evaluate(() => probe.openText("protocol written pbft\nnodes 4\nclients 0\npace by-hand"));

@@ -123,3 +123,11 @@ test("votes for different values name them, and every phase of a view change has
   );
   for (const title of ["pre-prepare", "view change", "new view"]) assert.ok(texts.includes(title), title);
 });
+
+test("on a phone, each of up to nine acceptors shows what it has accepted", () => {
+  for (let nodes = 3; nodes <= 9; nodes++) {
+    const playground = openText(`protocol paxos\nnodes ${nodes}\ninvoke A propose tea\nrun 300`);
+    playground.seek(0, playground.cursor().length);
+    assert.equal(draw(playground, PHONE).texts.filter((text) => text === "11: tea").length, nodes);
+  }
+});

@@ -67,7 +67,7 @@ export default {
   "landing.next": "Why is there never a second leader in one term?",
   "landing.lesson": "Open the Raft lesson",
   "inbox.of": "Inbox of {name}",
-  "inbox.how": "Click to deliver; right-click or hold for more.",
+  "inbox.how": "Messages and timers. Click to deliver; right-click or hold for more.",
   "inbox.in": "{ms} ms",
   "inbox.due": "due at {ms} ms",
   "inbox.deliver": "Deliver to {name} from {from}: {what}",

@@ -68,7 +68,7 @@ export default {
   "landing.next": "为什么一个任期内不会有第二个领导者？",
   "landing.lesson": "打开 Raft 这一课",
   "inbox.of": "{name} 的收件箱",
-  "inbox.how": "点击即送达；右键或长按查看更多操作。",
+  "inbox.how": "消息和定时器。点击即送达；右键或长按查看更多操作。",
   "inbox.in": "{ms} ms",
   "inbox.due": "{ms} 毫秒时到期",
   "inbox.deliver": "送达 {name}，来自 {from}：{what}",

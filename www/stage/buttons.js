@@ -81,11 +81,12 @@ export function createButtons(stage, app) {
     place();
   });
   app.on("selection", name);
-  let namedAt = 0;
-  app.on("change", () => {
+  let [namedAt, isStale] = [0, false];
+  app.on("change", () => (isStale = true));
+  app.on("tick", () => {
     // While it runs, names that change sixty times a second help nobody.
-    if (app.playback.playing && performance.now() - namedAt < 400) return;
-    namedAt = performance.now();
+    if (!isStale || (app.playback.playing && performance.now() - namedAt < 400)) return;
+    [namedAt, isStale] = [performance.now(), false];
     place();
     name();
   });

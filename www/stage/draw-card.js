@@ -45,8 +45,9 @@ const DIAL_POINTS = 12,
  * @param {Scene} scene
  * @param {() => typeof import("./parts.js").default | null | undefined} partsCode asked for only if the card needs it
  */
-export function drawCard(pen, tile, { x, y, w, h, isFlat, air = 0 }, scene, partsCode) {
-  const { em, lines } = scene.layout;
+export function drawCard(pen, tile, place, scene, partsCode) {
+  const { em } = scene.layout;
+  const { x, y, w, h, isFlat, air = 0, lines = scene.layout.lines } = place;
   const box = { x: x - w / 2, y: y - h / 2, w, h };
   if (isPlaceholder(w, scene.layout)) return partsCode()?.drawPlaceholder(pen, tile, { x, y, w, h }, scene);
   const shown = partsWithin(tile, lines);
@@ -271,7 +272,7 @@ function drawTally(pen, tally, { x, y, w, h }, { frame, layout: { small }, colou
   const end = Math.min(x + w, left + places * named + wide(count, 700) + small);
   const right = end - write(pen, count, end, middle, { size: small, weight: 700, colour, align: "right" }) - 4;
   const ink = colours[inkOfMembers(cells)] ?? colour;
-  const r = isWide ? Math.min(named / 2 - 1.7, h / 2 - 2) : named / 2 - 1;
+  const r = isWide ? Math.min(named / 2 - 1.7, Math.max(h / 2 - 2, 0.75 * small)) : named / 2 - 1;
   if (hasNames && isWide && isEnough(tally)) {
     // Enough answers are one quorum.
     roundRect(pen, left + named / 2 - r - 3, middle - r - 3, (cells.length - 1) * named + 2 * r + 6, 2 * r + 6, named);

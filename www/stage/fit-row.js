@@ -20,13 +20,10 @@ export function fitRow({ text, note }, fits) {
     const counted = `${items.slice(0, count).join(" ")} +${items.length - count}`;
     if (fits(text, counted)) return { text, note: counted };
   }
-  for (const name of LONG_WORD.test(text) ? [4, 3].map((length) => `${text.slice(0, length)}.`) : [])
-    if (fits(name, note)) return { text: name, note };
+  const names = LONG_WORD.test(text) ? [4, 3].map((length) => `${text.slice(0, length)}.`) : [text];
+  const whole = [names.find((name) => fits(name, note)) ?? names[names.length - 1], note];
   // The longer of the two gives way.
-  const [whole, kept] = [
-    [text, note],
-    [[...text], [...note]],
-  ];
+  const kept = whole.map((words) => [...words]);
   const cut = (/** @type {number} */ at) => (kept[at].join("") === whole[at] ? whole[at] : `${kept[at].join("")}…`);
   while (kept.flat().length > 2 && !fits(cut(0), cut(1))) kept[kept[0].length > kept[1].length ? 0 : 1].pop();
   return { text: cut(0), note: cut(1) };

@@ -122,7 +122,7 @@ export default class Inboxes {
   #openAll(receiver, opener) {
     const items = inboxes(this.app).get(receiver) ?? [];
     const anchor = opener.getBoundingClientRect();
-    this.overlays.open(({ openPanel }) => {
+    this.overlays.open(({ openPanel, moveFocus }) => {
       const title = this.app.t("inbox.of", { name: endpointName(this.app.run, receiver) });
       const list = h(
         "div",
@@ -133,6 +133,7 @@ export default class Inboxes {
           return button;
         }),
       );
+      list.addEventListener("keydown", (event) => moveFocus(event, list, "button"));
       const head = [h("div", { class: "pop-title" }, title), h("p", { class: "pop-note" }, this.app.t("inbox.how"))];
       openPanel(anchor, { title }, [...head, list]);
     });

@@ -8,8 +8,8 @@ import { STEP_SIGNS } from "./pen.js";
 
 /**
  * @typedef {{x: number, y: number, w: number, h: number}} Place `x` and `y` are its middle
- * @typedef {Place & {nameX?: number, nameY?: number, isNamed?: boolean, isFlat?: boolean, air?: number}} NodePlace
- *   `air` is its further height for each part, which goes between them
+ * @typedef {Place & {nameX?: number, nameY?: number, isNamed?: boolean, isFlat?: boolean, air?: number, lines?: number}} NodePlace
+ *   `air` is its further height for each part, which goes between them; `lines` replaces the layout's
  * @typedef {{x: number, y: number, r: number, left: number, top: number, w: number, h: number, side?: number}} ClientPlace
  *   `x`, `y` and `r` are its circle's; the box holds its words, too; one beside its node has a `side`, which is -1 if its
  *   ways begin on its left

@@ -5,6 +5,6 @@ import english from "../locale/en.overlays.js";
 
 addWords(english, () => import("../locale/zh.overlays.js"));
 
-export { closePopover, openPanel, popoverIsOpen, standIn } from "../ui/popover.js";
+export { closePopover, moveFocus, openPanel, popoverIsOpen, standIn } from "../ui/popover.js";
 export { openClientForm } from "./client-form.js";
 export { openMessageMenu, openNodeMenu, openTimerMenu } from "./menus.js";

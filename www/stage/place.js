@@ -138,7 +138,7 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
     isNext ? before.size + 1 : wanted.has(id) ? before.size : newestFirst.indexOf(id);
   const queue = placed.filter(({ id, isNext, isFaint }) => !(isCrowd || isFaint) || isNext || wanted.has(id));
   queue.sort((a, b) => rank(b) - rank(a) || a.id - b.id);
-  const areTwins = (/** @type {Placed} */ a, /** @type {Placed} */ b) =>
+  const areEqual = (/** @type {Placed} */ a, /** @type {Placed} */ b) =>
     a !== b &&
     a.from === b.from &&
     a.to === b.to &&
@@ -158,8 +158,8 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
     const w = pillWidth(measure(words), layout);
     const former = before.get(message.id);
     // A displaced label glides back until something is in its way, and stays there.
-    // Twins do not glide: they would merge and part for ever.
-    const glide = queue.some((other) => areTwins(other, message)) ? 1 : 0.94;
+    // Those of equal messages do not glide: they would merge and part for ever.
+    const glide = queue.some((other) => areEqual(other, message)) ? 1 : 0.94;
     const tries = (former === undefined ? offsets : [former * glide, former, ...offsets]).map(
       (by) => message.progress + by,
     );
@@ -179,7 +179,7 @@ export function giveLabels(placed, { layout, labelOf, measure, before, wanted, o
    */
   const share = (message, short) =>
     labelled.some((host) => {
-      if (!areTwins(host, message) || !put(host, `${short} ×${host.count + 1}`, NEAR)) return false;
+      if (!areEqual(host, message) || !put(host, `${short} ×${host.count + 1}`, NEAR)) return false;
       host.count++;
       return true;
     });

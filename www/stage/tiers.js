@@ -38,7 +38,11 @@ function arrange(room) {
     const arranged = inColumns(room, tiers, em);
     if (arranged) return arranged;
   }
-  for (let lines = linesWanted(figure.tiles); lines >= -1; lines--) {
+  const wanted = linesWanted(figure.tiles);
+  const fewer = Array.from({ length: wanted + 2 }, (_, less) => wanted - less);
+  // Of the two roles of a node, the one with its table is the last to lose lines.
+  const stages = [...fewer.map((lines) => [lines, wanted]), ...fewer.slice(1).map((lines) => [lines, lines])];
+  for (const [lines, tableLines] of stages) {
     // Smaller letters and a phone's narrow cards are better than a tier in two rows, whose messages go round cards.
     for (const [isTight, mayWrap] of [
       [narrow, false],
@@ -46,7 +50,7 @@ function arrange(room) {
       [narrow, true],
     ]) {
       for (const em of isTight && !narrow && room.count > 5 ? [...ems, ...EMS_CROWDED] : ems) {
-        const arranged = inBands(room, tiers, { em, lines, isTight, mayWrap });
+        const arranged = inBands(room, tiers, { em, lines, tableLines, isTight, mayWrap });
         if (arranged) return arranged;
       }
     }
@@ -94,30 +98,34 @@ function inColumns({ figure, box, isSeated }, tiers, em) {
 /**
  * @param {Room} room
  * @param {Tier[]} tiers
- * @param {{em: number, lines: number, isTight: boolean, mayWrap: boolean}} size
+ * @param {{em: number, lines: number, tableLines: number, isTight: boolean, mayWrap: boolean}} size
  * @returns {Arranged | null}
  */
-function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight, mayWrap }) {
+function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, tableLines, isTight, mayWrap }) {
   const isBeside = !isTight && box.right - box.left >= 1000;
   // Seated clients leave their column to the names.
   const edge = isBeside && isSeated ? EDGE : box.left;
   const left = Math.max(box.left, edge + (isBeside ? NAME.beside * em : 0));
   // Groups are drawn around the cards.
   const [wide, gap] = [box.right - (narrow ? 0 : 8) - left, (isTight ? 0.7 : 1.6) * em];
-  const least = (lines > 0 ? WIDTH[isTight ? "narrow" : "least"] : WIDTH.bare) * em;
-  const across = Math.floor((wide + gap) / (least + gap));
+  const leastWidth = (/** @type {number} */ count) =>
+    (count > 0 ? WIDTH[isTight ? "narrow" : "least"] : WIDTH.bare) * em;
   const bands = tiers.map(({ name, tiles }) => {
+    const isTable = tiles.every((tile) => hasTwin(figure, tile) && partOfKind(tile, "table"));
+    const own = isTable ? tableLines : lines;
+    const across = Math.floor((wide + gap) / (leastWidth(own) + gap));
     const rows = Math.ceil(tiles.length / Math.max(1, across));
-    const isFlat = !narrow && lines > 0 && (wide + gap) / Math.ceil(tiles.length / rows) - gap >= FLAT_WIDTH * em;
-    const h = cardHeight(null, { em, lines: Math.min(lines, linesWanted(tiles)), isFlat });
+    const isWide = !narrow && (wide + gap) / Math.ceil(tiles.length / rows) - gap >= FLAT_WIDTH * em;
+    const isFlat = own > 0 && (isWide || (isTable && rows > 1));
+    const h = cardHeight(null, { em, lines: Math.min(own, linesWanted(tiles)), isFlat });
     const title = isBeside || name === "" ? 0 : NAME.above * em;
-    return { name, tiles, rows, h, isFlat, title, top: 0, high: title + rows * (h + 1.3 * em) - 1.3 * em };
+    return { name, tiles, rows, across, own, h, isFlat, title, top: 0, high: title + rows * (h + 1.3 * em) - 1.3 * em };
   });
   // A group without a name keeps room for the names of those that will come.
   const hasFoot = isBeside && figure.parts.some(({ kind, name }) => kind === "group" && name === "");
   const spare = bands.reduce((rest, { high }) => rest - high, box.bottom - box.top - (hasFoot ? NAME.below * em : 8));
   const between = Math.min(BETWEEN[isTight ? "mostNarrow" : "most"] * em, spare / Math.max(1, bands.length - 1));
-  if (across < 1 || between < (bands.length > 1 ? BETWEEN.least * em : 0)) return null;
+  if (bands.some(({ across }) => across < 1) || between < (bands.length > 1 ? BETWEEN.least * em : 0)) return null;
   // A message from one end of a full tier to the other end of the next must pass between them.
   if (hasFoot && bands.every(({ tiles }) => tiles.length > 3) && between < BETWEEN.slanted * em) return null;
   if (!mayWrap && bands.some(({ rows }) => rows > 1)) return null;
@@ -126,7 +134,7 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
   const nodes = [];
   let top = box.top + (spare - between * (bands.length - 1)) / 2;
   for (const [tier, band] of bands.entries()) {
-    const { tiles, rows, h, isFlat, title } = band;
+    const { tiles, rows, own, h, isFlat, title } = band;
     const perRow = Math.ceil(tiles.length / rows);
     // Between the tiers above and below, messages need a way past the cards.
     const isParted = perRow === 2 && tier > 0 && tier < bands.length - 1;
@@ -147,7 +155,15 @@ function inBands({ figure, box, narrow, isSeated }, tiers, { em, lines, isTight,
       const air = tiles.length === 1 && isFlat && between > 6 * em ? CARD_PADDING / Math.max(2, tile.parts.length) : 0;
       nodes[figure.tiles.indexOf(tile)] = isUnused
         ? { x, y, w: Math.round(WIDTH.unused * em), h: cardHeight(null, { em, lines: -1 }) }
-        : { x, y, w, h: cardHeight(tile, { em, lines, isFlat }) + air * tile.parts.length, isFlat, air };
+        : {
+            x,
+            y,
+            w,
+            h: cardHeight(tile, { em, lines: own, isFlat }) + air * tile.parts.length,
+            isFlat,
+            air,
+            lines: own,
+          };
     });
     band.top = top;
     top += band.high + between;
