@@ -4,6 +4,7 @@ pub mod action;
 pub mod budget;
 pub mod card;
 pub mod caveat;
+pub mod command;
 pub mod figure;
 pub mod history;
 pub mod ids;
