@@ -7,6 +7,7 @@ use std::fmt;
 
 use crate::model::action::{ActionKind, Input};
 use crate::model::budget::Budget;
+use crate::model::command::Command;
 use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
 use crate::protocol::{Definition, Sheet};
 use crate::protocols::{self, Entry, REGISTRY};
@@ -329,7 +330,9 @@ pub(crate) fn unknown_participant(config: &Config, step: &Step) -> Option<Phrase
             let inputs = kind.inputs();
             kind.form().inputs.iter().find_map(|input| match input {
                 Input::node => node(inputs.node),
-                Input::argument => node(inputs.argument),
+                Input::argument if matches!(Command::of(kind), None | Some(Command::About(..))) => {
+                    node(inputs.argument)
+                }
                 Input::asked => inputs.asked.and_then(node),
                 Input::from => nodes(*inputs.from),
                 Input::to => nodes(*inputs.to),

@@ -8,6 +8,7 @@ use super::program::{self, Program};
 use super::{MessageVerb, Pace, Scenario, Selector, Step, TextError, unknown_participant};
 use crate::history::judge_is_ready;
 use crate::model::action::{ACTION_FORMS, ActionForm, ActionKind, Input, Inputs};
+use crate::model::command::{Command, OUTCOMES_MAX};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Operation;
 use crate::protocol::Sheet;
@@ -22,7 +23,8 @@ const HEADERS: &str = "title, about, nodes, clients, seed, pace, open-at, budget
                        workload, start-clock, set, without or disk";
 const STEPS: &str = "note, expect, run, at, step, settle, wait, deliver, drop, duplicate, delay, \
                      timeout, crash, restart, pause, resume, lose-disk, hold-disk, sync-disk, cut, \
-                     heal, partition, clock, corrupt, forge, rule, invoke, retry, give-up or command";
+                     heal, partition, clock, corrupt, forge, rule, invoke, retry, give-up, command, \
+                     action, choose or loop";
 
 /// Reads a scenario.
 ///
@@ -312,6 +314,11 @@ fn act(line: &mut Line<'_>, keyword: &str, steps: &mut Vec<Step>, sheet: &Sheet)
             ActionKind::SetRule { rule, on }
         }
         "invoke" => invocation(line, sheet)?,
+        "command" | "action" | "choose" => {
+            let node = line.node()?;
+            command(line, keyword, sheet)?.at(node)
+        }
+        "loop" => Command::Loop.at(NodeId(0)),
         _ => {
             let begins = |form: &&ActionForm| form.line.split(' ').next() == Some(keyword);
             let form = ACTION_FORMS.iter().find(begins);
@@ -345,19 +352,33 @@ fn inputs(line: &mut Line<'_>, sheet: &Sheet, form: &ActionForm) -> Parsed<Input
                 let timer = sheet.timer(line.word(&names)?);
                 inputs.timer = timer.map_or_else(|| line.unexpected(&names), Ok)?;
             }
-            Input::command => {
-                let names: Vec<&str> = sheet.commands.iter().map(|command| command.name).collect();
-                if names.is_empty() {
-                    return line.error(format!("{} has no commands for operators", sheet.title));
-                }
-                let names = names.join(" or ");
-                let command = sheet.command(line.word(&names)?);
-                inputs.command = command.map_or_else(|| line.unexpected(&names), Ok)?;
-            }
             _ => unreachable!("the lines with other inputs have arms of their own"),
         }
     }
     Ok(inputs)
+}
+
+/// What follows the node of `command`, `action` or `choose`.
+fn command(line: &mut Line<'_>, keyword: &str, sheet: &Sheet) -> Parsed<Command> {
+    if keyword == "choose" {
+        let outcome = line.number("the index of an option", 0, (OUTCOMES_MAX - 1).into())? as u16;
+        return match line.accept("at") {
+            false => Ok(Command::Choice(outcome)),
+            true if line.word("start")? == "start" => Ok(Command::InitialChoice(outcome)),
+            true => line.unexpected("start"),
+        };
+    }
+    let names: Vec<&str> = sheet.commands.iter().map(|command| command.name).collect();
+    if names.is_empty() {
+        return line.error(format!("{} has no commands for operators", sheet.title));
+    }
+    let names = names.join(" or ");
+    let Some(place) = sheet.command(line.word(&names)?) else { return line.unexpected(&names) };
+    Ok(match (keyword, line.peek()) {
+        ("action", _) => Command::Action(place),
+        (_, None) => Command::Plain(place),
+        _ => Command::About(place, line.node()?),
+    })
 }
 
 /// `A put x 5 to n1`: the node is optional.

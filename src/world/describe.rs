@@ -1,7 +1,8 @@
 //! Actions and nodes in one line each, in the words of scenarios.
 
 use super::{World, kind_name};
-use crate::model::action::{ActionForm, ActionKind, Input, Inputs};
+use crate::model::action::{ActionCode, ActionForm, ActionKind, Input, Inputs};
+use crate::model::command::Command;
 use crate::model::ids::{MessageId, NodeId};
 use crate::protocol::Sheet;
 use stdx::worded;
@@ -13,6 +14,16 @@ pub(crate) fn action_line(
     inputs: &Inputs,
     message: &str,
 ) -> String {
+    let command = Command::new(inputs.command, inputs.argument);
+    let line = match command {
+        _ if form.code != ActionCode::Command => form.line,
+        Command::About(..) => form.line,
+        Command::Plain(_) => "command {node} {command}",
+        Command::Action(_) => "action {node} {command}",
+        Command::Choice(_) => "choose {node} {argument}",
+        Command::InitialChoice(_) => "choose {node} {argument} at start",
+        Command::Loop => "loop",
+    };
     let value = |input: &Input| match input {
         Input::message => message.to_owned(),
         Input::by_ms => inputs.by_ms.to_string(),
@@ -37,11 +48,14 @@ pub(crate) fn action_line(
             let command = sheet.commands.get(usize::from(inputs.command));
             command.map_or("?", |command| command.name).to_owned()
         }
-        Input::argument => inputs.argument.to_string(),
+        Input::argument => match command {
+            Command::Choice(outcome) | Command::InitialChoice(outcome) => outcome.to_string(),
+            _ => inputs.argument.to_string(),
+        },
         Input::claim => inputs.claim.to_string(),
     };
     let (mut template, mut values) = (String::new(), Vec::new());
-    for word in form.line.split(' ') {
+    for word in line.split(' ') {
         let input = form.inputs.iter().find(|input| input.name() == word);
         let said = input.map(value);
         if said.as_deref() == Some("") {

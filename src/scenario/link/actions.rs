@@ -108,7 +108,11 @@ pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) ->
                 inputs.asked = node.checked_sub(1).map(|node| NodeId(node as u16));
             }
             Input::operation => inputs.operation = read_operation(reader, operation)?,
-            Input::command => inputs.command = reader.place("the command", sheet.commands)?,
+            Input::command => inputs.command = reader.byte("the command")?,
+            // See `model/command.rs`. Numbers without a meaning fail when the link is checked as a text.
+            Input::argument if form.code == ActionCode::Command => {
+                inputs.argument = NodeId(reader.number("a node", u16::MAX.into())? as u16);
+            }
             Input::argument => inputs.argument = node(reader)?,
             Input::claim => {
                 inputs.claim = reader.text("the forged message", WORDS_BYTES_MAX)?.into()
