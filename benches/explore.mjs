@@ -1,12 +1,9 @@
 // The explorer's speed, natively and in the module, and against the crate stateright on the same worlds.
 // All by processor time. Prints a line of JSON for each figure. ACTIONS_BINARY names the program built from benches/explore.rs.
-import { Explorer } from "../pkg/consensus_playground.js";
 import { median, print } from "./figures.mjs";
-import { native, start } from "./module.mjs";
+import { native, search, start } from "./module.mjs";
 
 const ROUNDS = 3;
-/** States expanded between two returns from the module, as a worker does it. */
-const SLICE = 4096;
 
 start();
 for (const name of native("names").trim().split("\n")) measure(name);
@@ -25,19 +22,13 @@ function measure(name) {
     [word, states, bytes] = [ended, Number(distinct), Number(table)];
     rates.native.push(states / Number(seconds));
     rates.fall.push(Number(first) / Number(last));
-    const explorer = Explorer.fromText(text, request);
-    let progress = "running";
-    const before = process.cpuUsage();
-    while (progress === "running") progress = explorer.advance(SLICE);
-    const { user, system } = process.cpuUsage(before);
-    const view = explorer.view();
-    explorer.free();
-    if (progress !== word || view.distinct !== states) {
+    const wasm = search(text, request);
+    if (wasm.progress !== word || wasm.states !== states) {
       throw new Error(
-        `${name}: ${word} after ${states} states natively, ${progress} after ${view.distinct} in the module`,
+        `${name}: ${word} after ${states} states natively, ${wasm.progress} after ${wasm.states} in the module`,
       );
     }
-    rates.wasm.push((states * 1_000_000) / (user + system));
+    rates.wasm.push(states / wasm.seconds);
     const theirs = native("stateright", name).trim().split("\t");
     if (theirs.length === 2) rates.theirs.push(Number(theirs[0]) / Number(theirs[1]));
   }

@@ -2,9 +2,11 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { gzipSync } from "node:zlib";
-import { coreExports, initSync, judgeLoaded, protocolLoaded } from "../pkg/consensus_playground.js";
+import { Explorer, coreExports, initSync, judgeLoaded, protocolLoaded } from "../pkg/consensus_playground.js";
 
 const folder = new URL("../pkg/", import.meta.url);
+/** States expanded between two returns from the module, as a worker does it. */
+const SLICE = 4096;
 
 /** The modules beside the core: one for each protocol, and what is not needed at first. */
 export function modules() {
@@ -23,6 +25,22 @@ export function start() {
     if (name === "part_judge") judgeLoaded();
   }
   return core;
+}
+
+/**
+ * Searches in the module, and measures the processor time.
+ * @param {string} text
+ * @param {string} request
+ */
+export function search(text, request) {
+  const explorer = Explorer.fromText(text, request);
+  let progress = "running";
+  const before = process.cpuUsage();
+  while (progress === "running") progress = explorer.advance(SLICE);
+  const { user, system } = process.cpuUsage(before);
+  const states = explorer.view().distinct;
+  explorer.free();
+  return { progress, states, seconds: (user + system) / 1e6 };
 }
 
 /**

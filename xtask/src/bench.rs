@@ -114,6 +114,7 @@ fn explore(project: &Project, is_written: bool) -> Result<()> {
     println!("\n== exploring, natively and in Node ==");
     let script = "benches/explore.mjs";
     own_table(project, "explore", script, is_written.then_some(EXPLORE_MARKER))?;
+    command_table(project, "benches/spin.mjs", is_written.then_some("<!-- spin -->"))?;
     command_table(project, "benches/parallel.mjs", is_written.then_some("<!-- parallel -->"))
 }
 

@@ -1,0 +1,5 @@
+/* flapping.py */
+#include "fair.pml"
+bit leading;
+FAIR(turn, leading = !leading || RULE)
+ltl a_leader { <> [] leading }
