@@ -4,9 +4,9 @@
 
 use std::sync::Arc;
 
-use crate::problem::{Checked, Problem, Spot, perhaps};
-use crate::program::{Handler, NODE, Program};
-use crate::run::Run;
+use crate::problem::{Checked, Problem, Spot, perhaps, problem};
+use crate::program::Program;
+use crate::run::{Run, Stop};
 use crate::value::{Graph, Object, Value};
 use stdx::worded;
 
@@ -128,6 +128,54 @@ pub struct Done {
     pub missed: u64,
 }
 
+/// What a design's handlers can ask of the world beyond their [`Surroundings`].
+#[derive(Default)]
+#[non_exhaustive]
+pub struct Environment<'a> {
+    /// The history variables; `None` for their initial values.
+    pub ghost: Option<&'a Graph>,
+    /// The node's clock.
+    pub now_ms: i64,
+    /// The nodes that have crashed.
+    pub down: &'a [u16],
+    /// Picks one of so many options, of which there is at least one. Without it, [`Surroundings::random`] does.
+    pub choose: Option<&'a mut dyn FnMut(usize) -> usize>,
+    /// Asks for [`Step::lines`].
+    pub traces_lines: bool,
+    /// Asks for [`Step::choices`].
+    pub names_options: bool,
+}
+
+/// The outcome of an event, with what was seen on the way.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Step {
+    /// The node and its effects, or why the handler failed.
+    pub result: Result<Done, Problem>,
+    /// True if the problem is the reason of an `assert`, or else its condition.
+    pub is_failed_assert: bool,
+    /// The history variables, if they have changed.
+    pub ghost: Option<Graph>,
+    /// A text for each `print`.
+    pub printed: Vec<String>,
+    /// The first lines of the statements that ran, ascending.
+    pub lines: Vec<u32>,
+    /// Each `choose`, in order.
+    pub choices: Vec<Choice>,
+}
+
+/// One call of `choose`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Choice {
+    /// Its line.
+    pub line: u32,
+    /// The option that was chosen.
+    pub value: String,
+    /// The first 64 options.
+    pub options: Vec<String>,
+}
+
 /// A value in a list or dictionary.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
@@ -151,8 +199,44 @@ pub enum Verdict {
 impl Program {
     /// A node that starts from its disk, or for the first time, before its own handler has run.
     pub fn node(&self, number: u16, disk: Option<&Node>) -> Node {
+        self.node_from(&self.initial, number, disk)
+    }
+
+    /// As [`Program::node`]. In a design, initial values follow the number of nodes and the settings.
+    ///
+    /// # Errors
+    /// An initial value cannot be computed with these.
+    pub fn node_in(
+        &self,
+        number: u16,
+        disk: Option<&Node>,
+        nodes: u16,
+        settings: &[i64],
+    ) -> Result<Node, Problem> {
+        match &self.initialisers {
+            Some([fields, _]) if !self.is_usual(nodes, settings) => {
+                let mut initial = self.members(fields, nodes, settings).map_err(|it| *it)?;
+                initial.roots.insert(0, Value::None);
+                Ok(self.node_from(&initial, number, disk))
+            }
+            _ => Ok(self.node(number, disk)),
+        }
+    }
+
+    /// The initial history variables for this number of nodes and these settings.
+    ///
+    /// # Errors
+    /// An initial value cannot be computed with these.
+    pub fn ghost_in(&self, nodes: u16, settings: &[i64]) -> Result<Option<Graph>, Problem> {
+        let initialisers = self.initialisers.as_ref().filter(|_| self.design().ghost.is_some());
+        initialisers
+            .map(|[_, ghost]| self.members(ghost, nodes, settings).map_err(|it| *it))
+            .transpose()
+    }
+
+    fn node_from(&self, initial: &Graph, number: u16, disk: Option<&Node>) -> Node {
         let mut heap = crate::value::Heap::default();
-        let mut roots = heap.load(&self.initial);
+        let mut roots = heap.load(initial);
         if let Some(disk) = disk {
             let kept = heap.load(disk);
             for (root, kept) in roots.iter_mut().zip(kept).take(self.durable()) {
@@ -203,7 +287,35 @@ impl Program {
         event: &Event<'_>,
         surroundings: Surroundings<'a>,
     ) -> Result<Done, Problem> {
+        self.step(node, event, surroundings, Environment::default()).result
+    }
+
+    /// As [`Program::happen`], for a design. An action that chooses among nothing changes nothing.
+    pub fn step(
+        &self,
+        node: &Node,
+        event: &Event<'_>,
+        surroundings: Surroundings<'_>,
+        environment: Environment<'_>,
+    ) -> Step {
+        let Environment { ghost, now_ms, down, choose, traces_lines, names_options } = environment;
+        let ghost = ghost.or(self.design().ghost.as_ref());
+        let choose = choose.map(|choose| choose as &mut dyn FnMut(usize) -> usize);
         let mut run = Run::new(self, surroundings);
+        run.environment = Environment { ghost, now_ms, down, choose, traces_lines, names_options };
+        let result = self.handle(&mut run, node, event).map_err(|problem| *problem);
+        let trace = std::mem::take(&mut run.trace);
+        Step {
+            is_failed_assert: run.stop == Some(Stop::Assert),
+            ghost: run.ghost.written.take().filter(|new| result.is_ok() && Some(new) != ghost),
+            result,
+            printed: trace.printed,
+            lines: trace.lines,
+            choices: trace.choices,
+        }
+    }
+
+    fn handle(&self, run: &mut Run<'_>, node: &Node, event: &Event<'_>) -> Checked<Done> {
         run.my = run.heap.load(node);
         let numbers = |numbers: &[i64]| numbers.iter().copied().map(Value::Int).collect::<Vec<_>>();
         let unchanged = || Done { node: node.clone(), effects: Vec::new(), applied: 0, missed: 0 };
@@ -213,7 +325,7 @@ impl Program {
                 None => return Ok(unchanged()),
             },
             Event::Message { from, message } => {
-                if self.ask_obsolete(&mut run, message).map_err(|problem| *problem)? {
+                if self.ask_obsolete(run, message)? {
                     return Ok(unchanged());
                 }
                 let mut inputs = vec![Value::Int(i64::from(*from))];
@@ -227,10 +339,21 @@ impl Program {
                 (self.operations[*operation].function, inputs)
             }
             Event::Command { command, node } => {
-                (self.commands[*command].function, numbers(&[i64::from(*node)]))
+                let command = &self.commands[*command];
+                (command.function, numbers(&[i64::from(*node)][..command.inputs.len()]))
             }
         };
-        run.call(function, inputs).map_err(|problem| *problem)?;
+        run.sees_world = true;
+        let result = run.call(function, inputs);
+        let first_action = self.commands.len() - self.design().actions;
+        if run.stop == Some(Stop::NoOption)
+            && matches!(event, Event::Command { command, .. } if *command >= first_action)
+        {
+            run.ghost.written = None;
+            run.trace.printed.clear();
+            return Ok(unchanged());
+        }
+        result?;
         let node = run.heap.graph(&run.my);
         if node.size() > NODE_VALUES_MAX {
             let function = &self.functions[usize::from(function)];
@@ -238,7 +361,7 @@ impl Program {
                 "after “{}” the node keeps more than {NODE_VALUES_MAX} values",
                 function.name
             );
-            return Err(Problem { spot: function.spot, text });
+            return problem(function.spot, text);
         }
         let effects = std::mem::take(&mut run.effects);
         Ok(Done { node, effects, applied: run.applied, missed: run.missed })
@@ -268,39 +391,6 @@ impl Program {
         let answer = run.call(function, inputs)?;
         run.may_act = true;
         Ok(run.is_true(&answer))
-    }
-
-    /// Asks an invariant or a goal about the nodes that run.
-    ///
-    /// # Errors
-    /// The function failed.
-    pub fn check<'a>(
-        &'a self,
-        property: &Handler,
-        nodes: &[&Node],
-        surroundings: Surroundings<'a>,
-    ) -> Result<Verdict, Problem> {
-        let mut run = Run::new(self, surroundings);
-        let answer = run.inspect(property.function, nodes).map_err(|problem| *problem)?;
-        Ok(match &answer {
-            // A text says what is wrong; an empty one says that nothing is.
-            Value::Text(text) if text.is_empty() => Verdict::Holds,
-            Value::Text(text) => Verdict::Broken(text.to_string()),
-            // Python takes these for true, but they are a forgotten `all`, or a verdict with its reason.
-            Value::Object(number) if contains_false(run.heap.object(*number)) => {
-                Verdict::Broken(worded!(
-                    "The function on line {0} returned a collection that contains False; expected True, \
-                     False or a reason.",
-                    property.line
-                ))
-            }
-            Value::None => Verdict::Broken(worded!(
-                "The function on line {0} returned None; a property that holds returns True.",
-                property.line
-            )),
-            value if run.is_true(value) => Verdict::Holds,
-            _ => Verdict::Broken(property.about.as_deref().unwrap_or(&property.name).to_owned()),
-        })
     }
 
     /// The values in a list, tuple or dictionary of a node, as the program would print them; `None` where the
@@ -355,29 +445,6 @@ impl Program {
         let roots = run.heap.load(node);
         let printed = roots.get(field).map(|value| run.print(value, Spot::default()));
         printed.and_then(Result::ok).unwrap_or_else(|| "…".to_owned())
-    }
-}
-
-fn contains_false(object: &Object) -> bool {
-    let is_false = |value: &Value| matches!(value, Value::Bool(false));
-    match object {
-        Object::List(all) | Object::Tuple(all) | Object::Set(all) => all.iter().any(is_false),
-        Object::Dict(all) => all.iter().any(|(_, value)| is_false(value)),
-        Object::Record(..) | Object::Range(..) => false,
-    }
-}
-
-impl Run<'_> {
-    /// Calls a function that looks at nodes and changes nothing.
-    pub(crate) fn inspect(&mut self, function: u16, nodes: &[&Node]) -> Checked<Value> {
-        self.may_act = false;
-        let mut all = Vec::with_capacity(nodes.len());
-        for node in nodes {
-            let fields = self.heap.load(node);
-            all.push(self.heap.make(Object::Record(NODE, fields)));
-        }
-        let nodes = self.heap.make(Object::List(all));
-        self.call(function, vec![nodes])
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Every text is valid Python, and means the same there: lists have an identity, sets have no order
 //! that counts, numbers are whole. What Python would do differently is refused, while reading where
-//! that can be seen. There is no clock, no file and no chance but [`Surroundings::random`], so a
+//! that can be seen. Time and chance come only from [`Surroundings`] and [`Environment`], so a
 //! run is the same on every machine.
 //!
 //! ```
@@ -21,11 +21,13 @@
 //! ```
 
 mod event;
+mod format;
 mod lies;
 mod parse;
 mod print;
 mod problem;
 mod program;
+mod property;
 mod resolve;
 mod run;
 mod token;
@@ -33,12 +35,16 @@ mod tree;
 mod value;
 mod work;
 
-pub use event::{Done, Effect, Event, Item, Message, NODE_VALUES_MAX, Node, Surroundings, Verdict};
+pub use event::{
+    Choice, Done, Effect, Environment, Event, Item, Message, NODE_VALUES_MAX, Node, Step,
+    Surroundings, Verdict,
+};
 pub use problem::{Problem, Spot, Suggestion, perhaps};
 pub use program::{
-    Handler, MessageKind, NAMES_MAX, NodeField, NodeNumbers, Program, SHOWN, SOURCE_BYTES_MAX,
-    VERSION,
+    Design, Handler, MessageKind, NAMES_MAX, NodeField, NodeNumbers, Program, SHOWN,
+    SOURCE_BYTES_MAX, VERSION,
 };
+pub use property::Snapshot;
 pub use run::{STEPS_MAX, WORK_MAX};
 pub use value::{Graph, Object, Value};
 
@@ -48,7 +54,8 @@ pub const BUILTINS: &[&str] = tree::Builtin::WORDS;
 pub const METHODS: &[&str] = tree::Method::WORDS;
 /// The words that are no names, and those that declare what a node keeps.
 pub const WORDS: &[&str] = &[
-    "and", "break", "continue", "def", "disk", "elif", "else", "False", "for", "if", "in", "me",
-    "memory", "my", "None", "not", "or", "pass", "return", "settings", "show", "True",
+    "and", "assert", "break", "budget", "cluster", "continue", "def", "del", "disk", "elif",
+    "else", "False", "for", "ghost", "if", "in", "is", "lambda", "me", "memory", "my", "None",
+    "not", "or", "pass", "return", "settings", "show", "True", "while",
 ];
 pub use work::TEXT_BYTES_MAX;

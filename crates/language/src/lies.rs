@@ -40,7 +40,9 @@ impl Program {
         honest: &[&Node],
     ) -> Checked<Vec<(String, Message)>> {
         let spot = self.functions[usize::from(function)].spot;
-        let list = match run.inspect(function, honest)? {
+        run.may_act = false;
+        let nodes = run.nodes(honest.iter().map(|node| (*node, true)));
+        let list = match run.call(function, vec![nodes])? {
             Value::Object(list) if matches!(run.heap.object(list), Object::List(_)) => list,
             other => {
                 return problem(

@@ -1,14 +1,15 @@
 //! From words to a tree. Every construct of Python that the language lacks is refused here, with
 //! what to write in its place; nothing is read as something else.
 
+mod call;
 mod expression;
+mod statement;
 
 use std::sync::Arc;
 
-use crate::problem::{Checked, Spot, problem};
+use crate::problem::{Checked, Problems, Spot, perhaps, problem};
 use crate::token::{Token, split};
-use crate::tree::{Expression, Field, Function, Name, Operator, Place, Statement, Target};
-use crate::value::Value;
+use crate::tree::{Expression, Field, Function, Name, Statement, Target};
 use stdx::worded;
 
 /// The deepest nesting of blocks and expressions: beyond it a hostile text would exhaust the stack.
@@ -20,49 +21,79 @@ const CHAIN_MAX: u32 = 500;
 pub(crate) enum Line {
     About(Arc<str>),
     /// `disk(term = 0)` and its kin: the word, and the names with their values.
-    Declared(Arc<str>, Vec<(Name, Expression)>, Spot),
-    Constant(Name, Expression),
+    Declared(Arc<str>, Vec<(Name, Expression)>),
+    /// A name, and a function that computes its value.
+    Constant(Name, Function),
     Function(Function),
 }
 
 /// The words that declare something outside the functions.
 pub(crate) const DECLARATIONS: [&str; 4] = ["disk", "memory", "settings", "show"];
 
+/// Further such words, which a source may also use as names of its own.
+const DESIGN_DECLARATIONS: [&str; 3] = ["budget", "cluster", "ghost"];
+/// The most constants of one line, and the most defaults of one function. Their code is copied for each.
+const COPIES_MAX: usize = 32;
+
+/// Words and marks that version 0.2 refuses wherever they stand.
+const EXTENSIONS: [&str; 19] = [
+    "while", "lambda", "assert", "del", "is", "match", "print", "open", "float", "exec", "from",
+    "**", "<<", ">>", "**=", "<<=", ">>=", ":=", "~",
+];
+
 /// Words of Python that mean nothing here, and what to write in their place.
-const REFUSED: [(&str, &str); 21] = [
-    ("while", "write “for … in range(…)”, which always ends"),
-    ("lambda", "write a function with “def”"),
+const REFUSED: [(&str, &str); 12] = [
+    ("lambda", "write a function with “def”; only “key=” takes a lambda"),
     ("class", "write functions; the node is “my”"),
     ("import", "everything that there is, is there already"),
     ("from", "everything that there is, is there already"),
     ("try", "a handler that fails shows where; test before you act"),
-    ("raise", "write an “always_…” function for what must hold"),
-    ("assert", "write an “always_…” function for what must hold"),
+    ("raise", "write “assert False, reason”"),
     ("with", "leave it out"),
     ("global", "what a node keeps are fields of “my”"),
     ("nonlocal", "what a node keeps are fields of “my”"),
     ("yield", "collect a list and return it"),
     ("async", "leave it out: messages answer later by themselves"),
     ("await", "leave it out: messages answer later by themselves"),
-    ("del", "write “.pop(…)” or “.remove(…)”"),
-    ("is", "write “==”"),
-    ("match", "write “if” and “elif”"),
-    ("print", "what a node knows is shown beside it"),
-    ("open", "nodes have no files; “disk(…)” names what survives a crash"),
-    ("float", "there are whole numbers only"),
-    ("exec", "leave it out"),
 ];
 
-/// Reads a program's lines.
-pub(crate) fn parse(source: &str, fields: &mut Vec<Arc<str>>) -> Checked<Vec<Line>> {
+/// A source as the parser has read it.
+pub(crate) struct Parsed {
+    pub lines: Vec<Line>,
+    /// True if it has syntax that version 0.2 refuses.
+    pub is_extended: bool,
+    pub largest_number: i64,
+}
+
+/// Reads a program's lines, and leaves out those that have problems.
+pub(crate) fn parse(source: &str, fields: &mut Vec<Arc<str>>, problems: &mut Problems) -> Parsed {
+    let source = source.trim_start_matches('\u{feff}');
+    let words = split(source);
+    let (mut defined, mut is_extended, mut largest_number) = (Vec::new(), false, 0);
+    for pair in words.windows(2) {
+        match (&pair[0].0, &pair[1].0) {
+            (Token::Name(word), Token::Name(name)) if **word == *"def" => {
+                defined.push(Arc::clone(name))
+            }
+            (Token::Name(word), _) => is_extended |= EXTENSIONS.contains(&&**word),
+            (Token::Mark(mark), _) => is_extended |= EXTENSIONS.contains(mark),
+            (Token::Int(number), _) => largest_number = largest_number.max(*number),
+            _ => {}
+        }
+    }
     let mut parser = Parser {
-        words: split(source)?,
+        words,
         next: 0,
+        source: source.lines().collect(),
         fields,
+        problems,
+        defined,
+        bound: Vec::new(),
+        generator_at: 0,
         loops: 0,
         depth: 0,
         chain: 0,
-        is_in_function: false,
+        is_extended,
     };
     let mut lines = Vec::new();
     if let [(Token::Text(about), _), (Token::Line, _), ..] = &parser.words[..] {
@@ -71,9 +102,9 @@ pub(crate) fn parse(source: &str, fields: &mut Vec<Arc<str>>) -> Checked<Vec<Lin
         lines.push(Line::About(about));
     }
     while *parser.peek() != Token::End {
-        lines.push(parser.line()?);
+        parser.recovering(|parser| parser.line(&mut lines));
     }
-    Ok(lines)
+    Parsed { lines, is_extended: parser.is_extended, largest_number }
 }
 
 struct Parser<'a> {
@@ -84,12 +115,112 @@ struct Parser<'a> {
     depth: u32,
     /// The longest chain that was read since the present one began, with the chains in its operands.
     chain: u32,
-    is_in_function: bool,
+    source: Vec<&'a str>,
+    problems: &'a mut Problems,
+    /// The names of the source's functions.
+    defined: Vec<Arc<str>>,
+    /// The names before `:=` in the present function.
+    bound: Vec<Name>,
+    /// The place of the word at which a generator in round brackets may begin.
+    generator_at: usize,
+    is_extended: bool,
 }
 
 impl Parser<'_> {
     fn peek(&self) -> &Token {
         &self.words[self.next].0
+    }
+
+    /// True if this mark follows the next word.
+    fn is_before(&self, mark: &'static str) -> bool {
+        self.words.get(self.next + 1).is_some_and(|(token, _)| *token == Token::Mark(mark))
+    }
+
+    /// As [`Parser::has`], where version 0.2 does not accept the word.
+    fn has_extension(&mut self, word: &str) -> bool {
+        let has = self.has(word);
+        self.is_extended |= has;
+        has
+    }
+
+    /// The place of the end of the present line.
+    fn line_end(&self) -> usize {
+        let rest = self.words[self.next..].iter();
+        self.next + rest.take_while(|it| !matches!(it.0, Token::Line | Token::End)).count()
+    }
+
+    /// Reads a statement. After a problem it goes on behind that statement, whose blocks are read only for
+    /// their own errors of syntax.
+    fn recovering<T>(&mut self, read: impl FnOnce(&mut Self) -> Checked<T>) -> Option<T> {
+        let (first, loops) = (self.next, self.loops);
+        let result = read(self);
+        if let Some(found) = self.problems.note(result) {
+            return Some(found);
+        }
+        let is_opaque = ["class", "match"]
+            .iter()
+            .any(|word| self.words[first].0 == Token::Name((*word).into()));
+        (self.chain, self.loops) = (0, loops + 1);
+        // A block that is missing has not used up the line after it.
+        let mut is_in_line = self.next == first || self.words[self.next - 1].0 != Token::Line;
+        loop {
+            if is_in_line && *self.peek() != Token::Indent {
+                self.next = (self.line_end() + 1).min(self.words.len() - 1);
+            }
+            if *self.peek() == Token::Indent && (is_opaque || self.indented().is_err()) {
+                self.skip_block();
+            }
+            is_in_line =
+                ["elif", "else", "except", "finally"].iter().any(|word| self.is_name(word));
+            if !is_in_line {
+                break;
+            }
+        }
+        self.loops = loops;
+        for (token, _) in &self.words[first..self.next] {
+            if let Token::Name(name) = token
+                && !self.problems.doubtful.contains(name)
+            {
+                self.problems.doubtful.push(Arc::clone(name));
+            }
+        }
+        None
+    }
+
+    fn skip_block(&mut self) {
+        let mut depth = 0;
+        while *self.peek() != Token::End {
+            depth +=
+                i32::from(*self.peek() == Token::Indent) - i32::from(*self.peek() == Token::Dedent);
+            self.next += 1;
+            if depth == 0 {
+                break;
+            }
+        }
+    }
+
+    /// Skips the annotation after this mark, if there is one: it has no effect.
+    fn annotation(&mut self, mark: &str) -> Checked<bool> {
+        if !self.has_extension(mark) {
+            return Ok(false);
+        }
+        let (mut depth, mut is_complete) = (0, false);
+        loop {
+            match self.peek() {
+                Token::Name(_) | Token::Text(_) | Token::Int(_) | Token::Mark("...")
+                    if !is_complete =>
+                {
+                    is_complete = true
+                }
+                Token::Mark("[") => (depth, is_complete) = (depth + 1, false),
+                Token::Mark("]") if depth > 0 => (depth, is_complete) = (depth - 1, true),
+                Token::Mark(",") if depth > 0 => is_complete = false,
+                Token::Mark("|" | ".") if is_complete => is_complete = false,
+                _ if is_complete && depth == 0 => return Ok(true),
+                _ => return self.unexpected("a type"),
+            }
+            self.next += 1;
+        }
     }
 
     fn spot(&self) -> Spot {
@@ -125,6 +256,9 @@ impl Parser<'_> {
 
     /// Refuses a word of Python that the language lacks.
     fn refused(&self) -> Checked<()> {
+        if let Token::Bad(problem) = self.peek() {
+            return Err(problem.clone());
+        }
         let Token::Name(name) = self.peek() else { return Ok(()) };
         match REFUSED.iter().find(|(word, _)| **word == **name) {
             Some((word, instead)) => {
@@ -148,7 +282,7 @@ impl Parser<'_> {
         match self.peek().clone() {
             Token::Name(text) if !is_reserved(&text) => {
                 self.next += 1;
-                Ok(Name { text, spot, place: Place::Unknown })
+                Ok(Name::new(text, spot))
             }
             _ => self.unexpected(expected),
         }
@@ -196,16 +330,22 @@ impl Parser<'_> {
 
     // ---- lines
 
-    fn line(&mut self) -> Checked<Line> {
-        let spot = self.spot();
-        if self.has("@") {
-            return problem(spot, "there is nothing to put before a function");
-        }
+    fn line(&mut self, lines: &mut Vec<Line>) -> Checked<()> {
+        let (spot, first) = (self.spot(), self.next);
         if self.has("def") {
-            return Ok(Line::Function(self.function()?));
+            lines.push(Line::Function(self.function()?));
+            return Ok(());
         }
+        // These modules serve annotations only.
+        if self.has("from") && (self.has("typing") || self.has("__future__")) {
+            self.expect("import")?;
+            self.next = self.line_end();
+            return self.end_line();
+        }
+        self.next = first;
         let name = self.name("“def”, “disk(…)”, “memory(…)” or a constant")?;
-        if DECLARATIONS.contains(&&*name.text) && self.has("(") {
+        let words = || DECLARATIONS.into_iter().chain(DESIGN_DECLARATIONS);
+        if words().any(|word| *word == *name.text) && self.has("(") {
             let mut all = Vec::new();
             while !self.has(")") {
                 let name = self.name("a name")?;
@@ -217,30 +357,54 @@ impl Parser<'_> {
                 }
             }
             self.end_line()?;
-            return Ok(Line::Declared(name.text, all, spot));
+            lines.push(Line::Declared(name.text, all));
+            return Ok(());
         }
-        if !self.has("=") {
-            return problem(
-                spot,
-                "expected “def”, “disk(…)”, “memory(…)” or a constant outside the functions",
-            );
+        let expected = "expected “def”, “disk(…)”, “memory(…)” or a constant outside the functions";
+        if !matches!(self.peek(), Token::Mark("=" | "," | ":")) {
+            return problem(spot, perhaps(&name.text, words()).after(expected.into()));
         }
-        let value = self.expression()?;
+        self.next = first;
+        let Statement::Assign(target, value, at) = self.plain()? else {
+            return problem(spot, expected);
+        };
         self.end_line()?;
-        Ok(Line::Constant(name, value))
+        if let Target::Name(name) = target {
+            lines.push(Line::Constant(name, Function::of(value)));
+            return Ok(());
+        }
+        self.is_extended = true;
+        let leaves = target.leaves();
+        if leaves.len() > COPIES_MAX {
+            return problem(spot, format!("a line defines at most {COPIES_MAX} constants"));
+        }
+        for leaf in leaves {
+            let Some(name) = leaf.name() else { return problem(spot, expected) };
+            let mut function = Function::of(Expression::Name(name.clone()));
+            function.body.insert(0, (0, Statement::Assign(target.clone(), value.clone(), at)));
+            lines.push(Line::Constant(name.clone(), function));
+        }
+        Ok(())
     }
 
     fn function(&mut self) -> Checked<Function> {
         let Name { text: name, spot, .. } = self.name("the name of the function")?;
         self.expect("(")?;
         let mut inputs: Vec<Name> = Vec::new();
+        let mut defaults = Vec::new();
         while !self.has(")") {
+            if matches!(self.peek(), Token::Mark("*" | "**")) {
+                return problem(self.spot(), "name each input, or take a list");
+            }
             let input = self.name("the name of an input")?;
             if inputs.iter().any(|other| other.text == input.text) {
                 return problem(input.spot, worded!("“{0}” stands there twice", input.text));
             }
-            if matches!(self.peek(), Token::Mark("=" | ":")) {
-                return problem(self.spot(), "inputs have a name only");
+            self.annotation(":")?;
+            if self.has_extension("=") {
+                defaults.push(self.expression()?);
+            } else if !defaults.is_empty() {
+                return problem(input.spot, "inputs without a default come before those with one");
             }
             inputs.push(input);
             if !self.has(",") {
@@ -248,6 +412,10 @@ impl Parser<'_> {
                 break;
             }
         }
+        if defaults.len() > COPIES_MAX {
+            return problem(spot, format!("a function has at most {COPIES_MAX} defaults"));
+        }
+        self.annotation("->")?;
         self.expect(":")?;
         let about = match (&self.words[self.next..], self.peek()) {
             (
@@ -261,7 +429,7 @@ impl Parser<'_> {
             }
             _ => None,
         };
-        self.is_in_function = true;
+        self.bound.clear();
         let is_only_about = about.is_some() && self.words[self.next + 2].0 == Token::Dedent;
         let body = if is_only_about {
             self.next += 3;
@@ -269,191 +437,16 @@ impl Parser<'_> {
         } else {
             self.block()?
         };
-        self.is_in_function = false;
-        Ok(Function { name, spot, inputs, about, body, variables: 0 })
-    }
-
-    fn block(&mut self) -> Checked<Vec<Statement>> {
-        if *self.peek() != Token::Line {
-            // `if a: return b`
-            return Ok(vec![self.simple()?]);
-        }
-        self.next += 1;
-        if *self.peek() != Token::Indent {
-            return self.unexpected("an indented line");
-        }
-        self.next += 1;
-        self.deeper(|parser| {
-            let mut all = Vec::new();
-            while *parser.peek() != Token::Dedent {
-                all.push(parser.statement()?);
-            }
-            parser.next += 1;
-            Ok(all)
-        })
-    }
-
-    // ---- statements
-
-    fn statement(&mut self) -> Checked<Statement> {
-        let spot = self.spot();
-        if *self.peek() == Token::Indent {
-            return problem(spot, "this line is indented, and nothing before it begins a block");
-        }
-        if self.has("if") {
-            let mut arms = vec![self.arm()?];
-            loop {
-                if self.has("elif") {
-                    arms.push(self.arm()?);
-                } else if self.has("else") {
-                    self.expect(":")?;
-                    return Ok(Statement::If(arms, self.block()?));
-                } else {
-                    return Ok(Statement::If(arms, Vec::new()));
-                }
-            }
-        }
-        if self.has("for") {
-            let target = self.loop_target()?;
-            self.expect("in")?;
-            let of = self.iterable()?;
-            self.expect(":")?;
-            self.loops += 1;
-            let body = self.block()?;
-            self.loops -= 1;
-            if self.is_name("else") {
-                return problem(
-                    self.spot(),
-                    "there is no “else” behind a loop: note in a variable how it ended",
-                );
-            }
-            return Ok(Statement::For(target, of, body, spot));
-        }
-        if self.is_name("def") {
-            return problem(spot, "functions stand outside others");
-        }
-        self.simple()
-    }
-
-    fn arm(&mut self) -> Checked<(Expression, Vec<Statement>)> {
-        let test = self.expression()?;
-        self.expect(":")?;
-        Ok((test, self.block()?))
-    }
-
-    fn simple(&mut self) -> Checked<Statement> {
-        let statement = self.plain()?;
-        self.end_line()?;
-        Ok(statement)
-    }
-
-    fn plain(&mut self) -> Checked<Statement> {
-        let spot = self.spot();
-        if self.has("pass") {
-            return Ok(Statement::Pass);
-        }
-        if self.has("return") {
-            let is_bare = *self.peek() == Token::Line;
-            return Ok(Statement::Return(if is_bare {
-                Expression::Constant(Value::None)
-            } else {
-                self.several()?
-            }));
-        }
-        for (word, statement) in [("break", Statement::Break), ("continue", Statement::Continue)] {
-            if self.has(word) {
-                return match self.loops {
-                    0 => problem(spot, worded!("“{0}” stands in no loop", word)),
-                    _ => Ok(statement),
-                };
-            }
-        }
-        let first = self.several()?;
-        let spot = self.spot();
-        if self.has("=") {
-            let target = self.target(first)?;
-            let value = self.several()?;
-            if *self.peek() == Token::Mark("=") {
-                return problem(self.spot(), "one “=” a line");
-            }
-            return Ok(Statement::Assign(target, value, spot));
-        }
-        if matches!(self.peek(), Token::Mark("/=" | "**=" | "<<=" | ">>=" | ":=" | ":")) {
-            return self.unexpected("“=”, “+=”, “-=”, “*=”, “//=”, “%=”, “|=”, “&=” or “^=”");
-        }
-        const CHANGES: [(&str, Operator); 8] = [
-            ("+=", Operator::Add),
-            ("-=", Operator::Subtract),
-            ("*=", Operator::Multiply),
-            ("//=", Operator::Divide),
-            ("%=", Operator::Remainder),
-            ("|=", Operator::Or),
-            ("&=", Operator::And),
-            ("^=", Operator::Either),
-        ];
-        for (mark, operator) in CHANGES {
-            if self.has(mark) {
-                let target = self.target(first)?;
-                if let Target::Many(_, spot) = target {
-                    return problem(spot, worded!("expected one name before “{0}”", mark));
-                }
-                return Ok(Statement::Change(operator, target, self.expression()?, spot));
-            }
-        }
-        Ok(Statement::Do(first))
-    }
-
-    fn target(&self, from: Expression) -> Checked<Target> {
-        let spot = from.spot();
-        match from {
-            Expression::Name(name) => Ok(Target::Name(name)),
-            Expression::Own(field) => Ok(Target::Own(field)),
-            Expression::Item(of, place, spot) => Ok(Target::Item(*of, *place, spot)),
-            Expression::Tuple(all) | Expression::List(all) if !all.is_empty() => {
-                let all: Checked<Vec<Target>> =
-                    all.into_iter().map(|one| self.target(one)).collect();
-                Ok(Target::Many(all?, spot))
-            }
-            Expression::Field(_, field) => {
-                problem(field.spot, "a node changes its own fields only, which are those of “my”")
-            }
-            Expression::Me => problem(self.spot(), "“me” is the number of this node and stays so"),
-            _ => problem(
-                self.spot(),
-                "only a name, a field of “my” or a place in brackets can get a value",
-            ),
-        }
-    }
-
-    fn loop_target(&mut self) -> Checked<Target> {
-        let spot = self.spot();
-        let is_in_brackets = self.has("(");
-        let mut all = Vec::new();
-        loop {
-            let is_inner = matches!(self.peek(), Token::Mark("("));
-            let one = match is_inner {
-                true => self.deeper(Self::loop_target)?,
-                false => Target::Name(self.name("a name for each value")?),
-            };
-            all.push(one);
-            if !self.has(",") || self.is_name("in") || matches!(self.peek(), Token::Mark(")")) {
-                break;
-            }
-        }
-        if is_in_brackets {
-            self.expect(")")?;
-        }
-        let is_one =
-            all.len() == 1 && !is_in_brackets && self.words[self.next - 1].0 != Token::Mark(",");
-        Ok(if is_one { all.remove(0) } else { Target::Many(all, spot) })
+        let bound = std::mem::take(&mut self.bound);
+        Ok(Function { name, spot, inputs, defaults, bound, about, body, variables: 0 })
     }
 }
 
 /// True for words that cannot be names, as in Python, and for the two names of the node.
 pub(crate) fn is_reserved(word: &str) -> bool {
-    const WORDS: [&str; 18] = [
-        "and", "break", "continue", "def", "elif", "else", "False", "for", "if", "in", "me", "my",
-        "None", "not", "or", "pass", "return", "True",
+    const WORDS: [&str; 22] = [
+        "assert", "del", "is", "while", "and", "break", "continue", "def", "elif", "else", "False",
+        "for", "if", "in", "me", "my", "None", "not", "or", "pass", "return", "True",
     ];
     WORDS.contains(&word)
 }

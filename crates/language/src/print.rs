@@ -58,12 +58,15 @@ impl Run<'_> {
     pub fn print(&mut self, value: &Value, spot: Spot) -> Checked<String> {
         match value {
             Value::Text(text) => Ok(text.to_string()),
-            value => {
-                let mut text = String::new();
-                self.print_into(value, &mut text, spot, 0)?;
-                Ok(text)
-            }
+            value => self.repr(value, spot),
         }
+    }
+
+    /// A value as `repr(…)` prints it.
+    pub fn repr(&mut self, value: &Value, spot: Spot) -> Checked<String> {
+        let mut text = String::new();
+        self.print_into(value, &mut text, spot, 0)?;
+        Ok(text)
     }
 
     fn print_into(
@@ -122,7 +125,7 @@ impl Run<'_> {
         Ok(())
     }
 
-    fn record_name(&self, kind: u16) -> Arc<str> {
+    pub fn record_name(&self, kind: u16) -> Arc<str> {
         match kind.checked_sub(1) {
             Some(kind) => Arc::clone(&self.program.messages[usize::from(kind)].name),
             None => "node".into(),

@@ -1,6 +1,7 @@
 //! Problems of a program, found while it is read or while it runs, with the place in its text.
 
 use std::fmt;
+use std::sync::Arc;
 use stdx::worded;
 
 /// A place in a text, counted from one.
@@ -28,6 +29,46 @@ pub(crate) type Checked<T> = Result<T, Box<Problem>>;
 #[cold]
 pub(crate) fn problem<T>(spot: Spot, text: impl Into<String>) -> Checked<T> {
     Err(Box::new(Problem { spot, text: text.into() }))
+}
+
+/// Fails without a sentence, because the cause has been reported.
+pub(crate) fn follow_on<T>() -> Checked<T> {
+    problem(Spot::default(), "")
+}
+
+/// The most problems that are reported for one source.
+const PROBLEMS_MAX: usize = 50;
+
+/// The problems of a source so far.
+#[derive(Default)]
+pub(crate) struct Problems {
+    /// By line, and one for each.
+    pub all: Vec<Problem>,
+    /// The names on lines that could not be read. Those lines may have defined them.
+    pub doubtful: Vec<Arc<str>>,
+}
+
+impl Problems {
+    /// Keeps the problem of a result, or returns its value.
+    pub fn note<T>(&mut self, result: Checked<T>) -> Option<T> {
+        result.map_err(|problem| self.add(*problem)).ok()
+    }
+
+    fn add(&mut self, problem: Problem) {
+        if let Err(place) = self.all.binary_search_by_key(&problem.spot.line, |it| it.spot.line)
+            && !problem.text.is_empty()
+        {
+            self.all.insert(place, problem);
+            self.all.truncate(PROBLEMS_MAX);
+        }
+    }
+
+    /// Fails silently unless it is worth reporting that this name is unknown.
+    pub fn unless_doubtful(&self, name: &str) -> Checked<()> {
+        let is_doubtful = self.all.len() == PROBLEMS_MAX
+            || self.doubtful.iter().any(|it| it.eq_ignore_ascii_case(name));
+        if is_doubtful { follow_on() } else { Ok(()) }
+    }
 }
 
 impl Problem {
@@ -72,6 +113,7 @@ pub fn perhaps<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Sugg
     let near = known
         .into_iter()
         .filter(|other| *other != name && other.len().max(name.len()) <= BYTES_MAX)
+        .filter(|other| other.chars().count().abs_diff(name.chars().count()) <= most)
         .map(|other| (distance(name, other), other));
     Suggestion(near.filter(|(distance, _)| *distance <= most).min().map(|(_, other)| other))
 }

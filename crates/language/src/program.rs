@@ -1,23 +1,24 @@
 //! A program: what its text declares, checked as a whole.
 
+mod design;
+mod handlers;
 mod labels;
 mod node_numbers;
+mod projection;
+mod read;
 mod show;
 mod usage;
 
-use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
-use crate::parse::{DECLARATIONS, Line, parse};
-use crate::problem::{Checked, Problem, Spot, problem};
-use crate::resolve::resolve;
-use crate::run::Run;
-use crate::tree::{Expression, Function, Name};
+use crate::problem::{Problem, Problems};
+use crate::tree::Function;
+use crate::tree::Input;
 use crate::value::{Graph, Value};
+pub use design::Design;
 pub use node_numbers::NodeNumbers;
 pub use show::SHOWN;
-use stdx::worded;
-use usage::Mentions;
+pub(crate) use usage::Mentions;
 
 /// The version of the language. A text is read by the rules of the version with which it was stored.
 pub const VERSION: u32 = 1;
@@ -75,6 +76,23 @@ pub struct Program {
     pub(crate) constants: Vec<(Arc<str>, Value)>,
     /// The node as it first starts.
     pub(crate) initial: Graph,
+    /// For each constant, unless its value in `constants` is all there is to know.
+    pub(crate) computed: Vec<Option<Computed>>,
+    /// In a design, what computes the initial fields of a node and the history variables.
+    pub(crate) initialisers: Option<[Function; 2]>,
+    /// What `node_count()` is while the source is read.
+    pub(crate) usual_nodes: u16,
+    design: Design,
+    projection: OnceLock<projection::Projection>,
+}
+
+/// A constant that is a collection, depends on the cluster, or has not been computed yet.
+#[derive(Debug)]
+pub(crate) struct Computed {
+    pub function: Function,
+    /// Its value with the source's own settings and number of nodes.
+    pub usual: Option<Graph>,
+    pub may_vary: bool,
 }
 
 /// A field of a node.
@@ -112,26 +130,10 @@ pub struct Handler {
     /// The line on which it begins.
     pub line: u32,
     pub(crate) function: u16,
-}
-
-/// Names that the resolver looks up.
-pub(crate) struct Known<'a> {
-    pub functions: &'a [(Arc<str>, usize)],
-    pub messages: &'a [MessageKind],
-    pub constants: &'a [(Arc<str>, Value)],
-    pub timers: &'a [Handler],
-    /// The names of all fields, and which of them a node has.
-    pub names: &'a [Arc<str>],
-    pub node: &'a [u16],
-    pub uses: &'a mut Uses,
-}
-
-/// The resolver's findings about the functions that it has read.
-#[derive(Default)]
-pub(crate) struct Uses {
-    pub rules: Vec<Arc<str>>,
-    pub is_randomised: bool,
-    pub mentions: Mentions,
+    /// What a property is given for each input.
+    pub(crate) given: Vec<Input>,
+    /// True if a property can call `is_up`.
+    pub(crate) detects_failures: bool,
 }
 
 impl Program {
@@ -140,9 +142,21 @@ impl Program {
     /// # Errors
     /// The first thing that is wrong with it.
     pub fn read(source: &str) -> Result<Self, Problem> {
-        // All constants together have the limit of one function.
-        let _meter = stdx::meter::Meter::start(crate::WORK_MAX);
-        read(source).map_err(|problem| *problem)
+        let mut problems = Problems::default();
+        let program = read::read(source, &mut problems);
+        problems.all.into_iter().next().map_or(Ok(program), Err)
+    }
+
+    /// Everything that is wrong with a text, in order: at most one problem a line, and 50 in all.
+    pub fn problems(source: &str) -> Vec<Problem> {
+        let mut problems = Problems::default();
+        read::read(source, &mut problems);
+        problems.all
+    }
+
+    /// What the text declares for a search.
+    pub fn design(&self) -> &Design {
+        &self.design
     }
 
     /// The number of fields that survive a crash, the node's number included.
@@ -156,6 +170,11 @@ impl Program {
             ["on_", "timeout_", "client_", "command_", "always_", "eventually_"];
         let is_own = |function: &&Function| {
             !CALLED.iter().any(|beginning| function.name.starts_with(beginning))
+                && !self
+                    .commands
+                    .iter()
+                    .chain(&self.design.sometimes)
+                    .any(|it| it.line == function.spot.line)
         };
         let own = self.functions.iter().filter(is_own);
         own.map(|function| {
@@ -174,351 +193,5 @@ impl Program {
     /// The place of a setting's value among the constants, which begin with the settings.
     pub fn setting(&self, name: &str) -> Option<usize> {
         self.settings.iter().position(|(setting, _)| **setting == *name)
-    }
-}
-
-fn read(source: &str) -> Checked<Program> {
-    if source.len() > SOURCE_BYTES_MAX {
-        return problem(
-            Spot { line: 1, column: 1 },
-            format!("a protocol has at most {SOURCE_BYTES_MAX} bytes"),
-        );
-    }
-    // The first field of a node is its number.
-    let mut names: Vec<Arc<str>> = vec!["id".into()];
-    let mut reading = Reading::default();
-    for line in parse(source, &mut names)? {
-        reading.take(line)?;
-    }
-    let Reading { about, fields, shown, settings, mut constants, functions, .. } = reading;
-    let mut number_of = |name: &Arc<str>| {
-        let known = names.iter().position(|other| other == name);
-        known.unwrap_or_else(|| {
-            names.push(Arc::clone(name));
-            names.len() - 1
-        }) as u16
-    };
-    let node: Vec<u16> =
-        std::iter::once(0).chain(fields.iter().map(|(name, ..)| number_of(&name.text))).collect();
-    let mut handlers = Handlers::default();
-    for (number, function) in (0..).zip(&functions) {
-        handlers.take(number, function)?;
-    }
-    for (number, function) in (0..).zip(&functions) {
-        handlers.take_obsolete(number, function)?;
-    }
-    let of_messages: Vec<Vec<u16>> = handlers
-        .messages
-        .iter()
-        .map(|kind| kind.fields.iter().map(&mut number_of).collect())
-        .collect();
-    let mut program = Program {
-        about,
-        fields: fields
-            .iter()
-            .map(|(name, _, is_durable)| NodeField {
-                name: Arc::clone(&name.text),
-                is_durable: *is_durable,
-            })
-            .collect(),
-        places: std::iter::once(&node)
-            .chain(&of_messages)
-            .map(|kind| places(kind, names.len()))
-            .collect(),
-        messages: handlers.messages,
-        timers: handlers.timers,
-        operations: handlers.operations,
-        commands: handlers.commands,
-        invariants: handlers.invariants,
-        goals: handlers.goals,
-        rules: Vec::new(),
-        is_randomised: false,
-        settings,
-        shown: Vec::new(),
-        show_calls: Vec::new(),
-        node_numbers: OnceLock::new(),
-        start: handlers.start,
-        lies: handlers.lies,
-        functions: Vec::new(),
-        mentions: Vec::new(),
-        names,
-        constants: Vec::new(),
-        initial: Graph::default(),
-    };
-    let counts: Vec<(Arc<str>, usize)> = functions
-        .iter()
-        .map(|function| (Arc::clone(&function.name), function.inputs.len()))
-        .collect();
-    let mut functions = functions;
-    // A constant may use those above it.
-    let mut first = Vec::new();
-    let mut unused = Uses::default();
-    for (place, (name, value)) in constants.iter_mut().enumerate() {
-        let mut function = Function::of(value.clone());
-        resolve(&mut function, &mut program.known(&counts, &first, &node, &mut unused))?;
-        program.constants.clone_from(&first);
-        let value = Run::constant(&program, &function)?;
-        let is_setting = place < program.settings.len();
-        match (&value, is_setting) {
-            (Value::Int(number), true) => program.settings[place].1 = *number,
-            (_, true) => {
-                return problem(
-                    name.spot,
-                    worded!("expected a whole number for the setting “{0}”", name.text),
-                );
-            }
-            (Value::Object(_), false) => {
-                return problem(
-                    name.spot,
-                    "a constant is a number, a text, True, False or None; a node keeps lists",
-                );
-            }
-            _ => {}
-        }
-        first.push((Arc::clone(&name.text), value));
-    }
-    let mut uses = Uses::default();
-    for function in &mut functions {
-        resolve(function, &mut program.known(&counts, &first, &node, &mut uses))?;
-        program.mentions.push(std::mem::take(&mut uses.mentions));
-    }
-    if uses.rules.len() > NAMES_MAX {
-        return problem(
-            Spot { line: 1, column: 1 },
-            format!("a protocol has at most {NAMES_MAX} rules"),
-        );
-    }
-    let mut initial =
-        Function::of(Expression::Tuple(fields.into_iter().map(|(_, value, _)| value).collect()));
-    resolve(&mut initial, &mut program.known(&counts, &first, &node, &mut unused))?;
-    if let Some(rule) = unused.rules.first() {
-        let text =
-            format!("the rule “{rule}” is asked outside the functions, before any node runs");
-        return problem(Spot { line: 1, column: 1 }, text);
-    }
-    program.mentions.push(unused.mentions);
-    program.constants = first;
-    program.rules = uses.rules;
-    program.is_randomised = uses.is_randomised;
-    program.functions = functions;
-    program.initial = Run::initial(&program, &initial)?;
-    shown.into_iter().try_for_each(|call| program.take_show(call))?;
-    Ok(program)
-}
-
-impl Program {
-    fn known<'a>(
-        &'a self,
-        functions: &'a [(Arc<str>, usize)],
-        constants: &'a [(Arc<str>, Value)],
-        node: &'a [u16],
-        uses: &'a mut Uses,
-    ) -> Known<'a> {
-        Known {
-            functions,
-            messages: &self.messages,
-            constants,
-            timers: &self.timers,
-            names: &self.names,
-            node,
-            uses,
-        }
-    }
-}
-
-fn places(kind: &[u16], names: usize) -> Vec<u16> {
-    let mut places = vec![ABSENT; names];
-    for (place, name) in (0..).zip(kind) {
-        places[usize::from(*name)] = place;
-    }
-    places
-}
-
-/// The lines outside the functions, as they come.
-#[derive(Default)]
-struct Reading {
-    about: Option<Arc<str>>,
-    /// Name, initial value, and whether it survives a crash.
-    fields: Vec<(Name, Expression, bool)>,
-    shown: Vec<Vec<(Name, Expression)>>,
-    settings: Vec<(Arc<str>, i64)>,
-    /// Settings first, then the other constants.
-    constants: Vec<(Name, Expression)>,
-    functions: Vec<Function>,
-    /// The place at which each name outside the functions was defined.
-    taken: BTreeMap<Arc<str>, Spot>,
-}
-
-impl Reading {
-    fn take(&mut self, line: Line) -> Checked<()> {
-        match line {
-            Line::About(about) => self.about = Some(about),
-            Line::Constant(name, value) => {
-                self.claim(&name.text, name.spot)?;
-                self.constants.push((name, value));
-            }
-            Line::Function(function) => {
-                self.claim(&function.name, function.spot)?;
-                self.functions.push(function);
-            }
-            Line::Declared(word, all, spot) => match &*word {
-                "disk" | "memory" => {
-                    let is_durable = *word == *"disk";
-                    if is_durable && self.fields.iter().any(|(.., is_durable)| !is_durable) {
-                        return problem(spot, "“disk(…)” comes before “memory(…)”");
-                    }
-                    for (name, value) in all {
-                        if *name.text == *"id"
-                            || self.fields.iter().any(|(other, ..)| other.text == name.text)
-                        {
-                            return problem(
-                                name.spot,
-                                worded!("a node has a field “{0}” already", name.text),
-                            );
-                        }
-                        self.fields.push((name, value, is_durable));
-                    }
-                }
-                "settings" => {
-                    if self.constants.len() > self.settings.len() || !self.functions.is_empty() {
-                        return problem(spot, "“settings(…)” comes before constants and functions");
-                    }
-                    for (name, value) in all {
-                        self.claim(&name.text, name.spot)?;
-                        self.settings.push((Arc::clone(&name.text), 0));
-                        self.constants.push((name, value));
-                    }
-                }
-                _ => self.shown.push(all),
-            },
-        }
-        Ok(())
-    }
-
-    fn claim(&mut self, name: &Arc<str>, spot: Spot) -> Checked<()> {
-        if DECLARATIONS.contains(&&**name) || crate::tree::Builtin::of(name).is_some() {
-            return problem(spot, worded!("“{0}” has a meaning already: take another name", name));
-        }
-        match self.taken.insert(Arc::clone(name), spot) {
-            Some(other) => {
-                problem(spot, worded!("“{0}” is there already, on line {1}", name, other.line))
-            }
-            None => Ok(()),
-        }
-    }
-}
-
-#[derive(Default)]
-struct Handlers {
-    start: Option<u16>,
-    lies: Option<u16>,
-    messages: Vec<MessageKind>,
-    timers: Vec<Handler>,
-    operations: Vec<Handler>,
-    commands: Vec<Handler>,
-    invariants: Vec<Handler>,
-    goals: Vec<Handler>,
-}
-
-impl Handlers {
-    /// Takes `def obsolete_Vote(term):`, once all kinds of message are known.
-    fn take_obsolete(&mut self, number: u16, function: &Function) -> Checked<()> {
-        let Function { name, spot, inputs, .. } = function;
-        let is_kind = |rest: &&str| rest.starts_with(|c: char| c.is_ascii_uppercase());
-        let Some(of) = name.strip_prefix("obsolete_").filter(is_kind) else { return Ok(()) };
-        let Some(kind) = self.messages.iter_mut().find(|kind| *kind.name == *of) else {
-            return problem(*spot, format!("“{name}” needs a handler “on_{of}”"));
-        };
-        if inputs.len() != kind.fields.len() {
-            return problem(
-                *spot,
-                worded!("expected “def {0}({1}):”", name, kind.fields.join(", ")),
-            );
-        }
-        kind.obsolete = Some(number);
-        Ok(())
-    }
-
-    /// Takes a function that the world calls; others are for the program itself.
-    fn take(&mut self, number: u16, function: &Function) -> Checked<()> {
-        let Function { name, spot, inputs, .. } = function;
-        let input_names = || inputs.iter().map(|input| Arc::clone(&input.text)).collect::<Vec<_>>();
-        let needs = |count: usize, form: &str| match inputs.len() {
-            found if found == count => Ok(()),
-            _ => problem(*spot, worded!("expected “def {0}({1}):”", name, form)),
-        };
-        if **name == *"on_start" {
-            needs(0, "")?;
-            self.start = Some(number);
-            return Ok(());
-        }
-        if **name == *"lies" {
-            needs(1, "nodes")?;
-            self.lies = Some(number);
-            return Ok(());
-        }
-        if let Some(kind) = name.strip_prefix("on_") {
-            if !kind.starts_with(|c: char| c.is_ascii_uppercase()) {
-                let text = worded!(
-                    "a message's name begins with a capital letter: “on_Vote”, not “{0}”",
-                    name
-                );
-                return problem(*spot, text);
-            }
-            if inputs.is_empty() {
-                return problem(*spot, worded!("expected “def {0}(sender, …):”", name));
-            }
-            let fields = input_names().split_off(1);
-            let line = spot.line;
-            self.messages.push(MessageKind {
-                name: kind.into(),
-                fields,
-                line,
-                obsolete: None,
-                function: number,
-            });
-            return within(self.messages.len(), NAMES_MAX, "kinds of message", *spot);
-        }
-        let handler = |prefix: &str| {
-            let name = name.strip_prefix(prefix).filter(|rest| !rest.is_empty())?;
-            let about = function.about.clone();
-            Some(Handler {
-                name: name.into(),
-                about,
-                inputs: input_names(),
-                line: spot.line,
-                function: number,
-            })
-        };
-        if let Some(timer) = handler("timeout_") {
-            needs(0, "")?;
-            self.timers.push(timer);
-            return within(self.timers.len(), NAMES_MAX, "timers", *spot);
-        }
-        if let Some(operation) = handler("client_") {
-            if inputs.is_empty() {
-                return problem(*spot, worded!("expected “def {0}(client, …):”", name));
-            }
-            self.operations.push(operation);
-        } else if let Some(command) = handler("command_") {
-            needs(1, "node")?;
-            self.commands.push(command);
-            within(self.commands.len(), BYTE_NAMES_MAX, "commands", *spot)?;
-        } else if let Some(invariant) = handler("always_") {
-            needs(1, "nodes")?;
-            self.invariants.push(invariant);
-            within(self.invariants.len(), BYTE_NAMES_MAX, "invariants", *spot)?;
-        } else if let Some(goal) = handler("eventually_") {
-            needs(1, "nodes")?;
-            self.goals.push(goal);
-        }
-        Ok(())
-    }
-}
-
-fn within(count: usize, most: usize, what: &str, spot: Spot) -> Checked<()> {
-    match count > most {
-        true => problem(spot, format!("a protocol has at most {most} {what}")),
-        false => Ok(()),
     }
 }

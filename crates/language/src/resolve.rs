@@ -1,16 +1,42 @@
 //! Looks up names. As in Python, a name that a function gives a value to anywhere is its own
 //! everywhere in it, and the names of a comprehension are known in that alone.
 
+mod call;
+mod ghost;
+
 use std::sync::Arc;
 
-use crate::problem::{Checked, Spot, perhaps, problem};
-use crate::program::Known;
+use crate::problem::{Checked, Problems, Spot, follow_on, perhaps, problem};
+use crate::program::{Mentions, Program};
 use crate::tree::{
-    Builtin, Call, Callee, Comprehension, Expression, Field, Function, Name, Place, Statement,
+    Block, Builtin, Comprehension, Ends, Expression, Field, Function, Name, Place, Statement,
     Target,
 };
-use crate::value::Value;
+pub(crate) use call::unknown_keyword;
 use stdx::worded;
+
+/// Fields that properties see beside those that a source declares.
+const IMPLIED_FIELDS: [&str; 4] = ["up", "kind", "sender", "receiver"];
+
+/// What a call needs to know of a function.
+pub(crate) struct Signature {
+    pub name: Arc<str>,
+    pub inputs: Vec<Arc<str>>,
+    /// The constants that are the defaults of the last inputs.
+    pub defaults: std::ops::Range<usize>,
+}
+
+/// Names that the resolver looks up, and its findings so far.
+pub(crate) struct Known<'a> {
+    /// Still without its functions.
+    pub program: &'a Program,
+    pub functions: &'a [Signature],
+    /// The numbers of the fields that a node has.
+    pub node: &'a [u16],
+    pub problems: &'a mut Problems,
+    pub rules: Vec<Arc<str>>,
+    pub mentions: Mentions,
+}
 
 impl Function {
     /// A function that returns an expression.
@@ -19,29 +45,32 @@ impl Function {
             name: "".into(),
             spot: Spot::default(),
             inputs: Vec::new(),
+            defaults: Vec::new(),
+            bound: Vec::new(),
             about: None,
-            body: vec![Statement::Return(expression)],
+            body: vec![(0, Statement::Return(expression))],
             variables: 0,
         }
     }
 }
 
-/// Finds the place of every name in a function.
-pub(crate) fn resolve(function: &mut Function, known: &mut Known<'_>) -> Checked<()> {
-    let mut scope = Scope { known, names: Vec::new(), variables: 0 };
+/// Finds the place of every name in a function. A statement that has a problem becomes `Broken`.
+pub(crate) fn resolve(function: &mut Function, known: &mut Known<'_>) {
+    let mut scope = Scope { known, names: Vec::new(), variables: 0, walrus: None };
     for input in &mut function.inputs {
-        if Builtin::of(&input.text).is_some() {
-            return problem(
-                input.spot,
-                worded!("“{0}” has a meaning already: take another name", input.text),
-            );
+        if Builtin::reserves(&input.text) {
+            scope.known.problems.note(taken(input));
         }
         input.place = scope.add(&input.text);
     }
-    scope.collect(&function.body)?;
-    scope.block(&mut function.body)?;
+    scope.collect(&function.body);
+    function.bound.iter().for_each(|name| scope.declare(name));
+    scope.block(&mut function.body);
     function.variables = scope.variables;
-    Ok(())
+}
+
+pub(crate) fn taken(name: &Name) -> Checked<()> {
+    problem(name.spot, worded!("“{0}” has a meaning already: take another name", name.text))
 }
 
 struct Scope<'a, 'k> {
@@ -49,6 +78,8 @@ struct Scope<'a, 'k> {
     /// Names with their places; the last of one name counts.
     names: Vec<(Arc<str>, u16)>,
     variables: u16,
+    /// The last `:=` so far.
+    walrus: Option<Spot>,
 }
 
 impl Scope<'_, '_> {
@@ -63,47 +94,64 @@ impl Scope<'_, '_> {
     }
 
     /// Adds the names that these statements give a value to.
-    fn collect(&mut self, block: &[Statement]) -> Checked<()> {
-        for statement in block {
+    fn collect(&mut self, block: &Block) {
+        for (_, statement) in block {
+            if let Statement::Assign(target, ..)
+            | Statement::Change(_, target, ..)
+            | Statement::For(target, ..)
+            | Statement::Delete(target, _) = statement
+            {
+                target
+                    .leaves()
+                    .into_iter()
+                    .filter_map(Target::name)
+                    .for_each(|it| self.declare(it));
+            }
             match statement {
-                Statement::Assign(target, ..) | Statement::Change(_, target, ..) => {
-                    self.collect_target(target)?
-                }
-                Statement::For(target, _, body, _) => {
-                    self.collect_target(target)?;
-                    self.collect(body)?;
+                Statement::For(.., blocks, _) | Statement::While(_, blocks, _) => {
+                    blocks.iter().for_each(|block| self.collect(block))
                 }
                 Statement::If(arms, other) => {
-                    arms.iter().try_for_each(|(_, body)| self.collect(body))?;
-                    self.collect(other)?;
+                    arms.iter().for_each(|(_, body)| self.collect(body));
+                    self.collect(other);
                 }
                 _ => {}
             }
         }
-        Ok(())
     }
 
-    fn collect_target(&mut self, target: &Target) -> Checked<()> {
-        match target {
-            Target::Name(name) if self.local(&name.text).is_none() => {
-                let is_taken = Builtin::of(&name.text).is_some()
-                    || self.known.functions.iter().any(|(function, _)| *function == name.text);
-                if is_taken {
-                    return problem(
-                        name.spot,
-                        worded!("“{0}” has a meaning already: take another name", name.text),
-                    );
-                }
-                self.add(&name.text);
-                Ok(())
+    fn is_function(&self, name: &str) -> bool {
+        Builtin::reserves(name) || self.known.functions.iter().any(|it| *it.name == *name)
+    }
+
+    fn constant(&self, name: &str) -> Option<usize> {
+        self.known.program.constants.iter().position(|(constant, _)| **constant == *name)
+    }
+
+    fn declare(&mut self, name: &Name) {
+        if self.local(&name.text).is_none() {
+            if self.is_function(&name.text) {
+                self.known.problems.note(taken(name));
             }
-            Target::Many(all, _) => all.iter().try_for_each(|one| self.collect_target(one)),
-            _ => Ok(()),
+            self.add(&name.text);
         }
     }
 
-    fn block(&mut self, block: &mut [Statement]) -> Checked<()> {
-        block.iter_mut().try_for_each(|statement| self.statement(statement))
+    fn block(&mut self, block: &mut Block) {
+        for (line, statement) in block {
+            self.known.mentions.lines.push(*line);
+            let before = self.position();
+            let result = self.statement(statement).and_then(|()| self.seal(statement, before));
+            if self.known.problems.note(result).is_none() {
+                *statement = Statement::Broken;
+            }
+        }
+    }
+
+    /// Resolves the expression before a block, so that the block is read even if that has a problem.
+    fn header(&mut self, expression: &mut Expression) -> Checked<()> {
+        let result = self.expression(expression);
+        self.known.problems.note(result).map_or_else(follow_on, Ok)
     }
 
     fn statement(&mut self, statement: &mut Statement) -> Checked<()> {
@@ -113,32 +161,73 @@ impl Scope<'_, '_> {
                 self.expression(value)
             }
             Statement::If(arms, other) => {
+                let mut result = Ok(());
                 for (test, body) in arms {
-                    self.expression(test)?;
-                    self.block(body)?;
+                    result = result.and(self.header(test));
+                    self.block(body);
                 }
-                self.block(other)
+                self.block(other);
+                result
             }
-            Statement::For(target, of, body, _) => {
-                self.expression(of)?;
-                self.target(target)?;
-                self.block(body)
+            Statement::For(target, of, blocks, _) => {
+                let result = self.header(of).and(self.target(target));
+                blocks.iter_mut().for_each(|block| self.block(block));
+                result
+            }
+            Statement::While(test, blocks, _) => {
+                let result = self.header(test);
+                blocks.iter_mut().for_each(|block| self.block(block));
+                result
+            }
+            Statement::Delete(target, _) => self.target(target),
+            Statement::Assert(test, reason, _) => {
+                self.known.mentions.has_assert = true;
+                self.expression(test)?;
+                self.expression(reason)
             }
             Statement::Return(value) | Statement::Do(value) => self.expression(value),
-            Statement::Break | Statement::Continue | Statement::Pass => Ok(()),
+            Statement::Break
+            | Statement::Continue
+            | Statement::Pass
+            | Statement::Broken
+            | Statement::Ghostly { .. } => Ok(()),
         }
     }
 
     fn target(&mut self, target: &mut Target) -> Checked<()> {
         match target {
-            Target::Name(name) => self.name(name),
+            Target::Name(name) | Target::Rest(name) => self.name(name),
             Target::Own(field) => self.own(field),
+            Target::Ghost(field) => self.ghost(field),
             Target::Item(of, place, _) => {
                 self.expression(of)?;
                 self.expression(place)
             }
-            Target::Many(all, _) => all.iter_mut().try_for_each(|one| self.target(one)),
+            Target::Slice(of, ends, _) => self.slice(of, ends),
+            Target::Many(all, _) | Target::Each(all) => {
+                all.iter_mut().try_for_each(|one| self.target(one))
+            }
         }
+    }
+
+    fn slice(&mut self, of: &mut Expression, ends: &mut Ends) -> Checked<()> {
+        self.expression(of)?;
+        ends.iter_mut().flatten().try_for_each(|end| self.expression(end))
+    }
+
+    /// Checks the name of a field that is read of a node or a message.
+    fn field(&mut self, field: &Field) -> Checked<()> {
+        self.known.mentions.fields.push(field.number);
+        if self.known.node.contains(&field.number)
+            || self.known.program.messages.iter().any(|kind| kind.fields.contains(&field.text))
+        {
+            return Ok(());
+        }
+        if IMPLIED_FIELDS.contains(&&*field.text) {
+            self.known.mentions.has_implied_field = true;
+            return Ok(());
+        }
+        self.own(field)
     }
 
     fn name(&mut self, name: &mut Name) -> Checked<()> {
@@ -146,22 +235,24 @@ impl Scope<'_, '_> {
             name.place = Place::Local(place);
             return Ok(());
         }
-        if let Some(place) =
-            self.known.constants.iter().position(|(constant, _)| *constant == name.text)
-        {
+        if let Some(place) = self.constant(&name.text) {
             name.place = Place::Constant(place as u16);
-            self.known.uses.mentions.constants.push(place as u16);
+            self.known.mentions.constants.push(place as u16);
             return Ok(());
         }
-        let is_function = Builtin::of(&name.text).is_some()
-            || self.known.functions.iter().any(|(function, _)| *function == name.text);
-        if is_function {
-            return problem(
-                name.spot,
-                worded!("“{0}” is a function: write “{1}(…)”", name.text, name.text),
-            );
+        self.known.problems.unless_doubtful(&name.text)?;
+        let uncalled = || {
+            problem(name.spot, worded!("“{0}” is a function: write “{1}(…)”", name.text, name.text))
+        };
+        if self.is_function(&name.text) {
+            return uncalled();
         }
-        if self.known.node.iter().any(|field| self.known.names[usize::from(*field)] == name.text) {
+        if self
+            .known
+            .node
+            .iter()
+            .any(|field| self.known.program.names[usize::from(*field)] == name.text)
+        {
             return problem(
                 name.spot,
                 worded!(
@@ -171,8 +262,17 @@ impl Scope<'_, '_> {
                 ),
             );
         }
+        if Builtin::of(&name.text).is_some() {
+            return uncalled();
+        }
+        if *name.text == *"self" {
+            return problem(
+                name.spot,
+                worded!("there is no “{0}”: {1}", "self", "the node is “my”"),
+            );
+        }
         let locals = self.names.iter().map(|(local, _)| &**local);
-        let constants = self.known.constants.iter().map(|(constant, _)| &**constant);
+        let constants = self.known.program.constants.iter().map(|(constant, _)| &**constant);
         let near = perhaps(&name.text, locals.chain(constants));
         problem(name.spot, near.after(worded!("there is no “{0}” here", name.text)))
     }
@@ -181,7 +281,9 @@ impl Scope<'_, '_> {
         if self.known.node.contains(&field.number) {
             return Ok(());
         }
-        let fields = self.known.node.iter().map(|field| &*self.known.names[usize::from(*field)]);
+        self.known.problems.unless_doubtful(&field.text)?;
+        let fields =
+            self.known.node.iter().map(|field| &*self.known.program.names[usize::from(*field)]);
         let near = perhaps(&field.text, fields);
         let text = near.after(worded!(
             "a node has no field “{0}”: name it in “disk(…)” or “memory(…)”",
@@ -196,17 +298,35 @@ impl Scope<'_, '_> {
 
     fn expression(&mut self, expression: &mut Expression) -> Checked<()> {
         match expression {
-            Expression::Constant(_) | Expression::Me => Ok(()),
+            Expression::Constant(_) | Expression::Me | Expression::Ghost(_) => Ok(()),
             Expression::Name(name) => self.name(name),
             Expression::Own(field) => self.own(field),
+            Expression::Field(of, field) if self.is_ghost(of) => {
+                self.ghost(field)?;
+                *expression = Expression::Ghost(field.clone());
+                Ok(())
+            }
             Expression::Field(of, field) => {
-                let is_of_message =
-                    self.known.messages.iter().any(|kind| kind.fields.contains(&field.text));
-                if !is_of_message {
-                    self.own(field)?;
-                }
-                self.known.uses.mentions.fields.push(field.number);
-                self.expression(of)
+                self.expression(of)?;
+                self.field(field)
+            }
+            Expression::Comparisons(first, rest) => {
+                self.expression(first)?;
+                rest.iter_mut().try_for_each(|it| self.expression(&mut it.1))
+            }
+            Expression::Format(pieces, _) => {
+                pieces.iter_mut().try_for_each(|it| self.expression(&mut it.0))
+            }
+            Expression::Walrus(name, value) => {
+                self.walrus = Some(name.spot);
+                self.name(name)?;
+                self.expression(value)
+            }
+            Expression::Lambda(input, body) => {
+                input.place = self.add(&input.text);
+                let result = self.expression(body);
+                self.names.pop();
+                result
             }
             Expression::Item(one, other, _)
             | Expression::Binary(_, one, other, _)
@@ -216,10 +336,7 @@ impl Scope<'_, '_> {
                 self.expression(one)?;
                 self.expression(other)
             }
-            Expression::Slice(of, ends, _) => {
-                self.expression(of)?;
-                ends.iter_mut().flatten().try_for_each(|end| self.expression(end))
-            }
+            Expression::Slice(of, ends, _) => self.slice(of, ends),
             Expression::List(all) | Expression::Tuple(all) | Expression::Set(all, _) => {
                 self.all(all)
             }
@@ -227,7 +344,9 @@ impl Scope<'_, '_> {
                 self.expression(key)?;
                 self.expression(value)
             }),
-            Expression::Minus(one, _) | Expression::Not(one) => self.expression(one),
+            Expression::Minus(one, _) | Expression::Not(one) | Expression::Star(one, _) => {
+                self.expression(one)
+            }
             Expression::If(parts) => self.all(&mut **parts),
             Expression::Method(of, _, arguments, _) => {
                 self.expression(of)?;
@@ -243,7 +362,9 @@ impl Scope<'_, '_> {
         for clause in &mut comprehension.clauses {
             // The values that are gone through know nothing of the new names.
             self.expression(&mut clause.of)?;
-            self.fresh(&clause.target)?;
+            for name in clause.target.leaves().into_iter().filter_map(Target::name) {
+                self.add(&name.text);
+            }
             self.target(&mut clause.target)?;
             self.all(&mut clause.only)?;
         }
@@ -253,141 +374,5 @@ impl Scope<'_, '_> {
         }
         self.names.truncate(before);
         Ok(())
-    }
-
-    fn fresh(&mut self, target: &Target) -> Checked<()> {
-        match target {
-            Target::Name(name) => {
-                self.add(&name.text);
-                Ok(())
-            }
-            Target::Many(all, _) => all.iter().try_for_each(|one| self.fresh(one)),
-            Target::Own(Field { spot, .. }) | Target::Item(_, _, spot) => {
-                problem(*spot, "expected a name")
-            }
-        }
-    }
-
-    fn call(&mut self, call: &mut Call) -> Checked<()> {
-        self.all(&mut call.arguments)?;
-        let Call { name, spot, arguments, .. } = &*call;
-        let (spot, count) = (*spot, arguments.len());
-        if let Callee::Builtin(builtin) = call.callee {
-            call.callee = self.builtin(builtin, call)?;
-            // Rules and timers are numbers from here on.
-            if !matches!(call.callee, Callee::Builtin(_)) {
-                call.arguments.remove(0);
-            }
-            return Ok(());
-        }
-        let wants = |wanted: usize, form: &[Arc<str>]| match count == wanted {
-            true => Ok(()),
-            false => problem(
-                spot,
-                worded!("expected “{0}({1})”, found {2} arguments", name, form.join(", "), count),
-            ),
-        };
-        if let Some(place) = self.known.messages.iter().position(|kind| kind.name == *name) {
-            let fields = &self.known.messages[place].fields;
-            wants(fields.len(), fields)?;
-            call.callee = Callee::Message(place as u16 + 1);
-            return Ok(());
-        }
-        if let Some(place) = self.known.functions.iter().position(|(function, _)| function == name)
-        {
-            let wanted = self.known.functions[place].1;
-            if count != wanted {
-                return problem(
-                    spot,
-                    worded!("“{0}” takes {1} arguments, found {2}", name, wanted, count),
-                );
-            }
-            call.callee = Callee::Function(place as u16);
-            self.known.uses.mentions.functions.push(place as u16);
-            return Ok(());
-        }
-        if name.starts_with(|c: char| c.is_ascii_uppercase()) {
-            let near = perhaps(name, self.known.messages.iter().map(|kind| &*kind.name));
-            let text = near.after(worded!(
-                "no node would understand “{0}”: there is no “def on_{1}(sender, …)”",
-                name,
-                name
-            ));
-            return problem(spot, text);
-        }
-        let functions = self.known.functions.iter().map(|(function, _)| &**function);
-        let near = perhaps(name, functions.chain(Builtin::WORDS.iter().copied()));
-        problem(spot, near.after(worded!("there is no function “{0}”", name)))
-    }
-
-    /// Checks the number of arguments, and looks up the names of rules and timers.
-    fn builtin(&mut self, builtin: Builtin, call: &Call) -> Checked<Callee> {
-        use Builtin::{
-            Abs, All, Any, Bool, Broadcast, Dict, Enumerate, Int, Len, List, Majority, Max, Min,
-            NodeCount, Random, Range, Reply, Reversed, Rule, Send, Set, SetTimer, Sorted,
-            StopTimer, Str, Sum, Tuple, Zip,
-        };
-        let (least, most, form) = match builtin {
-            Abs | Len | Any | All | Sum | Enumerate | Reversed | Sorted => (1, 1, "value"),
-            Bool | Dict | Int | List | Set | Str | Tuple => (0, 1, "value"),
-            Max | Min => (1, 20, "a, b, …"),
-            Range => (1, 3, "from, below, step"),
-            Zip => (2, 2, "a, b"),
-            Send => (2, 2, "node, message"),
-            Broadcast => (1, 1, "message"),
-            Reply => (2, 2, "client, answer"),
-            SetTimer => (2, 3, "\"name\", least, most"),
-            StopTimer => (1, 1, "\"name\""),
-            Rule => (1, 1, "\"name\""),
-            Majority | NodeCount => (0, 0, ""),
-            Random => (2, 2, "least, most"),
-        };
-        let Call { name, spot, arguments, .. } = call;
-        if !(least..=most).contains(&arguments.len()) {
-            return problem(
-                *spot,
-                worded!("expected “{0}({1})”, found {2} arguments", name, form, arguments.len()),
-            );
-        }
-        self.known.uses.is_randomised |= builtin == Random;
-        if !matches!(builtin, SetTimer | StopTimer | Rule) {
-            return Ok(Callee::Builtin(builtin));
-        }
-        let Expression::Constant(Value::Text(word)) = &arguments[0] else {
-            return problem(
-                *spot,
-                worded!("expected “{0}({1})” with the name in quotation marks", name, form),
-            );
-        };
-        if builtin == Rule {
-            let is_plain =
-                word.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-');
-            if word.is_empty() || !is_plain {
-                return problem(
-                    *spot,
-                    worded!("a rule's name has small letters and hyphens, found “{0}”", word),
-                );
-            }
-            let rules = &mut self.known.uses.rules;
-            let place = rules.iter().position(|rule| rule == word).unwrap_or_else(|| {
-                rules.push(Arc::clone(word));
-                rules.len() - 1
-            });
-            return Ok(Callee::Rule(place as u8));
-        }
-        match self.known.timers.iter().position(|timer| timer.name == *word) {
-            Some(place) if builtin == SetTimer => Ok(Callee::SetTimer(place as u8)),
-            Some(place) => Ok(Callee::StopTimer(place as u8)),
-            None => {
-                let near = perhaps(word, self.known.timers.iter().map(|timer| &*timer.name));
-                problem(
-                    *spot,
-                    near.after(worded!(
-                        "nothing would happen then: there is no “def timeout_{0}()”",
-                        word
-                    )),
-                )
-            }
-        }
     }
 }

@@ -1,16 +1,24 @@
 //! Runs functions. Each statement, call and value that is made costs a step, so that an event ends
 //! at the same place everywhere, and no text can hang or swell whoever runs it.
 
+mod assign;
+mod builtin;
 mod call;
 mod chain;
+mod constant;
 mod cursor;
+mod design;
 mod method;
+mod slice;
 
-use crate::event::{Effect, Surroundings};
-use crate::problem::{Checked, Spot, problem};
+use crate::event::{Effect, Environment, Surroundings};
+use crate::problem::{Checked, Spot, follow_on, problem};
 use crate::program::{NODE, Program};
-use crate::tree::{Expression, Field, Function, Name, Operator, Place, Statement, Target};
-use crate::value::{Graph, Heap, Object, Value};
+use crate::tree::{
+    Block, Comparison, Expression, Field, Function, Name, Operator, Place, Statement,
+};
+use crate::value::{Heap, Object, Value};
+pub(crate) use design::{GHOST_IS_HIDDEN, Stop};
 
 /// The most steps of one event.
 pub const STEPS_MAX: i64 = 100_000;
@@ -41,6 +49,18 @@ pub(crate) struct Run<'a> {
     pub may_act: bool,
     /// True in a function of a figure, which may ask for rules although it may not act.
     pub is_drawing: bool,
+    /// True in handlers and properties, which may ask for the time and for crashes.
+    pub sees_world: bool,
+    pub environment: Environment<'a>,
+    pub ghost: design::Ghost,
+    pub trace: design::Trace,
+    pub stop: Option<Stop>,
+    /// The objects that are crashed nodes.
+    crashed: Vec<u32>,
+    /// The objects that are messages in flight, ascending, each with its sender and its receiver.
+    envelopes: Vec<(u32, [u16; 2])>,
+    /// The constants that are being computed.
+    computing: Vec<usize>,
     variables: Vec<Option<Value>>,
     first: usize,
     left: i64,
@@ -64,7 +84,8 @@ enum Flow {
 }
 
 impl<'a> Run<'a> {
-    pub fn new(program: &'a Program, surroundings: Surroundings<'a>) -> Self {
+    pub fn new<'s: 'a>(program: &'a Program, surroundings: Surroundings<'s>) -> Self {
+        let Surroundings { nodes, rules, settings, random } = surroundings;
         Run {
             program,
             heap: Heap::default(),
@@ -72,8 +93,16 @@ impl<'a> Run<'a> {
             effects: Vec::new(),
             applied: 0,
             missed: 0,
-            surroundings,
+            surroundings: Surroundings { nodes, rules, settings, random },
             may_act: true,
+            sees_world: false,
+            environment: Environment::default(),
+            ghost: design::Ghost::default(),
+            trace: design::Trace::default(),
+            stop: None,
+            crashed: Vec::new(),
+            envelopes: Vec::new(),
+            computing: Vec::new(),
             is_drawing: false,
             variables: Vec::new(),
             first: 0,
@@ -84,38 +113,12 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// The value of an expression outside the functions.
-    pub fn constant(program: &Program, function: &Function) -> Checked<Value> {
-        let mut random = |least, _| least;
-        let mut run = Run::new(program, Surroundings::outside(&mut random));
-        run.may_act = false;
-        run.block_of(function)
-    }
-
-    /// The node as it first starts, from a tuple of its fields' values.
-    pub fn initial(program: &Program, function: &Function) -> Checked<Graph> {
-        let mut random = |least, _| least;
-        let mut run = Run::new(program, Surroundings::outside(&mut random));
-        run.may_act = false;
-        let Value::Object(number) = run.block_of(function)? else { return Ok(Graph::default()) };
-        let len = run.heap.object(number).len();
-        let fields = (0..len).map(|place| run.heap.at(number, place));
-        let roots: Vec<Value> = std::iter::once(Value::Int(0)).chain(fields).collect();
-        Ok(run.heap.graph(&roots))
-    }
-
-    fn block_of(&mut self, function: &Function) -> Checked<Value> {
-        self.variables.resize(usize::from(function.variables), None);
-        match self.block(&function.body)? {
-            Flow::Return(value) => Ok(value),
-            _ => Ok(Value::None),
-        }
-    }
-
     /// Calls a function of the program.
     pub fn call(&mut self, function: u16, inputs: Vec<Value>) -> Checked<Value> {
-        let program = self.program;
-        let function = &program.functions[usize::from(function)];
+        self.enter(&self.program.functions[usize::from(function)], inputs)
+    }
+
+    fn enter(&mut self, function: &Function, inputs: Vec<Value>) -> Checked<Value> {
         let first = std::mem::replace(&mut self.first, self.variables.len());
         self.variables.extend(inputs.into_iter().map(Some));
         self.variables.resize(self.first + usize::from(function.variables), None);
@@ -158,9 +161,13 @@ impl<'a> Run<'a> {
         result
     }
 
-    fn deeper<T>(&mut self, spot: Spot, run: impl FnOnce(&mut Self) -> Checked<T>) -> Checked<T> {
+    fn deeper<T>(
+        &mut self,
+        spot: impl FnOnce() -> Spot,
+        run: impl FnOnce(&mut Self) -> Checked<T>,
+    ) -> Checked<T> {
         if self.depth == DEPTH_MAX {
-            return problem(spot, "too many calls in one another");
+            return problem(spot(), "too many calls in one another");
         }
         self.depth += 1;
         let result = run(self);
@@ -170,9 +177,12 @@ impl<'a> Run<'a> {
 
     // ---- statements
 
-    fn block(&mut self, block: &[Statement]) -> Checked<Flow> {
+    fn block(&mut self, block: &Block) -> Checked<Flow> {
         self.inside(|run| {
-            for statement in block {
+            for (line, statement) in block {
+                if run.environment.traces_lines {
+                    run.trace.visit(*line);
+                }
                 match run.statement(statement)? {
                     Flow::Next => {}
                     flow => return Ok(flow),
@@ -194,24 +204,29 @@ impl<'a> Run<'a> {
             }
             Statement::If(arms, other) => {
                 for (test, body) in arms {
-                    let test = self.value(test)?;
-                    if self.is_true(&test) {
+                    if self.holds(test)? {
                         return self.block(body);
                     }
                 }
                 return self.block(other);
             }
-            Statement::For(target, of, body, spot) => {
+            Statement::For(target, of, [body, other], spot) => {
                 let mut cursor = self.cursor(of, *spot)?;
                 while let Some(value) = self.next(&mut cursor, *spot)? {
                     self.assign(target, value, *spot)?;
-                    match self.block(body).map_err(|problem| problem.or_at(*spot))? {
-                        Flow::Break => break,
-                        Flow::Return(value) => return Ok(Flow::Return(value)),
-                        Flow::Next | Flow::Continue => {}
+                    if let Some(flow) = self.turn(body, *spot)? {
+                        return Ok(flow);
                     }
                 }
+                if !other.is_empty() {
+                    return self.block(other);
+                }
             }
+            Statement::While(test, blocks, spot) => return self.repeat(test, blocks, *spot),
+            Statement::Delete(target, spot) => self.delete(target, *spot)?,
+            Statement::Assert(test, reason, spot) => self.assert(test, reason, *spot)?,
+            Statement::Ghostly { inner, writes, spot } => self.ghostly(inner, *writes, *spot)?,
+            Statement::Broken => return follow_on(),
             Statement::Return(value) => return self.value(value).map(Flow::Return),
             Statement::Break => return Ok(Flow::Break),
             Statement::Continue => return Ok(Flow::Continue),
@@ -221,136 +236,32 @@ impl<'a> Run<'a> {
         Ok(Flow::Next)
     }
 
-    fn assign(&mut self, target: &Target, value: Value, spot: Spot) -> Checked<()> {
-        match target {
-            Target::Name(name) => self.set_variable(name, value),
-            Target::Own(field) => {
-                self.acting(field.spot)?;
-                let place = self.program.places[usize::from(NODE)][usize::from(field.number)];
-                self.my[usize::from(place)] = value;
-            }
-            Target::Item(of, place, spot) => {
-                let of = self.value(of)?;
-                let place = self.value(place)?;
-                self.set_item(&of, place, value, *spot)?;
-            }
-            Target::Many(all, _) => {
-                let mut values = Vec::new();
-                let mut cursor = self.cursor_of(&value, spot)?;
-                while let Some(value) = self.next(&mut cursor, spot)? {
-                    values.push(value);
-                }
-                if values.len() != all.len() {
-                    return problem(
-                        spot,
-                        format!("expected {} values, found {}", all.len(), values.len()),
-                    );
-                }
-                for (target, value) in all.iter().zip(values) {
-                    self.inside(|run| run.assign(target, value, spot))?;
-                }
-            }
-        }
-        Ok(())
+    /// Runs the body of a loop once. Returns the flow after the loop, if that ends.
+    fn turn(&mut self, body: &Block, spot: Spot) -> Checked<Option<Flow>> {
+        Ok(match self.block(body).map_err(|problem| problem.or_at(spot))? {
+            Flow::Break => Some(Flow::Next),
+            Flow::Next | Flow::Continue => None,
+            flow => Some(flow),
+        })
     }
 
-    fn set_variable(&mut self, name: &Name, value: Value) {
-        if let Place::Local(place) = name.place {
-            self.variables[self.first + usize::from(place)] = Some(value);
-        }
-    }
-
-    fn set_item(&mut self, of: &Value, place: Value, value: Value, spot: Spot) -> Checked<()> {
-        let kind = self.kind(of);
-        let Value::Object(number) = of else {
-            return problem(spot, format!("there are no places to change in {kind}"));
-        };
-        match self.heap.object(*number) {
-            Object::List(_) => {
-                let place = self.place(*number, &place, spot)?;
-                if let Object::List(all) = self.heap.change(*number) {
-                    all[place] = value;
-                }
-                Ok(())
-            }
-            Object::Dict(_) => self.put(*number, place, value, spot),
-            _ => problem(spot, format!("there are no places to change in {kind}")),
-        }
-    }
-
-    /// `a += b` and its kin: lists, sets and dictionaries change themselves, so that all their names see it.
-    fn change(
+    fn repeat(
         &mut self,
-        operator: Operator,
-        target: &Target,
-        value: &Expression,
+        test: &Expression,
+        [body, other]: &[Block; 2],
         spot: Spot,
-    ) -> Checked<()> {
-        let (old, item) = match target {
-            Target::Name(name) => (self.variable(name)?, None),
-            Target::Own(field) => (self.own(field), None),
-            Target::Item(of, place, spot) => {
-                let of = self.value(of)?;
-                let place = self.value(place)?;
-                (self.item(&of, &place, *spot)?, Some((of, place)))
+    ) -> Checked<Flow> {
+        while self.holds(test)? {
+            if let Some(flow) = self.turn(body, spot)? {
+                return Ok(flow);
             }
-            Target::Many(..) => (Value::None, None),
-        };
-        let value = self.value(value)?;
-        let new = match &old {
-            Value::Object(number) => self.change_object(operator, *number, &value, spot)?,
-            _ => None,
-        };
-        let new = match new {
-            Some(new) => new,
-            None => self.binary(operator, &old, &value, spot)?,
-        };
-        match item {
-            Some((of, place)) => self.set_item(&of, place, new, spot),
-            None => self.assign(target, new, spot),
         }
+        self.block(other)
     }
 
-    fn change_object(
-        &mut self,
-        operator: Operator,
-        number: u32,
-        value: &Value,
-        spot: Spot,
-    ) -> Checked<Option<Value>> {
-        match (operator, self.heap.object(number)) {
-            (Operator::Add, Object::List(_)) => self.extend(number, value, spot)?,
-            (
-                Operator::Or | Operator::And | Operator::Subtract | Operator::Either,
-                Object::Set(_),
-            )
-            | (Operator::Or, Object::Dict(_)) => {
-                let Value::Object(new) =
-                    self.binary(operator, &Value::Object(number), value, spot)?
-                else {
-                    return Ok(None);
-                };
-                let new = self.heap.change(new).clone();
-                *self.heap.change(number) = new;
-            }
-            _ => return Ok(None),
-        }
-        Ok(Some(Value::Object(number)))
-    }
-
-    fn extend(&mut self, number: u32, value: &Value, spot: Spot) -> Checked<()> {
-        let mut cursor = self.cursor_of(value, spot)?;
-        // A list that is put behind itself is gone through as it was.
-        let most = self.len_of(value);
-        let mut all = Vec::new();
-        while all.len() < most {
-            let Some(value) = self.next(&mut cursor, spot)? else { break };
-            all.push(value);
-        }
-        if let Object::List(list) = self.heap.change(number) {
-            list.extend(all);
-        }
-        Ok(())
+    fn holds(&mut self, test: &Expression) -> Checked<bool> {
+        let value = self.value(test)?;
+        Ok(self.is_true(&value))
     }
 
     fn len_of(&self, value: &Value) -> usize {
@@ -363,24 +274,13 @@ impl<'a> Run<'a> {
 
     // ---- expressions
 
-    fn variable(&self, name: &Name) -> Checked<Value> {
+    fn variable(&mut self, name: &Name) -> Checked<Value> {
         match name.place {
             Place::Local(place) => match &self.variables[self.first + usize::from(place)] {
                 Some(value) => Ok(value.clone()),
                 None => problem(name.spot, format!("“{}” has no value yet", name.text)),
             },
-            Place::Constant(place) => {
-                let place = usize::from(place);
-                let setting = self
-                    .surroundings
-                    .settings
-                    .get(place)
-                    .filter(|_| place < self.program.settings.len());
-                Ok(setting.map_or_else(
-                    || self.program.constants[place].1.clone(),
-                    |number| Value::Int(*number),
-                ))
-            }
+            Place::Constant(place) => self.constant(place.into(), name.spot),
             Place::Unknown => problem(name.spot, format!("“{}” has no value", name.text)),
         }
     }
@@ -391,7 +291,14 @@ impl<'a> Run<'a> {
     }
 
     fn values(&mut self, all: &[Expression]) -> Checked<Vec<Value>> {
-        all.iter().map(|one| self.value(one)).collect()
+        let mut values = Vec::with_capacity(all.len());
+        for one in all {
+            match one {
+                Expression::Star(of, spot) => values.extend(self.gathered(of, *spot)?),
+                _ => values.push(self.value(one)?),
+            }
+        }
+        Ok(values)
     }
 
     pub fn value(&mut self, expression: &Expression) -> Checked<Value> {
@@ -411,7 +318,7 @@ impl<'a> Run<'a> {
                     "there is no “me” here: look at the nodes that are given",
                 ),
             },
-            _ => self.deeper(expression.spot(), |run| run.chain(expression)),
+            _ => self.deeper(|| expression.spot(), |run| run.chain(expression)),
         }?;
         self.heap.charge(value.weight());
         Ok(value)
@@ -426,16 +333,12 @@ impl<'a> Run<'a> {
                 let all = self.values(all)?;
                 self.set(all, *spot)
             }
-            Expression::Dict(all, spot) => {
-                let dict = self.heap.make(Object::Dict(Vec::new()));
-                let Value::Object(number) = dict else { return Ok(dict) };
-                for (key, value) in all {
-                    let key = self.value(key)?;
-                    let value = self.value(value)?;
-                    self.spend(1, *spot)?;
-                    self.put(number, key, value, *spot)?;
-                }
-                Ok(dict)
+            Expression::Dict(all, spot) => self.entries(all, *spot),
+            Expression::Ghost(field) => self.ghost(field).cloned(),
+            Expression::Format(pieces, spot) => self.f_string(pieces, *spot),
+            Expression::Comparisons(first, rest) => self.comparisons(first, rest).map(Value::Bool),
+            Expression::Walrus(name, value) => {
+                self.value(value).inspect(|value| self.set_variable(name, Some(value.clone())))
             }
             Expression::Minus(one, spot) => {
                 let value = self.value(one)?;
@@ -452,18 +355,56 @@ impl<'a> Run<'a> {
             }
             Expression::Compare(how, one, other, spot) => {
                 let one = self.value(one)?;
-                let other = self.value(other)?;
+                let other = self.compared(*how, other, *spot)?;
                 self.compare(*how, &one, &other, *spot).map(Value::Bool)
             }
             Expression::If(parts) => {
                 let [test, value, other] = &**parts;
-                let test = self.value(test)?;
-                if self.is_true(&test) { self.value(value) } else { self.value(other) }
+                if self.holds(test)? { self.value(value) } else { self.value(other) }
             }
             Expression::Call(call) => self.called(call),
             Expression::Comprehension(comprehension) => self.comprehension(comprehension),
-            _ => self.value(expression),
+            _ => problem(expression.spot(), "this has no value by itself"),
         }
+    }
+
+    fn entries(&mut self, all: &[(Expression, Expression)], spot: Spot) -> Checked<Value> {
+        let number = self.heap.end();
+        let dict = self.heap.make(Object::Dict(Vec::new()));
+        for (key, value) in all {
+            let key = if key.is_star() { None } else { Some(self.value(key)?) };
+            let value = self.value(value)?;
+            self.spend(1, spot)?;
+            match key {
+                Some(key) => self.put(number, key, value, spot)?,
+                None => drop(self.change_object(Operator::Or, number, &value, spot)?),
+            }
+        }
+        Ok(dict)
+    }
+
+    /// The right side of a comparison.
+    fn compared(&mut self, how: Comparison, side: &Expression, spot: Spot) -> Checked<Value> {
+        match how {
+            Comparison::In | Comparison::NotIn => self.listed(side, spot),
+            _ => self.value(side),
+        }
+    }
+
+    fn comparisons(
+        &mut self,
+        first: &Expression,
+        rest: &[(Comparison, Expression, Spot)],
+    ) -> Checked<bool> {
+        let mut left = self.value(first)?;
+        for (how, right, spot) in rest {
+            let right = self.compared(*how, right, *spot)?;
+            if !self.compare(*how, &left, &right, *spot)? {
+                return Ok(false);
+            }
+            left = right;
+        }
+        Ok(true)
     }
 
     fn made(&mut self, all: &[Expression], make: fn(Vec<Value>) -> Object) -> Checked<Value> {

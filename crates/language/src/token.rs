@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::problem::{Checked, Spot, problem};
+use crate::format::Format;
+use crate::problem::{Checked, Problem, Spot, problem};
 use stdx::worded;
 
 /// A word.
@@ -12,6 +13,12 @@ pub(crate) enum Token {
     Int(i64),
     Text(Arc<str>),
     Mark(&'static str),
+    /// An f-string begins. Values follow, each with its `Format`, and then `FormatEnd`.
+    FormatStart,
+    Format(Format),
+    FormatEnd,
+    /// Something that is no word.
+    Bad(Box<Problem>),
     /// The end of a line that says something.
     Line,
     /// A block begins.
@@ -22,11 +29,14 @@ pub(crate) enum Token {
 }
 
 /// All marks, longer ones before their beginnings.
-const MARKS: [&str; 42] = [
-    "**=", "//=", "<<=", ">>=", "**", "//", "<<", ">>", "==", "!=", "<=", ">=", "+=", "-=", "*=",
-    "/=", "%=", "|=", "&=", "^=", "->", ":=", "(", ")", "[", "]", "{", "}", ",", ":", ".", "=",
-    "+", "-", "*", "/", "%", "<", ">", "|", "&", "^",
+const MARKS: [&str; 44] = [
+    "...", "~", "**=", "//=", "<<=", ">>=", "**", "//", "<<", ">>", "==", "!=", "<=", ">=", "+=",
+    "-=", "*=", "/=", "%=", "|=", "&=", "^=", "->", ":=", "(", ")", "[", "]", "{", "}", ",", ":",
+    ".", "=", "+", "-", "*", "/", "%", "<", ">", "|", "&", "^",
 ];
+
+/// The most f-strings in one another.
+const FORMATS_MAX: u32 = 4;
 
 impl Token {
     /// The word as it stands in a sentence.
@@ -34,7 +44,9 @@ impl Token {
         match self {
             Token::Name(name) => format!("“{name}”"),
             Token::Int(number) => format!("“{number}”"),
-            Token::Text(_) => "a text".to_owned(),
+            Token::Text(_) | Token::FormatStart => "a text".to_owned(),
+            Token::Format(_) | Token::FormatEnd => "“}”".to_owned(),
+            Token::Bad(problem) => problem.text.clone(),
             Token::Mark(mark) => format!("“{mark}”"),
             Token::Line => "the end of the line".to_owned(),
             Token::Indent => "an indented line".to_owned(),
@@ -45,16 +57,17 @@ impl Token {
 }
 
 /// Splits a text into words, each with its place.
-pub(crate) fn split(source: &str) -> Checked<Vec<(Token, Spot)>> {
+pub(crate) fn split(source: &str) -> Vec<(Token, Spot)> {
     let mut splitter = Splitter {
-        rest: source.trim_start_matches('\u{feff}'),
+        rest: source,
         spot: Spot { line: 1, column: 1 },
         found: Vec::new(),
         indents: vec![0],
         brackets: 0,
+        formats: 0,
     };
-    splitter.all()?;
-    Ok(splitter.found)
+    splitter.all();
+    splitter.found
 }
 
 struct Splitter<'a> {
@@ -63,46 +76,28 @@ struct Splitter<'a> {
     found: Vec<(Token, Spot)>,
     indents: Vec<u32>,
     brackets: u32,
+    formats: u32,
 }
 
 impl<'a> Splitter<'a> {
-    fn all(&mut self) -> Checked<()> {
-        self.indentation()?;
+    fn all(&mut self) {
+        self.indentation();
         while let Some(next) = self.rest.chars().next() {
-            let spot = self.spot;
-            match next {
-                '\n' => {
-                    self.take(1);
-                    if self.brackets == 0 {
-                        self.end_line(spot);
-                        self.indentation()?;
-                    }
+            let (spot, rest, brackets) = (self.spot, self.rest, self.brackets);
+            if next == '\n' {
+                self.take(1);
+                if self.brackets == 0 || self.begins_statement() {
+                    self.brackets = 0;
+                    self.end_line(spot);
+                    self.indentation();
                 }
-                ' ' | '\r' | '\t' => drop(self.take(next.len_utf8())),
-                '#' => drop(self.take_while(|c| c != '\n')),
-                '\\' if self.rest[1..].trim_start_matches('\r').starts_with('\n') => {
-                    self.take_while(|c| c != '\n');
-                    self.take(1);
+            } else if let Err(problem) = self.word(next) {
+                self.found.push((Token::Bad(problem), spot));
+                // An unclosed text has swallowed the closing brackets of its line.
+                self.brackets = if self.rest.starts_with('\n') { 0 } else { brackets };
+                if self.rest.len() == rest.len() {
+                    self.take(next.len_utf8());
                 }
-                '0'..='9' => {
-                    let number = self.number(spot)?;
-                    self.found.push((Token::Int(number), spot));
-                }
-                '"' | '\'' => {
-                    let text = self.text(next, spot)?;
-                    self.found.push((Token::Text(text), spot));
-                }
-                _ if next.is_ascii_alphabetic() || next == '_' => {
-                    let name = self.take_while(|c| c.is_ascii_alphanumeric() || c == '_');
-                    if self.rest.starts_with(['"', '\'']) {
-                        let text = format!(
-                            "there are no texts with “{name}” before them: use a plain one and “%”"
-                        );
-                        return problem(spot, text);
-                    }
-                    self.found.push((Token::Name(name.into()), spot));
-                }
-                _ => self.mark(next, spot)?,
             }
         }
         self.end_line(self.spot);
@@ -110,6 +105,105 @@ impl<'a> Splitter<'a> {
             self.found.push((Token::Dedent, self.spot));
         }
         self.found.push((Token::End, self.spot));
+    }
+
+    /// True before a line that cannot be inside brackets, so that an unclosed one hides little.
+    fn begins_statement(&self) -> bool {
+        let line = self.rest.trim_start_matches(' ');
+        ["def ", "return ", "elif ", "while ", "assert "].iter().any(|word| line.starts_with(word))
+    }
+
+    fn word(&mut self, next: char) -> Checked<()> {
+        let spot = self.spot;
+        match next {
+            ' ' | '\r' | '\t' => drop(self.take(1)),
+            '#' => drop(self.take_while(|c| c != '\n')),
+            '\\' if self.rest[1..].trim_start_matches('\r').starts_with('\n') => {
+                self.take_while(|c| c != '\n');
+                self.take(1);
+            }
+            '0'..='9' => {
+                let number = self.number(spot)?;
+                self.found.push((Token::Int(number), spot));
+            }
+            '"' | '\'' => {
+                let text = self.text(spot, None)?;
+                self.found.push((Token::Text(text), spot));
+            }
+            _ if next.is_ascii_alphabetic() || next == '_' => {
+                let name = self.take_while(|c| c.is_ascii_alphanumeric() || c == '_');
+                if self.rest.starts_with(['"', '\'']) {
+                    return self.f_string(name, spot);
+                }
+                self.found.push((Token::Name(name.into()), spot));
+            }
+            ';' => {
+                return problem(
+                    spot,
+                    worded!("there is no “{0}”: {1}", ";", "write one statement a line"),
+                );
+            }
+            _ => self.mark(next, spot)?,
+        }
+        Ok(())
+    }
+
+    fn f_string(&mut self, prefix: &str, spot: Spot) -> Checked<()> {
+        if !prefix.eq_ignore_ascii_case("f") {
+            return problem(
+                spot,
+                format!("there are no texts with “{prefix}” before them: write a plain one"),
+            );
+        }
+        if self.formats == FORMATS_MAX {
+            return problem(spot, worded!("more than {0} things in one another", FORMATS_MAX));
+        }
+        self.found.push((Token::FormatStart, spot));
+        self.formats += 1;
+        let last = self.text(spot, Some(['{', '}']));
+        self.formats -= 1;
+        self.literal(&last?);
+        self.found.push((Token::FormatEnd, self.spot));
+        Ok(())
+    }
+
+    /// Adds the text between two values of an f-string.
+    fn literal(&mut self, text: &str) {
+        if !text.is_empty() {
+            self.found.push((Token::Text(text.into()), self.spot));
+            self.found.push((Token::Format(Format::default()), self.spot));
+        }
+    }
+
+    /// Reads `value!r:>4}`.
+    fn replacement(&mut self, spot: Spot) -> Checked<()> {
+        let unclosed = || problem(spot, "this “{” has no “}”: for the brace itself write “{{”");
+        let (brackets, source, first) = (self.brackets, self.rest, self.found.len());
+        while self.brackets > brackets
+            || !self.rest.starts_with(['}', ':', '!', '='])
+            || self.rest.starts_with("!=")
+            || self.rest.starts_with("==")
+        {
+            match self.rest.chars().next() {
+                None | Some('\n') => return unclosed(),
+                Some(next) => self.word(next)?,
+            }
+        }
+        let is_echoed = self.rest.starts_with('=');
+        if is_echoed {
+            self.take(1);
+            self.take_while(|c| c == ' ');
+            self.literal(&source[..source.len() - self.rest.len()]);
+            self.found[first..].rotate_right(2);
+        }
+        let end = self.spot;
+        let suffix = self.take_while(|c| c != '}' && c != '\n');
+        if !self.rest.starts_with('}') {
+            return unclosed();
+        }
+        self.take(1);
+        let format = Format::read(if is_echoed && suffix.is_empty() { "!r" } else { suffix }, end)?;
+        self.found.push((Token::Format(format), end));
         Ok(())
     }
 
@@ -140,48 +234,47 @@ impl<'a> Splitter<'a> {
     }
 
     /// Reads the blanks before the first word of a line; lines without a word have none.
-    fn indentation(&mut self) -> Checked<()> {
+    fn indentation(&mut self) {
         loop {
             let blanks = self.take_while(|c| c == ' ').len() as u32;
             let rest = self.rest.trim_start_matches(['\r', '\t', ' ']);
             if rest.starts_with(['\n', '#']) || rest.is_empty() {
                 self.take_while(|c| c != '\n');
                 if self.rest.is_empty() {
-                    return Ok(());
+                    return;
                 }
                 self.take(1);
                 continue;
             }
-            if self.rest.starts_with('\t') {
-                return problem(
-                    self.spot,
-                    "expected blanks at the beginning of a line, found a tab",
-                );
-            }
             let spot = self.spot;
-            let last = self.indents.last().copied().unwrap_or(0);
-            if blanks > last {
+            let bad =
+                |text: &str| (Token::Bad(Box::new(Problem { spot, text: text.into() })), spot);
+            if self.rest.starts_with('\t') {
+                return self
+                    .found
+                    .push(bad("expected blanks at the beginning of a line, found a tab"));
+            }
+            if blanks > self.indents.last().copied().unwrap_or(0) {
                 self.indents.push(blanks);
                 self.found.push((Token::Indent, spot));
             }
-            while blanks < self.indents.last().copied().unwrap_or(0) {
+            while matches!(self.indents[..], [.., outer, _] if blanks <= outer) {
                 self.indents.pop();
                 self.found.push((Token::Dedent, spot));
             }
             if self.indents.last() != Some(&blanks) {
-                return problem(
-                    spot,
+                self.found.push(bad(
                     "this line begins between two others: give it the indentation of one above",
-                );
+                ));
             }
-            return Ok(());
+            return;
         }
     }
 
     fn number(&mut self, spot: Spot) -> Checked<i64> {
         let word = self.take_while(|c| c.is_ascii_alphanumeric() || c == '_');
         if self.rest.starts_with('.') {
-            return problem(spot, "there are whole numbers only");
+            return problem(spot, "there are whole numbers only: count in a smaller unit");
         }
         let digits = word.replace('_', "");
         let is_octal =
@@ -195,24 +288,39 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    fn text(&mut self, quote: char, spot: Spot) -> Checked<Arc<str>> {
-        let long: String = [quote; 3].iter().collect();
+    /// Reads a text from its quotation mark on. With `braces`, returns what follows the last value.
+    fn text(&mut self, spot: Spot, braces: Option<[char; 2]>) -> Checked<Arc<str>> {
+        let long = self.rest[..1].repeat(3);
+        // The text is read to its end in any case, or its rest would be taken for code.
+        let mut outcome = Ok(());
         let end = if self.rest.starts_with(&long) { long.as_str() } else { &long[..1] };
         self.take(end.len());
         let mut text = String::new();
         loop {
             if self.rest.starts_with(end) {
                 self.take(end.len());
-                return Ok(text.into());
+                return outcome.map(|()| text.into());
             }
             let Some(next) = self.rest.chars().next() else {
                 return problem(spot, "this text has no closing quotation mark");
             };
             if next == '\n' && end.len() == 1 {
-                return problem(spot, "this text has no closing quotation mark on its line");
+                return outcome
+                    .and(problem(spot, "this text has no closing quotation mark on its line"));
             }
             let here = self.spot;
             self.take(next.len_utf8());
+            if braces.is_some_and(|braces| braces.contains(&next)) && outcome.is_ok() {
+                if self.rest.starts_with(next) {
+                    text += self.take(1);
+                } else if next == '{' {
+                    self.literal(&std::mem::take(&mut text));
+                    outcome = self.replacement(here);
+                } else {
+                    outcome = problem(here, "this “}” has no “{”: for the brace itself write “}}”");
+                }
+                continue;
+            }
             if next != '\\' {
                 // Python reads a Windows line end as a plain one.
                 if next != '\r' || !self.rest.starts_with('\n') {
@@ -229,7 +337,7 @@ impl<'a> Splitter<'a> {
                 '\n' => {}
                 _ => {
                     let known = "expected \\n, \\t, \\\\, \\' or \\\"";
-                    return problem(here, format!("{known}, found “\\{letter}”"));
+                    outcome = outcome.and(problem(here, format!("{known}, found “\\{letter}”")));
                 }
             }
         }
@@ -255,7 +363,7 @@ mod tests {
     use super::*;
 
     fn words(source: &str) -> Vec<Token> {
-        split(source).unwrap().into_iter().map(|(token, _)| token).collect()
+        split(source).into_iter().map(|(token, _)| token).collect()
     }
 
     #[test]
@@ -300,10 +408,11 @@ mod tests {
             ("x = 'ab", 1, 5, "closing"),
             ("x = 007", 1, 5, "007"),
             ("x = 99999999999999999999", 1, 5, "64 bits"),
-            ("x = f'a'", 1, 5, "plain"),
+            ("x = b'a'", 1, 5, "plain"),
             ("x = a ? b", 1, 7, "no meaning"),
         ] {
-            let found = split(source).unwrap_err();
+            let bad = words(source).into_iter().find(|it| matches!(it, Token::Bad(_)));
+            let Some(Token::Bad(found)) = bad else { panic!("{source:?}") };
             assert_eq!((found.spot.line, found.spot.column), (line, column), "{source:?}: {found}");
             assert!(found.text.contains(text), "{source:?}: {found}");
         }

@@ -1,7 +1,9 @@
 //! The tree of a program. Names stand for places once it has been checked.
 
+use std::iter::once;
 use std::sync::Arc;
 
+use crate::format::Format;
 use crate::problem::Spot;
 use crate::value::Value;
 
@@ -42,6 +44,9 @@ pub(crate) enum Operator {
     Or,
     And,
     Either,
+    Power,
+    ShiftLeft,
+    ShiftRight,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -54,6 +59,9 @@ pub(crate) enum Comparison {
     GreaterOrEqual,
     In,
     NotIn,
+    /// Only before `None`, `True` or `False`.
+    Is,
+    IsNot,
 }
 
 #[derive(Clone, Debug)]
@@ -66,7 +74,7 @@ pub(crate) enum Expression {
     Own(Field),
     Field(Box<Expression>, Field),
     Item(Box<Expression>, Box<Expression>, Spot),
-    Slice(Box<Expression>, [Option<Box<Expression>>; 2], Spot),
+    Slice(Box<Expression>, Ends, Spot),
     List(Vec<Expression>),
     Tuple(Vec<Expression>),
     Set(Vec<Expression>, Spot),
@@ -81,7 +89,22 @@ pub(crate) enum Expression {
     Call(Call),
     Method(Box<Expression>, Method, Vec<Expression>, Spot),
     Comprehension(Box<Comprehension>),
+    /// A history variable, by its place.
+    Ghost(Field),
+    /// `a < b < c`.
+    Comparisons(Box<Expression>, Vec<(Comparison, Expression, Spot)>),
+    /// An f-string.
+    Format(Vec<(Expression, Format)>, Spot),
+    /// `name := value`.
+    Walrus(Name, Box<Expression>),
+    /// `*values`, among other values.
+    Star(Box<Expression>, Spot),
+    /// The `key` of a call that orders values.
+    Lambda(Name, Box<Expression>),
 }
+
+/// The start, the end and the step of a slice.
+pub(crate) type Ends = [Option<Box<Expression>>; 3];
 
 #[derive(Clone, Debug)]
 pub(crate) struct Call {
@@ -89,8 +112,10 @@ pub(crate) struct Call {
     pub spot: Spot,
     pub callee: Callee,
     pub arguments: Vec<Expression>,
-    /// `reverse = True`, the one argument that is named.
-    pub is_reversed: bool,
+    /// Keyword arguments. The resolver moves those of functions and messages to `arguments`.
+    pub named: Vec<(Name, Expression)>,
+    /// The input that each argument is for; empty if they are in order.
+    pub order: Vec<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -106,6 +131,8 @@ pub(crate) enum Callee {
     /// A timer is set or stopped, by its number.
     SetTimer(u8),
     StopTimer(u8),
+    /// `.sort(…)` with keyword arguments; the list is the argument.
+    Sort,
 }
 
 /// The kind of result of a comprehension.
@@ -115,7 +142,9 @@ pub(crate) enum Shape {
     Set,
     Dict,
     /// Its values go into a function, one by one: `any(… for … in …)`.
-    Into(Builtin, bool),
+    Into(Builtin),
+    /// In round brackets, as the first argument of a call that goes through it.
+    Generator,
 }
 
 #[derive(Clone, Debug)]
@@ -143,14 +172,36 @@ pub(crate) enum Target {
     Own(Field),
     Item(Expression, Expression, Spot),
     Many(Vec<Target>, Spot),
+    Ghost(Field),
+    Slice(Expression, Ends, Spot),
+    /// `*rest`, among many.
+    Rest(Name),
+    /// `a = b = value`.
+    Each(Vec<Target>),
 }
+
+/// Statements, each with its first line.
+pub(crate) type Block = Vec<(u32, Statement)>;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Statement {
     Assign(Target, Expression, Spot),
     Change(Operator, Target, Expression, Spot),
-    If(Vec<(Expression, Vec<Statement>)>, Vec<Statement>),
-    For(Target, Expression, Vec<Statement>, Spot),
+    If(Vec<(Expression, Block)>, Block),
+    /// The blocks of a loop are its body and its `else`.
+    For(Target, Expression, [Block; 2], Spot),
+    While(Expression, [Block; 2], Spot),
+    Delete(Target, Spot),
+    /// The condition and the reason.
+    Assert(Expression, Expression, Spot),
+    /// A statement that sees the history variables, and so may not change the node.
+    Ghostly {
+        inner: Box<Statement>,
+        writes: bool,
+        spot: Spot,
+    },
+    /// Stands for code whose error has been reported.
+    Broken,
     Return(Expression),
     Break,
     Continue,
@@ -164,8 +215,12 @@ pub(crate) struct Function {
     pub name: Arc<str>,
     pub spot: Spot,
     pub inputs: Vec<Name>,
+    /// The values of the last inputs, where a call leaves them out.
+    pub defaults: Vec<Expression>,
+    /// The names before `:=`.
+    pub bound: Vec<Name>,
     pub about: Option<Arc<str>>,
-    pub body: Vec<Statement>,
+    pub body: Block,
     /// The number of its variables, inputs included.
     pub variables: u16,
 }
@@ -188,13 +243,15 @@ macro_rules! words {
 }
 
 words!(
-    /// Functions that the language has; those from `send` on are not Python's.
+    /// Functions that the language has.
     Builtin {
         Abs "abs", All "all", Any "any", Bool "bool", Dict "dict", Enumerate "enumerate", Int "int",
         Len "len", List "list", Max "max", Min "min", Range "range", Reversed "reversed", Set "set",
         Sorted "sorted", Str "str", Sum "sum", Tuple "tuple", Zip "zip",
         Send "send", Broadcast "broadcast", Reply "reply", SetTimer "set_timer", StopTimer "stop_timer",
         Rule "rule", Majority "majority", NodeCount "node_count", Random "random",
+        Choose "choose", IsUp "is_up", Now "now", Chr "chr", DivMod "divmod", IsInstance "isinstance",
+        Iter "iter", Next "next", Ord "ord", Pow "pow", Print "print", Repr "repr",
     }
 );
 
@@ -205,10 +262,72 @@ words!(
         EndsWith "endswith", Extend "extend", Get "get", Index "index", Insert "insert", Items "items",
         Join "join", Keys "keys", Pop "pop", Remove "remove", SetDefault "setdefault", Sort "sort",
         Split "split", StartsWith "startswith", Union "union", Update "update", Values "values",
+        Difference "difference", DifferenceUpdate "difference_update", Find "find",
+        Intersection "intersection", IntersectionUpdate "intersection_update", IsDisjoint "isdisjoint",
+        IsSubset "issubset", IsSuperset "issuperset", Lower "lower", PopItem "popitem",
+        RemovePrefix "removeprefix", Replace "replace", Reverse "reverse", Strip "strip",
+        SymmetricDifference "symmetric_difference", Upper "upper",
     }
 );
 
+words!(
+    /// What a property can ask for by the names of its inputs.
+    Input { Nodes "nodes", Everyone "everyone", Messages "messages", Before "before" }
+);
+
+impl Builtin {
+    /// True if version 0.2 lacks it, so that a source may use its name for something else.
+    pub fn is_extension(self) -> bool {
+        self as u8 > Builtin::Random as u8
+    }
+
+    /// True if nothing else may have this name.
+    pub fn reserves(name: &str) -> bool {
+        Self::of(name).is_some_and(|it| !it.is_extension())
+    }
+}
+
+impl Call {
+    pub fn new(name: Arc<str>, spot: Spot, callee: Callee, arguments: Vec<Expression>) -> Self {
+        Call { name, spot, callee, arguments, named: Vec::new(), order: Vec::new() }
+    }
+
+    /// A keyword argument.
+    pub fn keyword(&self, word: &str) -> Option<&Expression> {
+        self.named.iter().find(|(name, _)| *name.text == *word).map(|(_, value)| value)
+    }
+}
+
+impl Name {
+    pub fn new(text: Arc<str>, spot: Spot) -> Self {
+        Name { text, spot, place: Place::Unknown }
+    }
+}
+
+impl Target {
+    /// The single targets that it consists of.
+    pub fn leaves(&self) -> Vec<&Target> {
+        match self {
+            Target::Many(all, _) | Target::Each(all) => all.iter().flat_map(Self::leaves).collect(),
+            one => vec![one],
+        }
+    }
+
+    /// The variable that a single target is.
+    pub fn name(&self) -> Option<&Name> {
+        match self {
+            Target::Name(name) | Target::Rest(name) => Some(name),
+            _ => None,
+        }
+    }
+}
+
 impl Method {
+    /// True if version 0.2 lacks it.
+    pub fn is_extension(self) -> bool {
+        self as u8 > Method::Values as u8
+    }
+
     /// The word as it is written.
     pub fn word(self) -> &'static str {
         Self::WORDS[self as usize]
@@ -219,11 +338,17 @@ impl Expression {
     /// The place of the expression, as near as it is known.
     pub fn spot(&self) -> Spot {
         match self {
-            Expression::Name(name) => name.spot,
-            Expression::Own(field) | Expression::Field(_, field) => field.spot,
+            Expression::Name(name) | Expression::Walrus(name, _) | Expression::Lambda(name, _) => {
+                name.spot
+            }
+            Expression::Own(field) | Expression::Ghost(field) | Expression::Field(_, field) => {
+                field.spot
+            }
             Expression::Item(_, _, spot)
             | Expression::Slice(_, _, spot)
             | Expression::Set(_, spot)
+            | Expression::Format(_, spot)
+            | Expression::Star(_, spot)
             | Expression::Dict(_, spot)
             | Expression::Minus(_, spot)
             | Expression::Binary(_, _, _, spot)
@@ -234,7 +359,10 @@ impl Expression {
             Expression::List(all) | Expression::Tuple(all) => {
                 all.first().map_or(Spot::default(), Self::spot)
             }
-            Expression::Not(one) | Expression::Both(one, _) | Expression::Any(one, _) => one.spot(),
+            Expression::Not(one)
+            | Expression::Comparisons(one, _)
+            | Expression::Both(one, _)
+            | Expression::Any(one, _) => one.spot(),
             Expression::If(parts) => parts[0].spot(),
             Expression::Constant(_) | Expression::Me => Spot::default(),
         }
@@ -254,12 +382,63 @@ impl Expression {
         }
     }
 
+    /// The expressions directly in it.
+    pub fn operands(&self) -> Vec<&Expression> {
+        use Expression as E;
+        match self {
+            E::Constant(_) | E::Name(_) | E::Me | E::Own(_) | E::Ghost(_) => Vec::new(),
+            E::Field(one, _)
+            | E::Minus(one, _)
+            | E::Not(one)
+            | E::Walrus(_, one)
+            | E::Star(one, _)
+            | E::Lambda(_, one) => vec![one],
+            E::Item(one, other, _)
+            | E::Binary(_, one, other, _)
+            | E::Compare(_, one, other, _)
+            | E::Both(one, other)
+            | E::Any(one, other) => vec![one, other],
+            E::Slice(of, ends, _) => {
+                once(of).chain(ends.iter().flatten()).map(|it| &**it).collect()
+            }
+            E::List(all) | E::Tuple(all) | E::Set(all, _) => all.iter().collect(),
+            E::Dict(all, _) => all.iter().flat_map(|(key, value)| [key, value]).collect(),
+            E::If(parts) => parts.iter().collect(),
+            E::Call(call) => {
+                call.arguments.iter().chain(call.named.iter().map(|it| &it.1)).collect()
+            }
+            E::Method(of, _, arguments, _) => once(&**of).chain(arguments).collect(),
+            E::Comparisons(first, rest) => {
+                once(&**first).chain(rest.iter().map(|it| &it.1)).collect()
+            }
+            E::Format(pieces, _) => pieces.iter().map(|it| &it.0).collect(),
+            E::Comprehension(it) => {
+                let clauses = it.clauses.iter().flat_map(|it| once(&it.of).chain(&it.only));
+                clauses.chain([&it.value]).chain(&it.second).collect()
+            }
+        }
+    }
+
+    /// The comprehension that it is, if that is a generator.
+    pub fn generator(&self) -> Option<&Comprehension> {
+        match self {
+            Expression::Comprehension(it) if it.shape == Shape::Generator => Some(it),
+            _ => None,
+        }
+    }
+
+    pub fn is_star(&self) -> bool {
+        matches!(self, Expression::Star(..))
+    }
+
     /// True if it gives an iterator in Python, which is neither a list nor compared as one.
     pub fn is_iterator(&self) -> bool {
         match self {
             Expression::Call(call) => matches!(
                 call.callee,
-                Callee::Builtin(Builtin::Enumerate | Builtin::Reversed | Builtin::Zip)
+                Callee::Builtin(
+                    Builtin::Enumerate | Builtin::Reversed | Builtin::Zip | Builtin::Iter
+                )
             ),
             Expression::Method(_, method, ..) => {
                 matches!(method, Method::Keys | Method::Values | Method::Items)

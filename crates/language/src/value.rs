@@ -131,6 +131,8 @@ fn range_len(from: i64, to: i64, step: i64) -> usize {
 #[derive(Clone, Debug)]
 struct Held {
     base: u32,
+    /// True if it is part of a constant.
+    is_frozen: bool,
     object: Arc<Object>,
 }
 
@@ -157,14 +159,42 @@ impl Heap {
     pub fn load(&mut self, graph: &Graph) -> Vec<Value> {
         let base = self.held.len() as u32;
         self.charge((graph.roots.len() + graph.objects.len()) as u64);
-        self.held
-            .extend(graph.objects.iter().map(|object| Held { base, object: Arc::clone(object) }));
+        self.held.extend(graph.objects.iter().map(|object| Held {
+            base,
+            is_frozen: false,
+            object: Arc::clone(object),
+        }));
         graph.roots.iter().map(|root| from_base(root, base)).collect()
+    }
+
+    /// The number of the next object.
+    pub fn end(&self) -> u32 {
+        self.held.len() as u32
+    }
+
+    /// Marks the objects from this one on as parts of a constant.
+    pub fn freeze(&mut self, first: u32) {
+        self.held[first as usize..].iter_mut().for_each(|held| held.is_frozen = true);
+    }
+
+    /// True if an object is part of a constant.
+    pub fn is_frozen(&self, number: u32) -> bool {
+        self.held[number as usize].is_frozen
+    }
+
+    /// Sets the units of work so far, and returns what they were.
+    pub fn replace_work(&self, work: u64) -> u64 {
+        self.work.replace(work)
+    }
+
+    /// The values at all places of an object.
+    pub fn members(&self, number: u32) -> Vec<Value> {
+        (0..self.object(number).len()).map(|place| self.at(number, place)).collect()
     }
 
     /// Makes an object.
     pub fn make(&mut self, object: Object) -> Value {
-        self.held.push(Held { base: 0, object: Arc::new(object) });
+        self.held.push(Held { base: 0, is_frozen: false, object: Arc::new(object) });
         Value::Object(self.held.len() as u32 - 1)
     }
 
@@ -181,7 +211,9 @@ impl Heap {
                 from_base(&all[place], held.base)
             }
             Object::Dict(all) => from_base(&all[place].0, held.base),
-            Object::Range(from, _, step) => Value::Int(from + step * place as i64),
+            Object::Range(from, _, step) => {
+                Value::Int(from.wrapping_add(step.wrapping_mul(place as i64)))
+            }
         }
     }
 

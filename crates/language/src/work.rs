@@ -36,6 +36,11 @@ impl Run<'_> {
         }
     }
 
+    /// The object that a value is, if it is one.
+    pub fn object(&self, value: &Value) -> Option<&Object> {
+        if let Value::Object(number) = value { Some(self.heap.object(*number)) } else { None }
+    }
+
     pub fn is_true(&self, value: &Value) -> bool {
         match value {
             Value::None => false,
@@ -227,6 +232,8 @@ impl Run<'_> {
                 self.less(other, one, spot, 0, false)? || self.equals(one, other, spot, 0)?
             }
             Comparison::In => self.contains(other, one, spot)?,
+            Comparison::Is => one == other,
+            Comparison::IsNot => one != other,
             Comparison::NotIn => !self.contains(other, one, spot)?,
         })
     }
@@ -336,6 +343,9 @@ impl Run<'_> {
             Operator::Or => "|",
             Operator::And => "&",
             Operator::Either => "^",
+            Operator::Power => "**",
+            Operator::ShiftLeft => "<<",
+            Operator::ShiftRight => ">>",
         };
         let instead = match (operator, kind, other_kind) {
             (Operator::Add, "a text", _) | (Operator::Add, _, "a text") => {
@@ -373,6 +383,16 @@ impl Run<'_> {
             Operator::Or => Some(one | other),
             Operator::And => Some(one & other),
             Operator::Either => Some(one ^ other),
+            Operator::Power | Operator::ShiftLeft | Operator::ShiftRight if other < 0 => {
+                return problem(
+                    spot,
+                    format!("expected an exponent or shift of at least 0, found {other}"),
+                );
+            }
+            // Beyond 64 only the parity of the exponent can matter.
+            Operator::Power => one.checked_pow(other.min(64 + other % 2) as u32),
+            Operator::ShiftLeft => (i128::from(one) << other.min(64)).try_into().ok(),
+            Operator::ShiftRight => Some(one >> other.min(63)),
         };
         match result {
             Some(bits)
@@ -393,17 +413,14 @@ impl Run<'_> {
         other: u32,
         spot: Spot,
     ) -> Checked<Option<Value>> {
-        let all = |run: &Self, number: u32| -> Vec<Value> {
-            (0..run.heap.object(number).len()).map(|place| run.heap.at(number, place)).collect()
-        };
         let (len, other_len) = (self.heap.object(one).len(), self.heap.object(other).len());
         self.spend(len.saturating_add(other_len), spot)?;
         let object = match (operator, self.heap.object(one), self.heap.object(other)) {
             (Operator::Add, Object::List(_), Object::List(_)) => {
-                Object::List([all(self, one), all(self, other)].concat())
+                Object::List([self.heap.members(one), self.heap.members(other)].concat())
             }
             (Operator::Add, Object::Tuple(_), Object::Tuple(_)) => {
-                Object::Tuple([all(self, one), all(self, other)].concat())
+                Object::Tuple([self.heap.members(one), self.heap.members(other)].concat())
             }
             (Operator::Or, Object::Dict(_), Object::Dict(_)) => {
                 let copy = self.copy(one);
@@ -420,14 +437,14 @@ impl Run<'_> {
                 Object::Set(_),
             ) => {
                 let mut kept = Vec::new();
-                for value in all(self, one) {
+                for value in self.heap.members(one) {
                     let is_in_both = self.find(other, &value, spot)?.is_some();
                     if operator == Operator::Or || is_in_both == (operator == Operator::And) {
                         kept.push(value);
                     }
                 }
                 if matches!(operator, Operator::Or | Operator::Either) {
-                    for value in all(self, other) {
+                    for value in self.heap.members(other) {
                         if self.find(one, &value, spot)?.is_none() {
                             kept.push(value);
                         }
@@ -462,7 +479,7 @@ impl Run<'_> {
     /// Puts an entry into a dictionary.
     pub fn put(&mut self, number: u32, key: Value, value: Value, spot: Spot) -> Checked<()> {
         let place = self.find(number, &key, spot)?;
-        if let Object::Dict(all) = self.heap.change(number) {
+        if let Object::Dict(all) = self.mutable(number, spot)? {
             match place {
                 Some(place) => all[place].1 = value,
                 None => all.push((key, value)),

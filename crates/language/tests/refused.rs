@@ -17,19 +17,14 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
     let in_function =
         |line: &str| format!("disk(term = 0, log = [])\ndef client_run(client):\n    {line}\n");
     for (line, column, says) in [
-        ("while True: pass", 5, "for … in range"),
         ("x = 1 / 2", 11, "“//”"),
-        ("x = 2 ** 3", 11, "“*”"),
         ("x = 1.5", 9, "whole numbers"),
-        ("x = 1 < 2 < 3", 15, "a < b and b < c"),
-        ("x = my.term is None", 17, "“==”"),
         ("x = lambda y: y", 9, "“def”"),
         ("my.trem = 1", 8, "did you mean “term”"),
         ("x = trem", 9, "no “trem”"),
         ("x = term", 9, "my.term"),
         ("x = my", 9, "“my.”"),
         ("my = 1", 5, "“my.”"),
-        ("x = y = 1", 11, "one “=”"),
         ("x = {1: 2}.keys()", 9, "list(…)"),
         ("x = (a for a in [1])", 12, "square brackets"),
         ("x = len", 9, "len(…)"),
@@ -37,14 +32,9 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
         ("send(1, Vtoe())", 13, "def on_Vtoe"),
         ("set_timer(\"elction\", 1)", 5, "timeout_elction"),
         ("rule(\"One vote\")", 5, "small letters"),
-        ("x = f\"{1}\"", 9, "plain"),
-        ("x = [1][::2]", 14, "steps"),
-        ("x: int = 1", 6, "expected"),
         ("import os", 5, "import"),
         ("x = rnage(3)", 9, "did you mean “range”"),
         ("client.term = 1", 12, "own fields"),
-        ("x = \"a\" \"b\"", 13, "“+”"),
-        ("del my.log[0]", 5, ".pop"),
         ("break", 5, "no loop"),
         ("x = my.log.push(1)", 16, ".push"),
     ] {
@@ -54,10 +44,9 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
     }
     for (source, line, says) in [
         ("disk(a = 0)\ndisk(a = 1)", 2, "already"),
-        ("memory(a = 0)\ndisk(b = 1)", 2, "before"),
         ("def on_vote(sender):\n    pass", 1, "capital"),
         ("def on_Vote():\n    pass", 1, "sender"),
-        ("def always_true():\n    pass", 1, "nodes"),
+        ("def always_true(a, b):\n    pass", 1, "nodes"),
         ("def a():\n    pass\ndef a():\n    pass", 3, "already, on line 1"),
         ("settings(quorum = \"2\")", 1, "whole number"),
         ("show(message = \"Pong\")\ndef on_Ping(sender):\n    pass", 1, "expected one of: Ping"),
@@ -77,7 +66,6 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
         ("show(table = 3)", 1, "in quotation marks"),
         ("show(need = 2)", 1, "expected one of: tally"),
         ("show(table = \"f\")\ndef f(a, b):\n    pass", 1, "“def f():” or “def f(nodes):”"),
-        ("x = []", 1, "a node keeps lists"),
         ("disk(a = [1)\n", 1, "expected"),
         ("if True:\n    pass", 1, "def"),
     ] {

@@ -4,30 +4,37 @@ use super::{Parser, is_reserved};
 use std::mem::take;
 use std::sync::Arc;
 
+use crate::format::Format;
 use crate::problem::{Checked, Spot, problem};
 use crate::token::Token;
-use crate::tree::{
-    Builtin, Call, Callee, Clause, Comparison, Comprehension, Expression, Method, Name, Operator,
-    Place, Shape,
-};
+use crate::tree::{Clause, Comparison, Comprehension, Expression, Name, Operator, Shape};
 use crate::value::Value;
 use stdx::worded;
 
 impl Parser<'_> {
     /// One expression, or a tuple without brackets.
     pub(super) fn several(&mut self) -> Checked<Expression> {
-        let first = self.expression()?;
+        let first = self.member()?;
         if *self.peek() != Token::Mark(",") {
-            return Ok(first);
+            return alone(first);
         }
         let mut all = vec![first];
         while self.has(",") {
             if matches!(self.peek(), Token::Line | Token::Mark("=")) {
                 break;
             }
-            all.push(self.expression()?);
+            all.push(self.member()?);
         }
         Ok(Expression::Tuple(all))
+    }
+
+    /// An expression, or `*values`.
+    pub(super) fn member(&mut self) -> Checked<Expression> {
+        let spot = self.spot();
+        match self.has_extension("*") {
+            true => Ok(Expression::Star(Box::new(self.iterable()?), spot)),
+            false => self.expression(),
+        }
     }
 
     /// An expression; an iterator is one only where it is gone through at once, see [`Parser::iterable`].
@@ -47,6 +54,9 @@ impl Parser<'_> {
     }
 
     fn choice(&mut self) -> Checked<Expression> {
+        if self.is_before(":=") {
+            return self.walrus();
+        }
         let value = self.any()?;
         if !self.has("if") {
             return Ok(value);
@@ -55,6 +65,13 @@ impl Parser<'_> {
         self.expect("else")?;
         let other = self.deeper(Self::choice)?;
         Ok(Expression::If(Box::new([test, value, other])))
+    }
+
+    fn walrus(&mut self) -> Checked<Expression> {
+        let name = self.name("a name")?;
+        self.next += 1;
+        self.bound.push(name.clone());
+        Ok(Expression::Walrus(name, Box::new(self.expression()?)))
     }
 
     fn any(&mut self) -> Checked<Expression> {
@@ -84,14 +101,32 @@ impl Parser<'_> {
             return Ok(Expression::Not(Box::new(self.deeper(Self::not)?)));
         }
         let left = self.binary(0)?;
-        let spot = self.spot();
-        let Some(comparison) = self.comparison()? else { return Ok(left) };
-        let right = self.binary(0)?;
-        let again = self.spot();
-        if self.comparison()?.is_some() {
-            return problem(again, "one comparison at a time: write “a < b and b < c”");
+        self.comparisons(left)
+    }
+
+    fn comparisons(&mut self, left: Expression) -> Checked<Expression> {
+        let mut rest = Vec::new();
+        loop {
+            let spot = self.spot();
+            let Some(how) = self.comparison()? else { break };
+            let right = self.binary(0)?;
+            if matches!(how, Comparison::Is | Comparison::IsNot)
+                && !matches!(right, Expression::Constant(Value::None | Value::Bool(_)))
+            {
+                return problem(spot, "“is” goes with None, True and False: write “==” or “!=”");
+            }
+            rest.push((how, right, spot));
         }
-        Ok(Expression::Compare(comparison, Box::new(left), Box::new(right), spot))
+        if rest.len() > 1 {
+            self.is_extended = true;
+            return Ok(Expression::Comparisons(Box::new(left), rest));
+        }
+        Ok(match rest.pop() {
+            Some((how, right, spot)) => {
+                Expression::Compare(how, Box::new(left), Box::new(right), spot)
+            }
+            None => left,
+        })
     }
 
     fn comparison(&mut self) -> Checked<Option<Comparison>> {
@@ -109,8 +144,8 @@ impl Parser<'_> {
                 return Ok(Some(Comparison::NotIn));
             }
             Token::Name(word) if **word == *"is" => {
-                self.refused()?;
-                return Ok(None);
+                self.next += 1;
+                return Ok(Some(if self.has("not") { Comparison::IsNot } else { Comparison::Is }));
             }
             _ => return Ok(None),
         };
@@ -119,10 +154,11 @@ impl Parser<'_> {
     }
 
     fn binary(&mut self, level: usize) -> Checked<Expression> {
-        const LEVELS: [&[(&str, Operator)]; 5] = [
+        const LEVELS: [&[(&str, Operator)]; 6] = [
             &[("|", Operator::Or)],
             &[("^", Operator::Either)],
             &[("&", Operator::And)],
+            &[("<<", Operator::ShiftLeft), (">>", Operator::ShiftRight)],
             &[("+", Operator::Add), ("-", Operator::Subtract)],
             &[("*", Operator::Multiply), ("//", Operator::Divide), ("%", Operator::Remainder)],
         ];
@@ -136,7 +172,6 @@ impl Parser<'_> {
             else {
                 return match self.peek() {
                     Token::Mark("/") => problem(spot, "there are no fractions: write “//”"),
-                    Token::Mark("**" | "<<" | ">>") => problem(spot, "write it with “*” or “//”"),
                     _ => self.end_chain(outer, left),
                 };
             };
@@ -157,6 +192,15 @@ impl Parser<'_> {
                 value => Expression::Minus(Box::new(value), spot),
             });
         }
+        if self.has("~") {
+            let ones = Box::new(Expression::Constant(Value::Int(-1)));
+            return Ok(Expression::Binary(
+                Operator::Either,
+                Box::new(self.deeper(Self::unary)?),
+                ones,
+                spot,
+            ));
+        }
         if *self.peek() == Token::Mark("+") {
             return problem(spot, "leave the “+” out");
         }
@@ -165,26 +209,13 @@ impl Parser<'_> {
         loop {
             let spot = self.spot();
             if self.has(".") {
-                let name_spot = self.spot();
-                let Token::Name(word) = self.peek().clone() else {
-                    return self.unexpected("the name of a field");
+                value = match self.is_before("(") {
+                    true => self.method(value)?,
+                    false => Expression::Field(Box::new(value), self.field()?),
                 };
-                if self.words[self.next + 1].0 != Token::Mark("(") {
-                    value = Expression::Field(Box::new(value), self.field()?);
-                    self.link(spot)?;
-                    continue;
-                }
-                self.next += 2;
-                let Some(method) = Method::of(&word) else {
-                    let near = crate::problem::perhaps(&word, Method::WORDS.iter().copied());
-                    return problem(name_spot, near.after(worded!("nothing has “.{0}(…)”", word)));
-                };
-                let takes_any = matches!(
-                    method,
-                    Method::Extend | Method::Join | Method::Union | Method::Update
-                );
-                let arguments = self.arguments(takes_any)?;
-                value = Expression::Method(Box::new(value), method, arguments, name_spot);
+            } else if self.has("**") {
+                let exponent = Box::new(self.deeper(Self::unary)?);
+                value = Expression::Binary(Operator::Power, Box::new(value), exponent, spot);
             } else if self.has("[") {
                 value = self.brackets(value, spot)?;
             } else if *self.peek() == Token::Mark("(") {
@@ -197,7 +228,7 @@ impl Parser<'_> {
     }
 
     fn brackets(&mut self, of: Expression, spot: Spot) -> Checked<Expression> {
-        let mut ends = [None, None];
+        let mut ends = [None, None, None];
         if *self.peek() != Token::Mark(":") {
             let place = self.several_in_brackets()?;
             if self.has("]") {
@@ -209,8 +240,8 @@ impl Parser<'_> {
         if !matches!(self.peek(), Token::Mark("]" | ":")) {
             ends[1] = Some(Box::new(self.expression()?));
         }
-        if *self.peek() == Token::Mark(":") {
-            return problem(self.spot(), "there are no steps: write “[a:b]”");
+        if self.has_extension(":") && *self.peek() != Token::Mark("]") {
+            ends[2] = Some(Box::new(self.expression()?));
         }
         self.expect("]")?;
         Ok(Expression::Slice(Box::new(of), ends, spot))
@@ -224,30 +255,37 @@ impl Parser<'_> {
         }
         let mut all = vec![first];
         while self.has(",") && *self.peek() != Token::Mark("]") {
-            all.push(self.expression()?);
+            all.push(self.member()?);
         }
         Ok(Expression::Tuple(all))
     }
 
-    fn arguments(&mut self, takes_iterators: bool) -> Checked<Vec<Expression>> {
-        let mut all = Vec::new();
-        while !self.has(")") {
-            if matches!(self.peek(), Token::Mark("*" | "**")) {
-                return problem(self.spot(), "say each argument by itself");
+    /// Texts and f-strings that stand side by side.
+    fn texts(&mut self, spot: Spot) -> Checked<Expression> {
+        let (first, mut pieces) = (self.next, Vec::new());
+        loop {
+            match self.peek().clone() {
+                Token::Text(text) => {
+                    pieces.push((Expression::Constant(Value::Text(text)), Format::default()))
+                }
+                Token::FormatStart => {
+                    self.next += 1;
+                    while *self.peek() != Token::FormatEnd {
+                        let value = self.several()?;
+                        let Token::Format(format) = *self.peek() else {
+                            return self.unexpected("“}”");
+                        };
+                        self.next += 1;
+                        pieces.push((value, format));
+                    }
+                }
+                _ if self.next == first + 1 => return Ok(pieces.remove(0).0),
+                _ => break,
             }
-            all.push(if takes_iterators { self.iterable()? } else { self.expression()? });
-            if *self.peek() == Token::Mark("=") {
-                return problem(
-                    self.spot(),
-                    "arguments have no names here: give them in their order",
-                );
-            }
-            if !self.has(",") {
-                self.expect(")")?;
-                break;
-            }
+            self.next += 1;
         }
-        Ok(all)
+        self.is_extended = true;
+        Ok(Expression::Format(pieces, spot))
     }
 
     fn atom(&mut self) -> Checked<Expression> {
@@ -258,13 +296,7 @@ impl Parser<'_> {
                 self.next += 1;
                 Ok(Expression::Constant(Value::Int(number)))
             }
-            Token::Text(text) => {
-                self.next += 1;
-                if matches!(self.peek(), Token::Text(_)) {
-                    return problem(self.spot(), "write “+” between two texts");
-                }
-                Ok(Expression::Constant(Value::Text(text)))
-            }
+            Token::Text(_) | Token::FormatStart => self.texts(spot),
             Token::Mark("(") => {
                 self.next += 1;
                 self.in_round()
@@ -307,102 +339,36 @@ impl Parser<'_> {
         }
         self.next += 1;
         if !self.has("(") {
-            return Ok(Expression::Name(Name {
-                text: Arc::clone(name),
-                spot,
-                place: Place::Unknown,
-            }));
+            return Ok(Expression::Name(Name::new(Arc::clone(name), spot)));
         }
         self.call(Arc::clone(name), spot)
-    }
-
-    fn call(&mut self, name: Arc<str>, spot: Spot) -> Checked<Expression> {
-        let builtin = Builtin::of(&name);
-        let goes_through = builtin.is_some_and(Builtin::goes_through);
-        let mut call =
-            Call { name, spot, callee: Callee::Unknown, arguments: Vec::new(), is_reversed: false };
-        if let Some(builtin) = builtin {
-            call.callee = Callee::Builtin(builtin);
-        }
-        while !self.has(")") {
-            if matches!(self.peek(), Token::Mark("*" | "**")) {
-                return problem(self.spot(), "say each argument by itself");
-            }
-            let is_named = matches!(self.words[self.next + 1].0, Token::Mark("="));
-            if is_named && builtin == Some(Builtin::Sorted) && self.is_name("reverse") {
-                self.next += 2;
-                match self.expression()? {
-                    Expression::Constant(Value::Bool(value)) => call.is_reversed = value,
-                    _ => return problem(self.spot(), "expected True or False"),
-                }
-            } else if is_named {
-                return problem(
-                    self.spot(),
-                    "arguments have no names here: give them in their order",
-                );
-            } else {
-                let value = if goes_through { self.iterable()? } else { self.expression()? };
-                if self.is_name("for") {
-                    return self.gathering_call(call, value);
-                }
-                call.arguments.push(value);
-            }
-            if !self.has(",") {
-                self.expect(")")?;
-                break;
-            }
-        }
-        Ok(Expression::Call(call))
-    }
-
-    /// `any(a for b in c)`.
-    fn gathering_call(&mut self, call: Call, value: Expression) -> Checked<Expression> {
-        let builtin = match call.callee {
-            Callee::Builtin(builtin) if builtin.takes_each() && call.arguments.is_empty() => {
-                builtin
-            }
-            _ => {
-                return problem(
-                    self.spot(),
-                    "write brackets around what goes with “for”: “[… for … in …]”",
-                );
-            }
-        };
-        let clauses = self.clauses()?;
-        let mut is_reversed = false;
-        if self.has(",") && builtin == Builtin::Sorted {
-            // Python wants brackets around the whole then.
-            return problem(self.spot(), "write “sorted([… for … in …], reverse = True)”");
-        }
-        self.expect(")")?;
-        is_reversed |= call.is_reversed;
-        let shape = Shape::Into(builtin, is_reversed);
-        Ok(Expression::Comprehension(Box::new(Comprehension {
-            shape,
-            spot: call.spot,
-            value,
-            second: None,
-            clauses,
-        })))
     }
 
     fn in_round(&mut self) -> Checked<Expression> {
         if self.has(")") {
             return Ok(Expression::Tuple(Vec::new()));
         }
-        let first = self.expression()?;
+        let may_generate = self.generator_at == self.next - 1;
+        let first = self.member()?;
         if self.is_name("for") {
-            return problem(self.spot(), "write square brackets around it: “[… for … in …]”");
+            let spot = self.spot();
+            let generator = self.comprehension(Shape::Generator, first, None, spot)?;
+            self.expect(")")?;
+            self.is_extended = true;
+            return match may_generate && matches!(self.peek(), Token::Mark("," | ")")) {
+                true => Ok(generator),
+                false => problem(spot, "write square brackets around it: “[… for … in …]”"),
+            };
         }
         if self.has(")") {
-            return Ok(first);
+            return alone(first);
         }
         let mut all = vec![first];
         while self.has(",") {
             if *self.peek() == Token::Mark(")") {
                 break;
             }
-            all.push(self.expression()?);
+            all.push(self.member()?);
         }
         self.expect(")")?;
         Ok(Expression::Tuple(all))
@@ -417,41 +383,68 @@ impl Parser<'_> {
                 Expression::Dict(Vec::new(), spot)
             });
         }
-        let value = self.expression()?;
-        let second = match shape == Shape::Set && self.has(":") {
+        if shape == Shape::Set && *self.peek() == Token::Mark("**") {
+            return self.entries(Vec::new(), spot);
+        }
+        let value = self.member()?;
+        let second = match shape == Shape::Set && !value.is_star() && self.has(":") {
             true => Some(self.expression()?),
             false => None,
         };
         if self.is_name("for") {
-            let clauses = self.clauses()?;
-            self.expect(end)?;
             let shape = if second.is_some() { Shape::Dict } else { shape };
-            return Ok(Expression::Comprehension(Box::new(Comprehension {
-                shape,
-                spot,
-                value,
-                second,
-                clauses,
-            })));
+            let comprehension = self.comprehension(shape, value, second, spot)?;
+            self.expect(end)?;
+            return Ok(comprehension);
         }
         if let Some(second) = second {
-            let mut all = vec![(value, second)];
-            while self.has(",") && *self.peek() != Token::Mark("}") {
-                let key = self.expression()?;
-                self.expect(":")?;
-                all.push((key, self.expression()?));
-            }
-            self.expect(end)?;
-            return Ok(Expression::Dict(all, spot));
+            return self.entries(vec![(value, second)], spot);
         }
         let mut all = vec![value];
         while self.has(",")
             && *self.peek() != Token::Mark(if shape == Shape::List { "]" } else { "}" })
         {
-            all.push(self.expression()?);
+            all.push(self.member()?);
         }
         self.expect(end)?;
         Ok(if shape == Shape::List { Expression::List(all) } else { Expression::Set(all, spot) })
+    }
+
+    /// The rest of a dictionary. `**other` is an entry whose key has a star.
+    fn entries(
+        &mut self,
+        mut all: Vec<(Expression, Expression)>,
+        spot: Spot,
+    ) -> Checked<Expression> {
+        while (all.is_empty() || self.has(",")) && *self.peek() != Token::Mark("}") {
+            let key = if self.has("**") {
+                Expression::Star(Box::new(Expression::Constant(Value::None)), spot)
+            } else {
+                let key = self.expression()?;
+                self.expect(":")?;
+                key
+            };
+            all.push((key, self.expression()?));
+        }
+        self.expect("}")?;
+        Ok(Expression::Dict(all, spot))
+    }
+
+    pub(super) fn comprehension(
+        &mut self,
+        shape: Shape,
+        value: Expression,
+        second: Option<Expression>,
+        spot: Spot,
+    ) -> Checked<Expression> {
+        let (value, clauses) = (alone(value)?, self.clauses()?);
+        Ok(Expression::Comprehension(Box::new(Comprehension {
+            shape,
+            spot,
+            value,
+            second,
+            clauses,
+        })))
     }
 
     fn clauses(&mut self) -> Checked<Vec<Clause>> {
@@ -475,19 +468,12 @@ impl Parser<'_> {
     }
 }
 
-impl Builtin {
-    /// True if its arguments are gone through at once, so that they may be iterators.
-    fn goes_through(self) -> bool {
-        use Builtin::{All, Any, Dict, Enumerate, List, Max, Min, Set, Sorted, Sum, Tuple, Zip};
-        matches!(
-            self,
-            All | Any | Dict | Enumerate | List | Max | Min | Set | Sorted | Sum | Tuple | Zip
-        )
-    }
-
-    /// True if a comprehension may stand in its brackets.
-    fn takes_each(self) -> bool {
-        self.goes_through() && !matches!(self, Builtin::Dict | Builtin::Enumerate | Builtin::Zip)
+fn alone(value: Expression) -> Checked<Expression> {
+    match value {
+        Expression::Star(_, spot) => {
+            problem(spot, "“*” unpacks only into a list, tuple, set or call")
+        }
+        value => Ok(value),
     }
 }
 

@@ -5,6 +5,7 @@ mod inference;
 use std::sync::Arc;
 
 use super::Program;
+use crate::problem::Spot;
 pub(super) use inference::Inferred;
 
 /// Where a value has numbers that stand for nodes. By default it has none.
@@ -40,6 +41,11 @@ impl Program {
     pub fn nodes_in_message(&self, kind: usize, place: usize) -> NodeNumbers {
         let handler = self.messages.get(kind).map(|kind| kind.function);
         NodeNumbers(handler.map(|it| self.inferred().input(it, place + 1)).unwrap_or_default())
+    }
+
+    /// True if the options of the `choose` at this place are nodes.
+    pub(crate) fn chooses_node(&self, spot: Spot) -> bool {
+        self.inferred().node_choices.contains(&spot)
     }
 
     fn inferred(&self) -> &Inferred {

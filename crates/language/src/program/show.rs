@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{NODE, Program};
+use super::Program;
 use crate::event::{Message, Node, Surroundings};
 use crate::problem::{Checked, Problem, Spot, perhaps, problem};
 use crate::run::Run;
@@ -192,22 +192,16 @@ impl Program {
     ) -> Option<Result<Graph, Box<Problem>>> {
         let Some(number) = self.functions.iter().position(|function| *function.name == *name)
         else {
-            let set = self.setting(name).and_then(|place| surroundings.settings.get(place));
-            let (_, value) = self.constants.iter().find(|(constant, _)| **constant == *name)?;
-            let value = set.map_or_else(|| value.clone(), |number| Value::Int(*number));
-            return Some(Ok(Graph { roots: vec![value], objects: Vec::new() }));
+            let place = self.constants.iter().position(|(constant, _)| **constant == *name)?;
+            let mut run = Run::new(self, surroundings);
+            return Some(run.constant(place, Spot::default()).map(|value| run.graph_of(value)));
         };
         let mut run = Run::new(self, surroundings);
         (run.may_act, run.is_drawing) = (false, true);
         run.my = run.heap.load(node);
         let input = match self.functions[number].inputs.first() {
             Some(input) if *input.text == *"nodes" => {
-                let mut all = Vec::new();
-                for node in nodes {
-                    let fields = run.heap.load(node);
-                    all.push(run.heap.make(Object::Record(NODE, fields)));
-                }
-                Some(run.heap.make(Object::List(all)))
+                Some(run.nodes(nodes.iter().map(|node| (*node, true))))
             }
             Some(_) => node.roots.first().cloned(),
             None => None,

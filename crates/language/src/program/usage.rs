@@ -3,6 +3,8 @@
 use std::sync::Arc;
 
 use super::{Handler, NODE, Program};
+use crate::problem::{Problems, Spot, problem};
+use crate::tree::{Builtin, Input};
 use crate::value::{Graph, Heap};
 
 /// What one function names directly, by the numbers that the resolver gives.
@@ -12,19 +14,85 @@ pub(crate) struct Mentions {
     pub constants: Vec<u16>,
     /// The fields that it reads of a value, as in `node.term`.
     pub fields: Vec<u16>,
+    /// A bit for each built-in function.
+    pub builtins: u64,
+    /// The first lines of its statements.
+    pub lines: Vec<u32>,
+    /// The history variables and the functions that it names outside `Ghostly` statements.
+    pub open_ghosts: Vec<Spot>,
+    pub open_calls: Vec<u16>,
+    pub has_assert: bool,
+    /// True if it reads a field such as `up` that the source does not declare.
+    pub has_implied_field: bool,
+    /// True if it has a call that version 0.2 refuses.
+    pub is_extended: bool,
+}
+
+impl Mentions {
+    pub fn calls(&self, builtin: Builtin) -> bool {
+        self.builtins >> builtin as u8 & 1 == 1
+    }
 }
 
 impl Program {
     /// For each function, whether it is one of these or can be called by one.
-    fn reached(&self, from: impl IntoIterator<Item = u16>) -> Vec<bool> {
+    pub(super) fn reached(&self, from: impl IntoIterator<Item = u16>) -> Vec<bool> {
+        self.reached_by(from.into_iter().collect(), |it| &it.functions)
+    }
+
+    fn reached_by(&self, mut waiting: Vec<u16>, calls: fn(&Mentions) -> &[u16]) -> Vec<bool> {
         let mut is_reached = vec![false; self.functions.len()];
-        let mut waiting: Vec<u16> = from.into_iter().collect();
         while let Some(function) = waiting.pop() {
             if !std::mem::replace(&mut is_reached[usize::from(function)], true) {
-                waiting.extend(&self.mentions[usize::from(function)].functions);
+                waiting.extend(calls(&self.mentions[usize::from(function)]));
             }
         }
         is_reached
+    }
+
+    /// What these functions name, and those that they can call.
+    pub(super) fn mentions_from(
+        &self,
+        from: impl IntoIterator<Item = u16>,
+    ) -> impl Iterator<Item = &Mentions> {
+        self.mentions.iter().zip(self.reached(from)).filter(|it| it.1).map(|it| it.0)
+    }
+
+    /// The functions that events call.
+    fn handlers(&self) -> impl Iterator<Item = u16> {
+        let named = self.timers.iter().chain(&self.operations).chain(&self.commands);
+        named
+            .map(|it| it.function)
+            .chain(self.messages.iter().map(|it| it.function))
+            .chain(self.start)
+    }
+
+    /// The handlers, and the other functions that decide what can happen.
+    fn behaviour(&self) -> impl Iterator<Item = u16> {
+        self.handlers().chain(self.messages.iter().filter_map(|it| it.obsolete)).chain(self.lies)
+    }
+
+    /// The first lines of all statements in handlers and in the functions that they can call, ascending.
+    pub fn handler_lines(&self) -> Vec<u32> {
+        let mut lines: Vec<u32> =
+            self.mentions_from(self.handlers()).flat_map(|it| &it.lines).copied().collect();
+        lines.dedup();
+        lines
+    }
+
+    /// The line on which `on_start` begins.
+    pub fn start_line(&self) -> Option<u32> {
+        Some(self.functions[usize::from(self.start?)].spot.line)
+    }
+
+    /// Refuses each reading of a history variable that could change what a node does.
+    pub(super) fn check_ghosts(&self, problems: &mut Problems) {
+        let is_reached = self.reached_by(self.behaviour().collect(), |it| &it.open_calls);
+        for (mentions, _) in self.mentions.iter().zip(is_reached).filter(|it| it.1) {
+            for spot in &mentions.open_ghosts {
+                problems.note::<()>(problem(*spot, crate::run::GHOST_IS_HIDDEN));
+            }
+        }
     }
 
     /// The places in [`Program::fields`] of those that these functions read of nodes.
@@ -44,25 +112,29 @@ impl Program {
     }
 
     /// The functions that no handler and no property can call. Beside each name stands whether it has the
-    /// form of a property: its one input is `nodes`, or it reads the fields of nodes.
+    /// form of a property: it has the inputs of one, or reads the fields of nodes. In a design, so has an
+    /// `action_…` or `sometimes_…` whose inputs do not fit.
     pub fn uncalled(&self) -> Vec<(Arc<str>, bool)> {
-        let handlers =
-            [&self.timers, &self.operations, &self.commands, &self.invariants, &self.goals];
-        let handlers = handlers.into_iter().flatten().map(|handler| handler.function);
-        let of_messages =
-            self.messages.iter().flat_map(|kind| [Some(kind.function), kind.obsolete]);
-        let others = of_messages.chain([self.start, self.lies]).flatten();
+        let handlers = self.behaviour().chain(self.properties().map(|it| it.function));
         let outside = self.mentions.last().into_iter().flat_map(|it| it.functions.iter().copied());
         let shown = (0..).zip(&self.functions).filter(|(_, it)| self.is_shown(&it.name));
-        let others = others.chain(shown.map(|(number, _)| number));
+        let others = shown.map(|(number, _)| number);
         let is_called = self.reached(handlers.chain(others).chain(outside));
         let mut uncalled = Vec::new();
         for (number, function) in (0..).zip(&self.functions) {
             if !is_called[usize::from(number)] {
                 let reads_nodes = || !self.fields_of(&self.reached([number])).is_empty();
                 let is_property = match &function.inputs[..] {
-                    [input] => *input.text == *"nodes" || reads_nodes(),
-                    _ => false,
+                    [input] if *input.text == *"nodes" || reads_nodes() => true,
+                    _ if !self.design.is_declared => false,
+                    _ if ["action_", "sometimes_"]
+                        .iter()
+                        .any(|it| function.name.starts_with(it)) =>
+                    {
+                        true
+                    }
+                    [] => !self.mentions[usize::from(number)].open_ghosts.is_empty(),
+                    inputs => inputs.iter().all(|input| Input::of(&input.text).is_some()),
                 };
                 uncalled.push((Arc::clone(&function.name), is_property));
             }
@@ -75,7 +147,7 @@ impl Program {
         let is_read = |place| self.mentions.iter().any(|it| it.constants.contains(&place));
         let constants = (0..).zip(&self.constants).skip(self.settings.len());
         constants
-            .filter(|(place, it)| !is_read(*place) && !self.is_shown(&it.0))
+            .filter(|(place, it)| !is_read(*place) && !it.0.is_empty() && !self.is_shown(&it.0))
             .map(|(_, it)| Arc::clone(&it.0))
             .collect()
     }

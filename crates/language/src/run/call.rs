@@ -5,7 +5,7 @@ use super::Run;
 use crate::event::{Effect, Message};
 use crate::problem::{Checked, Spot, problem};
 use crate::program::NODE;
-use crate::tree::{Builtin, Call, Callee, Expression};
+use crate::tree::{Builtin, Call, Callee, Expression, Operator};
 use crate::value::{Object, Value};
 use stdx::worded;
 
@@ -17,6 +17,10 @@ impl Run<'_> {
     pub(super) fn acting(&self, spot: Spot) -> Checked<()> {
         match self.may_act {
             true => Ok(()),
+            false if self.ghost.writes.is_some() => problem(
+                spot,
+                "a statement with “ghost” does nothing else: do this in a statement of its own",
+            ),
             false => problem(
                 spot,
                 "only a node's handler can do that: here one looks and changes nothing",
@@ -30,15 +34,17 @@ impl Run<'_> {
         self.spend(1, spot)?;
         match call.callee {
             Callee::Function(function) => {
-                let inputs = self.values(arguments)?;
-                self.deeper(spot, |run| run.call(function, inputs))
+                let inputs =
+                    self.inputs(call, self.program.functions[usize::from(function)].inputs.len())?;
+                self.deeper(|| spot, |run| run.call(function, inputs))
             }
             Callee::Message(kind) => {
-                let fields = self.values(arguments)?;
+                let fields =
+                    self.inputs(call, self.program.messages[usize::from(kind) - 1].fields.len())?;
                 Ok(self.heap.make(Object::Record(kind, fields)))
             }
             Callee::Rule(rule) => {
-                if !self.is_drawing {
+                if !self.is_drawing && self.ghost.writes.is_none() {
                     self.acting(spot)?;
                 }
                 let is_on = self.surroundings.rules >> rule & 1 == 1;
@@ -65,7 +71,61 @@ impl Run<'_> {
                 Ok(Value::None)
             }
             Callee::Builtin(builtin) => self.builtin(builtin, call),
+            Callee::Sort => self.sort(call),
             Callee::Unknown => problem(spot, worded!("there is no function “{0}”", call.name)),
+        }
+    }
+
+    /// The arguments of a function or a message, computed as they are written and ordered as its inputs.
+    fn inputs(&mut self, call: &Call, count: usize) -> Checked<Vec<Value>> {
+        let values = self.values(&call.arguments)?;
+        if values.len() != count {
+            return problem(
+                call.spot,
+                worded!("“{0}” takes {1} arguments, found {2}", call.name, count, values.len()),
+            );
+        }
+        if call.order.is_empty() {
+            return Ok(values);
+        }
+        let mut inputs = vec![Value::None; count];
+        call.order.iter().zip(values).for_each(|(place, value)| inputs[*place] = value);
+        Ok(inputs)
+    }
+
+    pub(super) fn number(&self, value: &Value, spot: Spot) -> Checked<i64> {
+        value.number().map_or_else(
+            || problem(spot, format!("expected a number, found {}", self.kind(value))),
+            Ok,
+        )
+    }
+
+    fn node_number(&mut self, value: &Value, spot: Spot) -> Checked<u16> {
+        let last = i64::from(self.surroundings.nodes) - 1;
+        match value.number() {
+            Some(node) if (0..=last).contains(&node) => Ok(node as u16),
+            _ => {
+                let found = self.print(value, spot)?;
+                problem(
+                    spot,
+                    format!("expected the number of a node, from 0 to {last}, found {found}"),
+                )
+            }
+        }
+    }
+
+    fn is_instance(&self, value: &Value, name: &Value) -> bool {
+        let Value::Text(name) = name else { return false };
+        match (&**name, value, self.object(value)) {
+            ("bool" | "int", Value::Bool(_), _)
+            | ("int", Value::Int(_), _)
+            | ("str", Value::Text(_), _)
+            | ("list", _, Some(Object::List(_)))
+            | ("tuple", _, Some(Object::Tuple(_)))
+            | ("set", _, Some(Object::Set(_)))
+            | ("dict", _, Some(Object::Dict(_))) => true,
+            (_, _, Some(Object::Record(kind, _))) => self.record_name(*kind) == *name,
+            _ => false,
         }
     }
 
@@ -78,28 +138,88 @@ impl Run<'_> {
     }
 
     fn builtin(&mut self, builtin: Builtin, call: &Call) -> Checked<Value> {
-        use Builtin::{
-            Abs, All, Any, Bool, Broadcast, Dict, Enumerate, Int, Len, List, Majority, Max, Min,
-            NodeCount, Random, Range, Reply, Reversed, Rule, Send, Set, SetTimer, Sorted,
-            StopTimer, Str, Sum, Tuple, Zip,
-        };
-        let Call { spot, arguments, is_reversed, .. } = call;
-        let spot = *spot;
-        match (builtin, arguments.len()) {
-            (List | Tuple | Set | Sorted | Sum | Any | All, 0 | 1) | (Min | Max, 1) => {
-                let all = match arguments.first() {
-                    Some(of) => self.gathered(of, spot)?,
-                    None => Vec::new(),
-                };
-                return self.fold(builtin, all, *is_reversed, spot);
+        use Builtin::{All, Any, Choose, Dict, Len, List, Max, Min, Next, Set, Sorted, Sum, Tuple};
+        let spot = call.spot;
+        match (builtin, &call.arguments[..]) {
+            (List | Tuple | Set, []) => self.fold(builtin, Vec::new(), spot),
+            (List | Tuple | Set | Sum | Any | All, [of]) => {
+                let all = self.gathered(of, spot)?;
+                self.fold(builtin, all, spot)
             }
-            (Dict, _) => return self.dict(arguments.first(), spot),
-            _ => {}
+            (Sorted | Min | Max, [of]) => {
+                let all = self.gathered(of, spot)?;
+                self.ordered_by(builtin, &all, call)
+            }
+            (Sum, _) => self.sum_from(call),
+            (Next, _) => self.first(call),
+            (Dict, arguments) => {
+                let dict = self.dict(arguments.first(), spot)?;
+                for (name, value) in &call.named {
+                    let value = self.value(value)?;
+                    self.set_item(&dict, Value::text(&name.text), value, spot)?;
+                }
+                Ok(dict)
+            }
+            (Len | Choose, [of]) => {
+                let of = self.listed(of, spot)?;
+                self.applied(builtin, &[of], call)
+            }
+            (_, arguments) => {
+                let values = self.values(arguments)?;
+                self.applied(builtin, &values, call)
+            }
         }
-        let values = self.values(arguments)?;
-        let first = values.first().cloned().unwrap_or_default();
+    }
+
+    /// A built-in function whose arguments have been computed.
+    fn applied(&mut self, builtin: Builtin, values: &[Value], call: &Call) -> Checked<Value> {
+        use Builtin::{
+            Abs, Bool, Broadcast, Choose, Chr, DivMod, Int, IsInstance, IsUp, Len, Majority, Max,
+            Min, NodeCount, Now, Ord, Pow, Print, Random, Range, Reply, Repr, Send, Str,
+        };
+        let (first, spot) = (values.first().cloned().unwrap_or_default(), call.spot);
         match builtin {
-            Min | Max => self.fold(builtin, values, false, spot),
+            // `max(a, *rest)` may have one argument after all.
+            Min | Max if values.len() == 1 => {
+                let all = self.members(&first, spot)?;
+                self.ordered_by(builtin, &all, call)
+            }
+            Min | Max => self.ordered_by(builtin, values, call),
+            Choose => self.choose(&first, spot),
+            Now | IsUp if !self.sees_world => {
+                problem(spot, format!("only handlers and properties can call “{}”", call.name))
+            }
+            Now => Ok(Value::Int(self.environment.now_ms)),
+            IsUp => {
+                Ok(Value::Bool(!self.environment.down.contains(&self.node_number(&first, spot)?)))
+            }
+            Print => self.print_line(values, call),
+            Repr => {
+                let text = self.repr(&first, spot)?;
+                self.text(&[&text], spot)
+            }
+            Pow => self.binary(Operator::Power, &first, &values[1], spot),
+            DivMod => {
+                let quotient = self.binary(Operator::Divide, &first, &values[1], spot)?;
+                let remainder = self.binary(Operator::Remainder, &first, &values[1], spot)?;
+                Ok(self.heap.make(Object::Tuple(vec![quotient, remainder])))
+            }
+            IsInstance => Ok(Value::Bool(
+                self.members(&values[1], spot)?.iter().any(|name| self.is_instance(&first, name)),
+            )),
+            Chr => match self.number(&first, spot)? {
+                code @ 32..=126 => self.text(&[&char::from(code as u8).to_string()], spot),
+                code => problem(
+                    spot,
+                    format!("expected a code of at least 32 and at most 126, found {code}"),
+                ),
+            },
+            Ord => match &first {
+                Value::Text(text) if self.len_of(&first) == 1 => {
+                    Ok(Value::Int(text.chars().map(|it| it as i64).sum()))
+                }
+                _ => problem(spot, "expected a text of one letter"),
+            },
             Len => match &first {
                 Value::Text(_) => Ok(Value::Int(self.len_of(&first) as i64)),
                 Value::Object(number)
@@ -133,19 +253,11 @@ impl Run<'_> {
                 }
             }
             Range => {
-                let mut numbers = Vec::new();
-                for value in &values {
-                    match value.number() {
-                        Some(number) => numbers.push(number),
-                        None => {
-                            return problem(
-                                spot,
-                                format!("expected a number, found {}", self.kind(value)),
-                            );
-                        }
-                    }
+                let mut numbers = [0; 3];
+                for (number, value) in numbers.iter_mut().zip(values) {
+                    *number = self.number(value, spot)?;
                 }
-                let (from, to, step) = match numbers[..] {
+                let (from, to, step) = match numbers[..values.len()] {
                     [to] => (0, to, 1),
                     [from, to] => (from, to, 1),
                     _ => (numbers[0], numbers[1], numbers[2]),
@@ -177,26 +289,9 @@ impl Run<'_> {
                     self.effects.push(Effect::Broadcast { message });
                     return Ok(Value::None);
                 }
-                let nodes = i64::from(self.surroundings.nodes);
-                match first.number() {
-                    Some(to) if Some(to) == self.my[0].number() => {
-                        problem(spot, "a node does not send to itself: call a function")
-                    }
-                    Some(to) if (0..nodes).contains(&to) => {
-                        self.effects.push(Effect::Send { to: to as u16, message });
-                        Ok(Value::None)
-                    }
-                    _ => {
-                        let to = self.print(&first, spot)?;
-                        problem(
-                            spot,
-                            format!(
-                                "expected the number of a node, from 0 to {}, found {to}",
-                                nodes - 1
-                            ),
-                        )
-                    }
-                }
+                let to = self.node_number(&first, spot)?;
+                self.effects.push(Effect::Send { to, message });
+                Ok(Value::None)
             }
             Reply => {
                 self.acting(spot)?;
@@ -205,10 +300,7 @@ impl Run<'_> {
                 self.effects.push(Effect::Reply { client, answer });
                 Ok(Value::None)
             }
-            Dict | Enumerate | List | Reversed | Rule | Set | SetTimer | Sorted | StopTimer
-            | Sum | Tuple | Zip | All | Any => {
-                problem(spot, format!("write “list({}(…))”", call.name))
-            }
+            _ => problem(spot, format!("write “list({}(…))”", call.name)),
         }
     }
 

@@ -24,10 +24,13 @@ impl Run<'_> {
     /// As [`Run::value`], without measuring the chain again at each link.
     fn short_chain(&mut self, link: &Expression) -> Checked<Value> {
         let Some(head) = link.head() else { return self.value(link) };
-        let value = self.deeper(link.spot(), |run| {
-            let of = run.short_chain(head)?;
-            run.link(of, link)
-        })?;
+        let value = self.deeper(
+            || link.spot(),
+            |run| {
+                let of = run.short_chain(head)?;
+                run.link(of, link)
+            },
+        )?;
         self.heap.charge(value.weight());
         Ok(value)
     }
@@ -51,18 +54,9 @@ impl Run<'_> {
                 let place = self.value(place)?;
                 self.item(&of, &place, *spot)
             }
-            Expression::Slice(_, ends, spot) => {
-                let mut found = [None, None];
-                for (end, found) in ends.iter().zip(&mut found) {
-                    if let Some(end) = end {
-                        *found = Some(self.value(end)?);
-                    }
-                }
-                self.slice(&of, found, *spot)
-            }
+            Expression::Slice(_, ends, spot) => self.slice(&of, ends, *spot),
             Expression::Method(_, method, arguments, spot) => {
-                let arguments = self.values(arguments)?;
-                self.method(&of, *method, arguments, *spot)
+                self.method_call(&of, *method, arguments, *spot)
             }
             Expression::Binary(operator, _, other, spot) => {
                 let other = self.value(other)?;
@@ -81,6 +75,9 @@ impl Run<'_> {
             let place = self.program.places[usize::from(*kind)][usize::from(field.number)];
             if place != ABSENT {
                 return Ok(self.heap.at(*number, usize::from(place)));
+            }
+            if let Some(value) = self.implied(*number, *kind, &field.text) {
+                return Ok(value);
             }
         }
         problem(field.spot, format!("{} has no field “{}”", self.kind(of), field.text))
@@ -129,50 +126,6 @@ impl Run<'_> {
                 _ => problem(spot, format!("there are no places in {}", self.kind(of))),
             },
             _ => problem(spot, format!("there are no places in {}", self.kind(of))),
-        }
-    }
-
-    fn slice(&mut self, of: &Value, ends: [Option<Value>; 2], spot: Spot) -> Checked<Value> {
-        let len = self.len_of(of) as i64;
-        let mut places = [0, len];
-        for (end, place) in ends.iter().zip(&mut places) {
-            match end {
-                None | Some(Value::None) => {}
-                Some(end) => match end.number() {
-                    Some(number) => {
-                        *place = (if number < 0 { number.saturating_add(len) } else { number })
-                            .clamp(0, len)
-                    }
-                    None => {
-                        return problem(
-                            spot,
-                            format!("expected the number of a place, found {}", self.kind(end)),
-                        );
-                    }
-                },
-            }
-        }
-        let [from, to] = places;
-        let places = from as usize..to.max(from) as usize;
-        self.spend(places.len(), spot)?;
-        match of {
-            Value::Text(text) => {
-                let part: String = text.chars().skip(places.start).take(places.len()).collect();
-                Ok(Value::text(&part))
-            }
-            Value::Object(number) => {
-                let number = *number;
-                let is_list = match self.heap.object(number) {
-                    Object::List(_) => true,
-                    Object::Tuple(_) => false,
-                    _ => {
-                        return problem(spot, format!("no part can be taken of {}", self.kind(of)));
-                    }
-                };
-                let all = places.map(|place| self.heap.at(number, place)).collect();
-                Ok(self.heap.make(if is_list { Object::List(all) } else { Object::Tuple(all) }))
-            }
-            _ => problem(spot, format!("no part can be taken of {}", self.kind(of))),
         }
     }
 }

@@ -1,12 +1,10 @@
-//! Going through values one by one, as they are at each turn, and functions of all of them.
+//! Going through values one by one, as they are at each turn.
 
 use super::Run;
 use std::sync::Arc;
 
 use crate::problem::{Checked, Spot, problem};
-use crate::tree::{
-    Builtin, Call, Callee, Clause, Comprehension, Expression, Method, Operator, Shape,
-};
+use crate::tree::{Builtin, Call, Callee, Clause, Comprehension, Expression, Method, Shape};
 use crate::value::{Object, Value};
 
 /// A place in values that are gone through one by one, as they are at each turn.
@@ -20,7 +18,7 @@ pub(super) enum Cursor {
     },
     Text(Arc<str>, usize),
     Enumerate(i64, Box<Cursor>),
-    Zip(Box<Cursor>, Box<Cursor>),
+    Zip(Vec<Cursor>),
     Reversed(u32, usize),
 }
 
@@ -68,7 +66,12 @@ impl Run<'_> {
                 ..
             }) => {
                 let inner = self.inside(|run| run.cursor(&arguments[0], *spot))?;
-                Ok(Cursor::Enumerate(0, Box::new(inner)))
+                let start =
+                    arguments.get(1).map_or(Ok(Value::Int(0)), |start| self.value(start))?;
+                Ok(Cursor::Enumerate(self.number(&start, *spot)?, Box::new(inner)))
+            }
+            Expression::Call(call) if call.callee == Callee::Builtin(Builtin::Iter) => {
+                self.inside(|run| run.cursor(&call.arguments[0], call.spot))
             }
             Expression::Call(Call {
                 callee: Callee::Builtin(Builtin::Zip),
@@ -76,9 +79,8 @@ impl Run<'_> {
                 spot,
                 ..
             }) => {
-                let one = self.inside(|run| run.cursor(&arguments[0], *spot))?;
-                let other = self.inside(|run| run.cursor(&arguments[1], *spot))?;
-                Ok(Cursor::Zip(Box::new(one), Box::new(other)))
+                let all = arguments.iter().map(|it| self.inside(|run| run.cursor(it, *spot)));
+                Ok(Cursor::Zip(all.collect::<Checked<_>>()?))
             }
             Expression::Call(Call {
                 callee: Callee::Builtin(Builtin::Reversed),
@@ -160,13 +162,19 @@ impl Run<'_> {
             }
             Cursor::Enumerate(count, inner) => {
                 let Some(value) = self.next(inner, spot)? else { return Ok(None) };
-                *count += 1;
+                let Some(next) = count.checked_add(1) else {
+                    return problem(spot, "this number does not fit into 64 bits");
+                };
+                *count = next;
                 Ok(Some(self.heap.make(Object::Tuple(vec![Value::Int(*count - 1), value]))))
             }
-            Cursor::Zip(one, other) => {
-                let Some(one) = self.next(one, spot)? else { return Ok(None) };
-                let Some(other) = self.next(other, spot)? else { return Ok(None) };
-                Ok(Some(self.heap.make(Object::Tuple(vec![one, other]))))
+            Cursor::Zip(all) => {
+                let mut values = Vec::with_capacity(all.len());
+                for cursor in all {
+                    let Some(value) = self.next(cursor, spot)? else { return Ok(None) };
+                    values.push(value);
+                }
+                Ok(Some(self.heap.make(Object::Tuple(values))))
             }
             Cursor::Reversed(number, left) => {
                 if *left == 0 || *left > self.heap.object(*number).len() {
@@ -180,153 +188,87 @@ impl Run<'_> {
     }
 
     pub(super) fn comprehension(&mut self, comprehension: &Comprehension) -> Checked<Value> {
-        let Comprehension { shape, spot, .. } = comprehension;
-        let mut found = Found { all: Vec::new(), dict: None, is_decided: false };
-        if *shape == Shape::Dict {
-            found.dict = Some(self.heap.make(Object::Dict(Vec::new())));
+        let Comprehension { shape, spot, clauses, .. } = comprehension;
+        if let Shape::Into(builtin @ (Builtin::Any | Builtin::All)) = shape {
+            let decisive = *builtin == Builtin::Any;
+            let is_decided = self.turns(comprehension, clauses, &mut |run, value| {
+                Ok(run.is_true(&value) == decisive)
+            })?;
+            return Ok(Value::Bool(is_decided == decisive));
         }
-        self.turns(comprehension, &comprehension.clauses, &mut found)?;
+        if let Some(second) = &comprehension.second {
+            let number = self.heap.end();
+            let dict = self.heap.make(Object::Dict(Vec::new()));
+            self.turns(comprehension, clauses, &mut |run, key| {
+                let value = run.value(second)?;
+                run.put(number, key, value, *spot).map(|()| false)
+            })?;
+            return Ok(dict);
+        }
+        let mut all = Vec::new();
+        self.turns(comprehension, clauses, &mut |_, value| {
+            all.push(value);
+            Ok(false)
+        })?;
         match shape {
-            Shape::List => Ok(self.heap.make(Object::List(found.all))),
-            Shape::Set => self.set(found.all, *spot),
-            Shape::Dict => Ok(found.dict.unwrap_or_default()),
-            Shape::Into(Builtin::Any, _) => Ok(Value::Bool(found.is_decided)),
-            Shape::Into(Builtin::All, _) => Ok(Value::Bool(!found.is_decided)),
-            Shape::Into(builtin, is_reversed) => {
-                self.fold(*builtin, found.all, *is_reversed, *spot)
-            }
+            Shape::Set => self.set(all, *spot),
+            Shape::Into(builtin) => self.fold(*builtin, all, *spot),
+            _ => Ok(self.heap.make(Object::List(all))),
         }
     }
 
-    fn turns(
+    /// Gives the values of a comprehension to `take` until that returns true, and says whether it did.
+    pub(super) fn turns(
         &mut self,
         comprehension: &Comprehension,
         clauses: &[Clause],
-        found: &mut Found,
-    ) -> Checked<()> {
+        take: &mut dyn FnMut(&mut Self, Value) -> Checked<bool>,
+    ) -> Checked<bool> {
         let Some((clause, rest)) = clauses.split_first() else {
             let value = self.value(&comprehension.value)?;
-            match (comprehension.shape, &comprehension.second) {
-                (Shape::Dict, Some(second)) => {
-                    let second = self.value(second)?;
-                    if let Some(Value::Object(number)) = found.dict {
-                        self.put(number, value, second, comprehension.spot)?;
-                    }
-                }
-                (Shape::Into(Builtin::Any, _), _) => found.is_decided = self.is_true(&value),
-                (Shape::Into(Builtin::All, _), _) => found.is_decided = !self.is_true(&value),
-                _ => found.all.push(value),
-            }
-            return Ok(());
+            return take(self, value);
         };
         let mut cursor = self.cursor(&clause.of, clause.spot)?;
-        'values: while !found.is_decided {
-            let Some(value) = self.next(&mut cursor, clause.spot)? else { break };
+        'values: while let Some(value) = self.next(&mut cursor, clause.spot)? {
             self.assign(&clause.target, value, clause.spot)?;
             for test in &clause.only {
-                let test = self.value(test)?;
-                if !self.is_true(&test) {
+                if !self.holds(test)? {
                     continue 'values;
                 }
             }
-            self.inside(|run| run.turns(comprehension, rest, found))?;
+            if self.inside(|run| run.turns(comprehension, rest, take))? {
+                return Ok(true);
+            }
         }
-        Ok(())
+        Ok(false)
     }
 
     /// All values of an argument that is gone through.
     pub(super) fn gathered(&mut self, of: &Expression, spot: Spot) -> Checked<Vec<Value>> {
-        let mut cursor = self.cursor(of, spot)?;
+        let cursor = self.cursor(of, spot)?;
+        self.rest(cursor, spot)
+    }
+
+    /// The same for a value.
+    pub(super) fn members(&mut self, of: &Value, spot: Spot) -> Checked<Vec<Value>> {
+        let cursor = self.cursor_of(of, spot)?;
+        self.rest(cursor, spot)
+    }
+
+    /// The value of an expression; of an iterator, a list.
+    pub(super) fn listed(&mut self, of: &Expression, spot: Spot) -> Checked<Value> {
+        if !of.is_iterator() {
+            return self.value(of);
+        }
+        let all = self.gathered(of, spot)?;
+        Ok(self.heap.make(Object::List(all)))
+    }
+
+    fn rest(&mut self, mut cursor: Cursor, spot: Spot) -> Checked<Vec<Value>> {
         let mut all = Vec::new();
         while let Some(value) = self.next(&mut cursor, spot)? {
             all.push(value);
         }
         Ok(all)
     }
-
-    /// A function of all these values.
-    pub(super) fn fold(
-        &mut self,
-        builtin: Builtin,
-        all: Vec<Value>,
-        is_reversed: bool,
-        spot: Spot,
-    ) -> Checked<Value> {
-        match builtin {
-            Builtin::List => Ok(self.heap.make(Object::List(all))),
-            Builtin::Tuple => Ok(self.heap.make(Object::Tuple(all))),
-            Builtin::Set => self.set(all, spot),
-            Builtin::Any => Ok(Value::Bool(all.iter().any(|value| self.is_true(value)))),
-            Builtin::All => Ok(Value::Bool(all.iter().all(|value| self.is_true(value)))),
-            Builtin::Sorted => {
-                let all = self.sorted(all, is_reversed, spot)?;
-                Ok(self.heap.make(Object::List(all)))
-            }
-            Builtin::Sum => {
-                let mut sum = Value::Int(0);
-                for value in all {
-                    if value.number().is_none() {
-                        return problem(
-                            spot,
-                            format!("only numbers can be added up, not {}", self.kind(&value)),
-                        );
-                    }
-                    sum = self.binary(Operator::Add, &sum, &value, spot)?;
-                }
-                Ok(sum)
-            }
-            _ => {
-                let mut all = all.into_iter();
-                let Some(mut best) = all.next() else {
-                    return problem(spot, "there is nothing to choose from");
-                };
-                for value in all {
-                    let is_better = match builtin {
-                        Builtin::Min => self.less(&value, &best, spot, 0, false)?,
-                        _ => self.less(&best, &value, spot, 0, false)?,
-                    };
-                    if is_better {
-                        best = value;
-                    }
-                }
-                Ok(best)
-            }
-        }
-    }
-
-    /// Sorts by merging: equal values stay in their order, also from the greatest on.
-    pub(super) fn sorted(
-        &mut self,
-        mut all: Vec<Value>,
-        is_reversed: bool,
-        spot: Spot,
-    ) -> Checked<Vec<Value>> {
-        if all.len() < 2 {
-            return Ok(all);
-        }
-        let right = all.split_off(all.len() / 2);
-        let left = self.sorted(all, is_reversed, spot)?;
-        let right = self.sorted(right, is_reversed, spot)?;
-        let (mut left, mut right) = (left.into_iter().peekable(), right.into_iter().peekable());
-        let mut merged = Vec::new();
-        while let (Some(one), Some(other)) = (left.peek(), right.peek()) {
-            self.spend(1, spot)?;
-            let takes_right = match is_reversed {
-                false => self.less(other, one, spot, 0, true)?,
-                true => self.less(one, other, spot, 0, true)?,
-            };
-            merged.extend(if takes_right { right.next() } else { left.next() });
-        }
-        merged.extend(left);
-        merged.extend(right);
-        Ok(merged)
-    }
-}
-
-/// The values of a comprehension so far.
-struct Found {
-    all: Vec<Value>,
-    dict: Option<Value>,
-    /// True if `any` or `all` need no further value.
-    is_decided: bool,
 }

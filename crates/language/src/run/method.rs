@@ -4,10 +4,75 @@ use super::Run;
 use std::sync::Arc;
 
 use crate::problem::{Checked, Spot, problem};
-use crate::tree::{Method, Operator};
+use crate::tree::{Expression, Method, Operator};
 use crate::value::{Object, Value};
 
 impl Run<'_> {
+    pub(super) fn method_call(
+        &mut self,
+        of: &Value,
+        method: Method,
+        arguments: &[Expression],
+        spot: Spot,
+    ) -> Checked<Value> {
+        if let [only] = arguments
+            && let Some(generator) = only.generator()
+            && let (Method::Extend, Some(Object::List(_))) | (Method::Update, Some(Object::Set(_))) =
+                (method, self.object(of))
+        {
+            // The generator sees what has been added so far, as in `a.extend(x for x in b if x not in a)`.
+            let add = if method == Method::Extend { Method::Append } else { Method::Add };
+            self.turns(generator, &generator.clauses, &mut |run, value| {
+                run.method(of, add, vec![value], spot).map(|_| false)
+            })?;
+            return Ok(Value::None);
+        }
+        let given = match arguments {
+            [only] if only.is_iterator() => vec![self.listed(only, spot)?],
+            _ => self.values(arguments)?,
+        };
+        self.method(of, method, given, spot)
+    }
+
+    /// The methods of sets that do what an operator does, with any collections.
+    fn method_of_set(
+        &mut self,
+        number: u32,
+        method: Method,
+        given: &[Value],
+        spot: Spot,
+    ) -> Checked<Option<Value>> {
+        let operator = match (method, given.len()) {
+            (Method::Difference | Method::DifferenceUpdate, _) => Operator::Subtract,
+            (Method::Intersection | Method::IntersectionUpdate, _)
+            | (Method::IsDisjoint | Method::IsSubset, 1) => Operator::And,
+            (Method::IsSuperset, 1) => Operator::Or,
+            (Method::SymmetricDifference, 1) => Operator::Either,
+            _ => return Ok(None),
+        };
+        let len = self.heap.object(number).len();
+        self.spend(len, spot)?;
+        let is_in_place = matches!(method, Method::DifferenceUpdate | Method::IntersectionUpdate);
+        let Value::Object(result) =
+            (if is_in_place { Value::Object(number) } else { self.copy(number) })
+        else {
+            return Ok(None);
+        };
+        for other in given {
+            let other = self.members(other, spot)?;
+            let other = self.set(other, spot)?;
+            self.change_object(operator, result, &other, spot)?;
+        }
+        Ok(Some(match method {
+            _ if is_in_place => Value::None,
+            Method::IsDisjoint => Value::Bool(self.heap.object(result).is_empty()),
+            Method::IsSubset | Method::IsSuperset => {
+                Value::Bool(self.heap.object(result).len() == len)
+            }
+            _ => Value::Object(result),
+        }))
+    }
+
     pub(super) fn method(
         &mut self,
         of: &Value,
@@ -38,7 +103,7 @@ impl Run<'_> {
         let is_list = matches!(self.heap.object(number), Object::List(_));
         match (self.heap.object(number), method, given.len()) {
             (Object::List(_) | Object::Set(_) | Object::Dict(_), Method::Clear, 0) => {
-                match self.heap.change(number) {
+                match self.mutable(number, spot)? {
                     Object::List(all) | Object::Set(all) => all.clear(),
                     Object::Dict(all) => all.clear(),
                     _ => {}
@@ -51,7 +116,7 @@ impl Run<'_> {
             }
             (Object::List(_), Method::Append, 1) => {
                 self.spend(1, spot)?;
-                if let Object::List(all) = self.heap.change(number) {
+                if let Object::List(all) = self.mutable(number, spot)? {
                     all.append(&mut given);
                 }
                 Ok(Value::None)
@@ -67,7 +132,7 @@ impl Run<'_> {
                 };
                 let place = (if place < 0 { place.saturating_add(len as i64) } else { place })
                     .clamp(0, len as i64);
-                if let Object::List(all) = self.heap.change(number) {
+                if let Object::List(all) = self.mutable(number, spot)? {
                     all.insert(place as usize, given.remove(1));
                 }
                 Ok(Value::None)
@@ -83,9 +148,9 @@ impl Run<'_> {
                 self.taken(number, place, spot)
             }
             (Object::List(_), Method::Sort, 0) => {
-                let all = (0..len).map(|place| self.heap.at(number, place)).collect();
-                let all = self.sorted(all, false, spot)?;
-                *self.heap.change(number) = Object::List(all);
+                let all = self.heap.members(number);
+                let all = self.sorted(&all, &all, false, spot)?;
+                *self.mutable(number, spot)? = Object::List(all);
                 Ok(Value::None)
             }
             (
@@ -125,7 +190,7 @@ impl Run<'_> {
                             _ => place = middle + 1,
                         }
                     }
-                    if let Object::Set(all) = self.heap.change(number) {
+                    if let Object::Set(all) = self.mutable(number, spot)? {
                         all.insert(place, given.remove(0));
                     }
                 }
@@ -148,19 +213,17 @@ impl Run<'_> {
                 0 => problem(spot, "this set is empty"),
                 _ => self.taken(number, 0, spot),
             },
-            (Object::Set(_), Method::Union | Method::Update, 1) => {
-                let mut cursor = self.cursor_of(&given[0], spot)?;
-                let mut all: Vec<Value> =
-                    (0..len).map(|place| self.heap.at(number, place)).collect();
-                while let Some(value) = self.next(&mut cursor, spot)? {
-                    all.push(value);
+            (Object::Set(_), Method::Union | Method::Update, _) => {
+                let mut all = self.heap.members(number);
+                for other in &given {
+                    all.extend(self.members(other, spot)?);
                 }
                 let union = self.set(all, spot)?;
                 if method == Method::Union {
                     return Ok(union);
                 }
                 if let Value::Object(union) = union {
-                    *self.heap.change(number) = self.heap.object(union).clone();
+                    *self.mutable(number, spot)? = self.heap.object(union).clone();
                 }
                 Ok(Value::None)
             }
@@ -170,7 +233,7 @@ impl Run<'_> {
                     _ => false,
                 };
                 if !is_dict {
-                    return problem(spot, "expected a dictionary");
+                    return problem(spot, "expected a dictionary: write “dict(…)” around pairs");
                 }
                 self.change_object(Operator::Or, number, &given[0], spot)?;
                 Ok(Value::None)
@@ -197,6 +260,27 @@ impl Run<'_> {
                     (None, _) => Ok(other),
                 }
             }
+            (Object::List(_), Method::Reverse, 0) => {
+                self.spend(len / 8, spot)?;
+                if let Object::List(all) = self.mutable(number, spot)? {
+                    all.reverse();
+                }
+                Ok(Value::None)
+            }
+            (Object::Dict(_), Method::PopItem, 0) if len == 0 => {
+                problem(spot, "this dictionary is empty")
+            }
+            (Object::Dict(_), Method::PopItem, 0) => {
+                let (key, value) = self.heap.pair(number, len - 1);
+                self.taken(number, len - 1, spot)?;
+                Ok(self.heap.make(Object::Tuple(vec![key, value])))
+            }
+            (Object::Dict(_), Method::Keys | Method::Values | Method::Items, 0) => {
+                problem(spot, format!("write “list(…)” or “set(…)” around “.{}()”", method.word()))
+            }
+            (Object::Set(_), ..) => {
+                self.method_of_set(number, method, &given, spot)?.map_or_else(|| unknown(self), Ok)
+            }
             _ => unknown(self),
         }
     }
@@ -204,7 +288,7 @@ impl Run<'_> {
     /// Takes what is at a place out of a list, set or dictionary; of a dictionary the key is returned.
     fn taken(&mut self, number: u32, place: usize, spot: Spot) -> Checked<Value> {
         self.spend(self.heap.object(number).len() / 8, spot)?;
-        Ok(match self.heap.change(number) {
+        Ok(match self.mutable(number, spot)? {
             Object::List(all) | Object::Set(all) => all.remove(place),
             Object::Dict(all) => all.remove(place).0,
             _ => Value::None,
@@ -222,10 +306,38 @@ impl Run<'_> {
         Ok(Some(match (method, given) {
             (Method::StartsWith, [Value::Text(part)]) => Value::Bool(text.starts_with(&**part)),
             (Method::EndsWith, [Value::Text(part)]) => Value::Bool(text.ends_with(&**part)),
-            (Method::Split, [Value::Text(part)]) if !part.is_empty() => {
-                let all: Vec<Value> = text.split(&**part).map(Value::text).collect();
+            (Method::Split, [Value::Text(part)] | [Value::Text(part), Value::Int(_)])
+                if !part.is_empty() =>
+            {
+                let most = given.get(1).and_then(|most| u16::try_from(most.number()?).ok());
+                let count = most.map_or(usize::MAX, |most| usize::from(most) + 1);
+                let all: Vec<Value> = text.splitn(count, &**part).map(Value::text).collect();
                 self.spend(all.len(), spot)?;
                 self.heap.make(Object::List(all))
+            }
+            (Method::Lower | Method::Upper, []) if !text.is_ascii() => {
+                return problem(spot, "only texts in ASCII change their case");
+            }
+            (Method::Lower, []) => self.text(&[&text.to_ascii_lowercase()], spot)?,
+            (Method::Upper, []) => self.text(&[&text.to_ascii_uppercase()], spot)?,
+            (Method::Strip, []) => self.text(&[text.trim()], spot)?,
+            (Method::Strip, [Value::Text(any)]) => {
+                self.work(text.len() as u64 * any.len() as u64 / 64, spot)?;
+                self.text(&[text.trim_matches(|it| any.contains(it))], spot)?
+            }
+            (Method::RemovePrefix, [Value::Text(part)]) => {
+                self.text(&[text.strip_prefix(&**part).unwrap_or(text)], spot)?
+            }
+            (Method::Count, [Value::Text(part)]) => {
+                Value::Int(text.matches(&**part).count() as i64)
+            }
+            (Method::Find, [Value::Text(part)]) => Value::Int(
+                text.find(&**part).map_or(-1, |place| text[..place].chars().count() as i64),
+            ),
+            (Method::Replace, [Value::Text(old), Value::Text(new)]) => {
+                let parts: Vec<&str> = text.split(&**old).flat_map(|part| [&**new, part]).collect();
+                self.spend(parts.len() / 2, spot)?;
+                self.text(&parts[1..], spot)?
             }
             (Method::Split, []) => {
                 let all: Vec<Value> = text.split_whitespace().map(Value::text).collect();

@@ -2,10 +2,11 @@
 //! flow-insensitive, and misses changes to a collection that are made through a second name for it.
 
 use super::{DEPTH_MAX, Type};
+use crate::problem::Spot;
 use crate::program::{NODE, Program};
 use crate::tree::{
-    Builtin, Call, Callee, Comprehension, Expression, Field, Method, Name, Operator, Place, Shape,
-    Statement, Target,
+    Block, Builtin, Call, Callee, Comprehension, Expression, Field, Method, Name, Operator, Place,
+    Shape, Statement, Target,
 };
 use crate::value::{Graph, Object, Value};
 
@@ -23,6 +24,8 @@ pub(crate) struct Inferred {
     fields: Vec<Type>,
     /// For each function, its inputs first and its result last.
     variables: Vec<Vec<Type>>,
+    /// The calls of `choose` among nodes.
+    pub(super) node_choices: Vec<Spot>,
 }
 
 impl Inferred {
@@ -37,7 +40,8 @@ impl Inferred {
             types.variables.push(vec![Type::Neutral; usize::from(function.variables) + 1]);
         }
         let receivers = program.messages.iter().map(|kind| kind.function);
-        for function in receivers.chain(program.commands.iter().map(|it| it.function)) {
+        let commands = program.commands.iter().filter(|it| !it.inputs.is_empty());
+        for function in receivers.chain(commands.map(|it| it.function)) {
             types.variables[usize::from(function)][0] = Type::Node;
         }
         for handler in &program.operations {
@@ -45,6 +49,7 @@ impl Inferred {
         }
         let mut pass = Pass { program, types, function: 0, has_grown: true, visits: 0, nesting: 0 };
         while std::mem::take(&mut pass.has_grown) {
+            pass.types.node_choices.clear();
             for (number, function) in program.functions.iter().enumerate() {
                 pass.function = number;
                 pass.block(&function.body);
@@ -98,7 +103,11 @@ fn of_builtin(builtin: Builtin, arguments: &[Type]) -> Type {
     use Builtin::{All, Any, Bool, Dict, List, Max, Min, Reversed, Set, Sorted, Str, Tuple};
     let first = arguments.first().cloned().unwrap_or_default();
     match builtin {
-        All | Any | Bool | Str => Type::Neutral,
+        All | Any | Bool | Str | Builtin::IsUp | Builtin::IsInstance | Builtin::Repr => {
+            Type::Neutral
+        }
+        Builtin::Iter => first,
+        Builtin::Choose | Builtin::Next => first.element().join(&Type::join_all(&arguments[1..])),
         List | Reversed | Set | Sorted | Tuple => Type::collection(first.element()),
         Dict => first.join(&empty_dictionary()),
         Max | Min if arguments.len() == 1 => first.element(),
@@ -159,8 +168,8 @@ impl Pass<'_> {
         Some(Slot::Variable(function, self.program.functions.get(function)?.variables.into()))
     }
 
-    fn block(&mut self, statements: &[Statement]) {
-        for statement in statements {
+    fn block(&mut self, statements: &Block) {
+        for (_, statement) in statements {
             match statement {
                 Statement::Assign(target, value, _) => {
                     let value = self.expression(value);
@@ -177,17 +186,26 @@ impl Pass<'_> {
                     }
                     self.block(otherwise);
                 }
-                Statement::For(target, of, body, _) => {
+                Statement::While(test, blocks, _) => {
+                    self.expression(test);
+                    blocks.iter().for_each(|it| self.block(it));
+                }
+                Statement::For(target, of, blocks, _) => {
                     let element = self.expression(of).element();
                     self.assign(target, &element);
-                    self.block(body);
+                    blocks.iter().for_each(|it| self.block(it));
                 }
                 Statement::Return(value) => {
                     let value = self.expression(value);
                     self.widen(self.result(self.function), &value);
                 }
-                Statement::Do(value) => drop(self.expression(value)),
-                Statement::Break | Statement::Continue | Statement::Pass => {}
+                Statement::Do(value) | Statement::Assert(value, ..) => drop(self.expression(value)),
+                Statement::Break
+                | Statement::Continue
+                | Statement::Pass
+                | Statement::Delete(..)
+                | Statement::Ghostly { .. }
+                | Statement::Broken => {}
             }
         }
     }
@@ -197,9 +215,14 @@ impl Pass<'_> {
             Target::Name(name) => self.widen(self.variable(name), value),
             Target::Own(field) => self.widen(self.field(field), value),
             Target::Item(of, key, _) => self.put(of, key, value),
+            Target::Ghost(_) => {}
+            Target::Slice(of, ..) => self.change(of, &Type::collection(value.element())),
+            Target::Rest(name) => self.widen(self.variable(name), &Type::collection(value.clone())),
+            Target::Each(all) => all.iter().for_each(|target| self.assign(target, value)),
             Target::Many(all, _) => {
+                let is_fixed = !all.iter().any(|it| matches!(it, Target::Rest(_)));
                 for (place, target) in all.iter().enumerate() {
-                    self.assign(target, &value.member(Some(place)));
+                    self.assign(target, &value.member(is_fixed.then_some(place)));
                 }
             }
         }
@@ -248,6 +271,20 @@ impl Pass<'_> {
     fn visit(&mut self, expression: &Expression) -> Type {
         match expression {
             Expression::Me => Type::Node,
+            Expression::Ghost(_) | Expression::Lambda(..) => Type::Any,
+            Expression::Star(of, _) => self.expression(of).element(),
+            Expression::Walrus(name, value) => {
+                let value = self.expression(value);
+                self.widen(self.variable(name), &value);
+                value
+            }
+            Expression::Comparisons(..) | Expression::Format(..) => {
+                expression.operands().into_iter().for_each(|it| drop(self.expression(it)));
+                Type::Neutral
+            }
+            Expression::Tuple(all) if all.iter().any(Expression::is_star) => {
+                Type::collection(Type::join_all(&self.each(all)))
+            }
             Expression::Constant(value) => of_constant(value),
             Expression::Name(Name { place: Place::Constant(place), .. })
                 if usize::from(*place) >= self.program.settings.len() =>
@@ -275,7 +312,12 @@ impl Pass<'_> {
             Expression::Tuple(all) => Type::tuple(self.each(all)),
             Expression::Dict(all, _) => {
                 all.iter().fold(empty_dictionary(), |joined, (key, value)| {
-                    joined.join(&Type::dictionary(self.expression(key), self.expression(value)))
+                    let value = self.expression(value);
+                    joined.join(&if key.is_star() {
+                        value
+                    } else {
+                        Type::dictionary(self.expression(key), value)
+                    })
                 })
             }
             Expression::Not(of) => {
@@ -319,7 +361,14 @@ impl Pass<'_> {
     fn call(&mut self, call: &Call) -> Type {
         let (arguments, messages) = (self.each(&call.arguments), &self.program.messages);
         let mut pass_to = |function: u16, first: usize| {
-            for (place, argument) in (first..).zip(&arguments) {
+            if call.arguments.iter().any(Expression::is_star) {
+                let inputs = first..self.program.functions[usize::from(function)].inputs.len();
+                return inputs.for_each(|place| {
+                    self.widen(Some(Slot::Variable(function.into(), place)), &Type::Any)
+                });
+            }
+            for (place, argument) in arguments.iter().enumerate() {
+                let place = first + call.order.get(place).unwrap_or(&place);
                 self.widen(Some(Slot::Variable(function.into(), place)), argument);
             }
         };
@@ -335,7 +384,17 @@ impl Pass<'_> {
             Callee::Builtin(Builtin::Range) if call.arguments.last().is_some_and(is_node_count) => {
                 Type::collection(Type::Node)
             }
-            Callee::Builtin(builtin) => of_builtin(builtin, &arguments),
+            Callee::Builtin(Builtin::Dict) if !call.named.is_empty() => Type::Any,
+            Callee::Builtin(builtin) => {
+                let result = of_builtin(builtin, &arguments);
+                if builtin == Builtin::Choose && result == Type::Node {
+                    self.types.node_choices.push(call.spot);
+                }
+                match call.keyword("default") {
+                    Some(default) => result.join(&self.expression(default)),
+                    None => result,
+                }
+            }
             _ => Type::Neutral,
         }
     }
@@ -354,7 +413,10 @@ impl Pass<'_> {
         }
         match method {
             Method::Get | Method::Pop | Method::SetDefault => own.member(None).join(&default),
-            Method::Copy | Method::Union => own.join(&Type::join_all(&given)),
+            Method::Difference | Method::Intersection => own,
+            Method::Copy | Method::Union | Method::SymmetricDifference => {
+                own.join(&Type::join_all(&given))
+            }
             Method::Keys => Type::collection(own.element()),
             Method::Values => Type::collection(own.member(None)),
             Method::Items => Type::collection(Type::tuple(vec![own.element(), own.member(None)])),
@@ -371,7 +433,7 @@ impl Pass<'_> {
         let value = self.expression(&comprehension.value);
         match (&comprehension.second, comprehension.shape) {
             (Some(second), _) => Type::dictionary(value, self.expression(second)),
-            (None, Shape::Into(builtin, _)) => of_builtin(builtin, &[Type::collection(value)]),
+            (None, Shape::Into(builtin)) => of_builtin(builtin, &[Type::collection(value)]),
             (None, _) => Type::collection(value),
         }
     }

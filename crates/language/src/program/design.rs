@@ -1,0 +1,184 @@
+//! What a source declares for a search: its cluster, its budget, and the features that it uses.
+
+use std::sync::Arc;
+
+use super::{Handler, Program};
+use crate::problem::{Checked, Problems, Spot, problem};
+use crate::resolve::unknown_keyword;
+use crate::tree::{Builtin, Function, Name};
+use crate::value::{Graph, Heap, Object, Value};
+use stdx::worded;
+
+/// The most nodes that a source can ask for.
+const NODES_MAX: u16 = 1000;
+/// The longest name of a role, in characters.
+const ROLE_MAX: usize = 40;
+const CLUSTER: [&str; 6] =
+    ["nodes", "ordered", "may_crash", "restarts", "crash_loses_messages", "timers"];
+
+/// The declarations of a design that is to be checked.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Design {
+    /// True if the source has any declaration, call or input of designs; plain Python does not count.
+    pub is_declared: bool,
+    /// The number of nodes.
+    pub nodes: Option<u16>,
+    /// The role of each node, or nothing.
+    pub roles: Vec<Arc<str>>,
+    /// True if each link delivers in order.
+    pub is_ordered: bool,
+    /// The nodes that may crash, ascending; `None` for all.
+    pub may_crash: Option<Vec<u16>>,
+    /// True if a crashed node never restarts.
+    pub stays_down: bool,
+    /// Whether a crash loses the node's messages in flight, if the source says.
+    pub crash_loses_messages: Option<bool>,
+    /// True if timers fire only as their durations allow.
+    pub has_ordered_timers: bool,
+    /// The kinds and numbers in `budget(…)`, which the language does not check.
+    pub budget: Option<Vec<(Arc<str>, i64, Spot)>>,
+    /// The last so many of [`Program::commands`] are actions.
+    pub actions: usize,
+    /// The properties that must be true in some state.
+    pub sometimes: Vec<Handler>,
+    /// True if the source has an `assert`.
+    pub has_asserts: bool,
+    /// True if it calls `choose`.
+    pub has_choices: bool,
+    /// True if it calls `now`.
+    pub reads_clock: bool,
+    /// True if it calls `is_up`.
+    pub detects_failures: bool,
+    /// The initial values of the history variables, a root each.
+    pub ghost: Option<Graph>,
+    /// Their names.
+    pub ghost_fields: Vec<Arc<str>>,
+    /// The largest integer literal, constant or setting.
+    pub largest_number: i64,
+}
+
+impl Program {
+    pub(super) fn note_features(&mut self) {
+        let calls = |builtin| self.mentions.iter().any(|it| it.calls(builtin));
+        let design = &mut self.design;
+        design.has_asserts = self.mentions.iter().any(|it| it.has_assert);
+        design.has_choices = calls(Builtin::Choose);
+        design.reads_clock = calls(Builtin::Now);
+        design.detects_failures = calls(Builtin::IsUp);
+        design.is_declared |= design.has_asserts
+            || design.has_choices
+            || design.reads_clock
+            || design.detects_failures
+            || !design.sometimes.is_empty()
+            || self.commands.iter().any(|it| it.inputs.is_empty())
+            || self.goals.iter().any(|it| it.name.starts_with("always_"))
+            || self.mentions.iter().any(|it| it.has_implied_field);
+    }
+
+    pub(super) fn take_budget(&mut self, name: &Name, value: &Function) -> Checked<()> {
+        let Value::Int(number) = self.outside(value)?.roots[0] else {
+            return expected(name, "0, 1, 2, …");
+        };
+        self.design.budget.get_or_insert_default().push((
+            Arc::clone(&name.text),
+            number,
+            name.spot,
+        ));
+        Ok(())
+    }
+
+    pub(super) fn take_cluster(&mut self, given: &[(Name, Function)], problems: &mut Problems) {
+        if self.design.is_declared {
+            self.usual_nodes = 3;
+        }
+        // `may_crash` needs the roles.
+        let (nodes, others): (Vec<_>, Vec<_>) = given.iter().partition(|it| *it.0.text == *"nodes");
+        for (name, value) in nodes.into_iter().chain(others) {
+            let taken = self.outside(value).and_then(|value| self.design.take(name, &value));
+            if problems.note(taken).is_none() && *name.text == *"nodes" {
+                return;
+            }
+            self.usual_nodes = self.design.nodes.unwrap_or(self.usual_nodes);
+        }
+    }
+}
+
+impl Design {
+    fn take(&mut self, name: &Name, graph: &Graph) -> Checked<()> {
+        match (&*name.text, &graph.roots[0]) {
+            ("nodes", _) if self.take_nodes(graph).is_some() => {}
+            ("nodes", _) => {
+                return expected(name, &format!("1 … {NODES_MAX}, [\"db\", \"cache\", …]"));
+            }
+            ("may_crash", _) => self.take_may_crash(name, graph)?,
+            ("ordered", Value::Bool(value)) => self.is_ordered = *value,
+            ("restarts", Value::Bool(value)) => self.stays_down = !value,
+            ("crash_loses_messages", Value::Bool(value)) => {
+                self.crash_loses_messages = Some(*value)
+            }
+            ("timers", Value::Text(word)) if ["in-order", "any-order"].contains(&&**word) => {
+                self.has_ordered_timers = **word == *"in-order"
+            }
+            ("timers", _) => return expected(name, "\"in-order\", \"any-order\""),
+            (word, _) if CLUSTER.contains(&word) => return expected(name, "True, False"),
+            _ => return unknown_keyword("cluster", name, &CLUSTER),
+        }
+        Ok(())
+    }
+
+    fn take_nodes(&mut self, graph: &Graph) -> Option<()> {
+        let is_role = |role: &str| {
+            (1..=ROLE_MAX).contains(&role.chars().count()) && !role.contains(char::is_control)
+        };
+        let count = match graph.roots[0] {
+            Value::Int(count) => count,
+            _ if matches!(**graph.objects.first()?, Object::Set(_)) => return None,
+            _ => {
+                for member in members(graph)? {
+                    match member {
+                        Value::Text(role) if is_role(&role) => self.roles.push(role),
+                        _ => return None,
+                    }
+                }
+                self.roles.len() as i64
+            }
+        };
+        self.nodes = Some(u16::try_from(count).ok().filter(|it| (1..=NODES_MAX).contains(it))?);
+        Some(())
+    }
+
+    fn take_may_crash(&mut self, name: &Name, graph: &Graph) -> Checked<()> {
+        let nodes = 0..self.nodes.unwrap_or(NODES_MAX);
+        let means = |member: &Value, node: u16| match member {
+            Value::Text(role) => self.roles.get(usize::from(node)) == Some(role),
+            other => *other == Value::Int(node.into()),
+        };
+        let is_known = |member: &Value| nodes.clone().any(|node| means(member, node));
+        let Some(all) = members(graph).filter(|all| all.iter().all(is_known)) else {
+            let mut known = vec![format!("0 … {}", nodes.end - 1)];
+            known.extend(self.roles.iter().map(|role| format!("\"{role}\"")));
+            known.dedup();
+            return problem(
+                name.spot,
+                worded!("“{0}” takes a list of these: {1}", name.text, known.join(", ")),
+            );
+        };
+        self.may_crash = Some(nodes.filter(|node| all.iter().any(|it| means(it, *node))).collect());
+        Ok(())
+    }
+}
+
+/// The members of a collection that has at most one for each node.
+fn members(graph: &Graph) -> Option<Vec<Value>> {
+    let mut heap = Heap::default();
+    let Value::Object(number) = heap.load(graph)[0] else { return None };
+    let object = heap.object(number);
+    let fits =
+        object.len() <= NODES_MAX.into() && !matches!(object, Object::Dict(_) | Object::Record(..));
+    fits.then(|| heap.members(number))
+}
+
+fn expected(name: &Name, values: &str) -> Checked<()> {
+    problem(name.spot, worded!("“{0}” takes one of these: {1}", name.text, values))
+}

@@ -1,0 +1,319 @@
+//! Hashes of the parts of nodes and messages that properties can read, by which a search caches verdicts.
+//!
+//! Fields are read by name, unless a whole node or message is compared or printed. A flow-insensitive taint
+//! analysis finds out whether that can happen; in doubt it can.
+
+use std::hash::{Hash, Hasher};
+
+use super::{ABSENT, NODE, Program};
+use crate::event::{Message, Node};
+use crate::tree::{
+    Block, Builtin, Call, Callee, Comparison, Expression, Input, Method, Name, Operator, Place,
+    Shape, Statement, Target,
+};
+use crate::value::{Graph, Heap, Value};
+use stdx::stable_hash::StableHasher;
+
+/// Bits for what a value may be or contain.
+type Taint = u8;
+const NODES: Taint = 1;
+const MESSAGES: Taint = 2;
+/// With more expressions visited, or with a deeper one, everything counts as read.
+const VISITS_MAX: u32 = 100_000;
+const NESTING_MAX: u32 = 60;
+
+#[derive(Debug)]
+pub(super) struct Projection {
+    /// For each kind of record, the places that are read.
+    places: Vec<Vec<usize>>,
+    reads_sender: bool,
+    reads_receiver: bool,
+}
+
+impl Program {
+    /// A hash that is equal for two states of a node only if no property can tell them apart.
+    pub fn node_projection(&self, node: &Node) -> u64 {
+        hash(StableHasher::default(), node, &self.projection().places[usize::from(NODE)])
+    }
+
+    /// The same for messages in flight.
+    pub fn message_projection(&self, sender: u16, receiver: u16, message: &Message) -> u64 {
+        let Projection { places, reads_sender, reads_receiver } = self.projection();
+        let mut hasher = StableHasher::default();
+        (message.kind, reads_sender.then_some(sender), reads_receiver.then_some(receiver))
+            .hash(&mut hasher);
+        hash(hasher, &message.fields, &places[usize::from(message.kind) + 1])
+    }
+
+    fn projection(&self) -> &Projection {
+        self.projection.get_or_init(|| {
+            let whole = used_whole(self);
+            let mut is_read = vec![false; self.names.len()];
+            for mentions in self.mentions_from(self.properties().map(|it| it.function)) {
+                mentions.fields.iter().for_each(|field| is_read[usize::from(*field)] = true);
+            }
+            let places = (0..).zip(&self.places).map(|(kind, places)| {
+                let is_whole = whole & if kind == NODE { NODES } else { MESSAGES } != 0;
+                let read =
+                    places.iter().zip(&is_read).filter(|it| *it.0 != ABSENT && (*it.1 || is_whole));
+                read.map(|it| usize::from(*it.0)).collect()
+            });
+            let reads =
+                |word: &str| self.names.iter().zip(&is_read).any(|it| **it.0 == *word && *it.1);
+            Projection {
+                places: places.collect(),
+                reads_sender: reads("sender"),
+                reads_receiver: reads("receiver"),
+            }
+        })
+    }
+}
+
+fn hash(mut hasher: StableHasher<'_>, graph: &Graph, places: &[usize]) -> u64 {
+    let roots = places.iter().filter_map(|place| graph.roots.get(*place));
+    if roots.clone().any(|root| matches!(root, Value::Object(_))) {
+        // The numbers of objects depend on the other fields, so they are given anew.
+        let mut heap = Heap::default();
+        heap.load(graph);
+        heap.graph(&roots.cloned().collect::<Vec<_>>()).hash(&mut hasher);
+    } else {
+        roots.for_each(|root| root.hash(&mut hasher));
+    }
+    hasher.finish()
+}
+
+fn used_whole(program: &Program) -> Taint {
+    let variables = program.functions.iter().map(|it| vec![0; usize::from(it.variables) + 1]);
+    let mut pass = Pass { variables: variables.collect(), has_grown: true, ..Pass::default() };
+    for property in program.properties() {
+        for (place, input) in property.given.iter().enumerate() {
+            pass.widen(
+                property.function.into(),
+                place + 1,
+                if *input == Input::Messages { MESSAGES } else { NODES },
+            );
+        }
+    }
+    let is_reached = program.reached(program.properties().map(|it| it.function));
+    while std::mem::take(&mut pass.has_grown) {
+        for (number, function) in program.functions.iter().enumerate().filter(|it| is_reached[it.0])
+        {
+            pass.function = number;
+            pass.block(&function.body);
+        }
+    }
+    pass.whole
+}
+
+#[derive(Default)]
+struct Pass {
+    /// For each function its result, and then its variables.
+    variables: Vec<Vec<Taint>>,
+    function: usize,
+    /// What may be looked at as a whole, or is put into a collection that may have other names.
+    whole: Taint,
+    has_grown: bool,
+    visits: u32,
+    nesting: u32,
+}
+
+impl Pass {
+    fn widen(&mut self, function: usize, place: usize, by: Taint) {
+        let known = &mut self.variables[function][place];
+        self.has_grown |= by & !*known != 0;
+        *known |= by;
+    }
+
+    fn set(&mut self, name: &Name, taint: Taint) {
+        if let Place::Local(place) = name.place {
+            self.widen(self.function, usize::from(place) + 1, taint);
+        }
+    }
+
+    fn block(&mut self, block: &Block) {
+        block.iter().for_each(|it| self.statement(&it.1));
+    }
+
+    fn statement(&mut self, statement: &Statement) {
+        match statement {
+            Statement::Assign(target, value, _) => self.bind(target, value),
+            Statement::Change(_, target, value, _) => {
+                self.whole |= self.expression(value);
+                self.assign(target, 0);
+            }
+            Statement::Delete(target, _) => self.assign(target, 0),
+            Statement::If(arms, other) => {
+                for (test, body) in arms {
+                    self.expression(test);
+                    self.block(body);
+                }
+                self.block(other);
+            }
+            Statement::For(target, of, blocks, _) => {
+                self.bind_each(target, of);
+                blocks.iter().for_each(|it| self.block(it));
+            }
+            Statement::While(test, blocks, _) => {
+                self.expression(test);
+                blocks.iter().for_each(|it| self.block(it));
+            }
+            Statement::Assert(test, reason, _) => {
+                self.expression(test);
+                self.whole |= self.expression(reason);
+            }
+            Statement::Return(value) => {
+                let taint = self.expression(value);
+                self.widen(self.function, 0, taint);
+            }
+            Statement::Do(value) => drop(self.expression(value)),
+            Statement::Ghostly { inner, .. } => self.statement(inner),
+            Statement::Break | Statement::Continue | Statement::Pass | Statement::Broken => {}
+        }
+    }
+
+    fn bind(&mut self, target: &Target, value: &Expression) {
+        let taint = self.expression(value);
+        self.assign(target, taint);
+    }
+
+    /// As [`Pass::bind`] for a loop, where the count of `enumerate` is clean.
+    fn bind_each(&mut self, target: &Target, of: &Expression) {
+        match (target, of) {
+            (Target::Many(all, _), Expression::Call(call))
+                if call.callee == Callee::Builtin(Builtin::Enumerate)
+                    && matches!(all[..], [Target::Name(_), _]) =>
+            {
+                self.bind(&all[1], of)
+            }
+            _ => self.bind(target, of),
+        }
+    }
+
+    fn assign(&mut self, target: &Target, taint: Taint) {
+        match target {
+            Target::Name(name) | Target::Rest(name) => self.set(name, taint),
+            Target::Many(all, _) | Target::Each(all) => {
+                all.iter().for_each(|it| self.assign(it, taint))
+            }
+            Target::Item(of, key, _) => {
+                self.all(vec![of, key]);
+                self.whole |= taint;
+            }
+            Target::Slice(of, ends, _) => {
+                self.all(ends.iter().flatten().map(|it| &**it).chain([of]).collect());
+                self.whole |= taint;
+            }
+            Target::Own(_) | Target::Ghost(_) => self.whole |= taint,
+        }
+    }
+
+    fn all(&mut self, all: Vec<&Expression>) -> Taint {
+        all.into_iter().fold(0, |taint, it| taint | self.expression(it))
+    }
+
+    fn expression(&mut self, expression: &Expression) -> Taint {
+        self.visits += 1;
+        if self.nesting == NESTING_MAX || self.visits > VISITS_MAX {
+            return self.consume(NODES | MESSAGES);
+        }
+        self.nesting += 1;
+        let taint = self.visit(expression);
+        self.nesting -= 1;
+        taint
+    }
+
+    /// Once everything of a kind is hashed, it need not be followed further.
+    fn consume(&mut self, taint: Taint) -> Taint {
+        self.whole |= taint;
+        0
+    }
+
+    fn visit(&mut self, expression: &Expression) -> Taint {
+        use Expression as E;
+        match expression {
+            E::Name(Name { place: Place::Local(place), .. }) => {
+                self.variables[self.function][usize::from(*place) + 1]
+            }
+            E::Call(call) => self.call(call),
+            E::Comprehension(it) => {
+                for clause in &it.clauses {
+                    self.bind_each(&clause.target, &clause.of);
+                    self.all(clause.only.iter().collect());
+                }
+                let taint = self.all(it.second.iter().chain([&it.value]).collect());
+                if let Shape::Into(builtin) = it.shape {
+                    self.builtin(builtin, taint)
+                } else {
+                    taint
+                }
+            }
+            _ => {
+                let taint = self.all(expression.operands());
+                match expression {
+                    E::Field(..)
+                    | E::Not(_)
+                    | E::Compare(Comparison::Is | Comparison::IsNot, ..) => 0,
+                    E::Walrus(name, _) => {
+                        self.set(name, taint);
+                        taint
+                    }
+                    E::Binary(Operator::Add, ..)
+                    | E::Item(..)
+                    | E::Slice(..)
+                    | E::List(_)
+                    | E::Tuple(_)
+                    | E::Dict(..)
+                    | E::Both(..)
+                    | E::Any(..)
+                    | E::If(_)
+                    | E::Star(..)
+                    | E::Method(_, Method::Get | Method::Values | Method::Items, ..) => taint,
+                    _ => self.consume(taint),
+                }
+            }
+        }
+    }
+
+    fn call(&mut self, call: &Call) -> Taint {
+        if let Callee::Function(function) = call.callee {
+            let has_star = call.arguments.iter().any(Expression::is_star);
+            for (place, argument) in call.arguments.iter().enumerate() {
+                let taint = self.expression(argument);
+                match has_star {
+                    true => self.whole |= taint,
+                    false => self.widen(
+                        function.into(),
+                        call.order.get(place).unwrap_or(&place) + 1,
+                        taint,
+                    ),
+                }
+            }
+            return self.variables[usize::from(function)][0];
+        }
+        let mut taint = self.all(call.arguments.iter().collect());
+        let mut has_key = false;
+        for (_, value) in &call.named {
+            if let Expression::Lambda(input, _) = value {
+                self.set(input, taint);
+                has_key = true;
+            }
+            taint |= self.expression(value);
+        }
+        match call.callee {
+            _ if has_key => taint,
+            Callee::Builtin(builtin) => self.builtin(builtin, taint),
+            _ => self.consume(taint),
+        }
+    }
+
+    fn builtin(&mut self, builtin: Builtin, taint: Taint) -> Taint {
+        use Builtin::{
+            All, Any, Bool, Enumerate, IsInstance, Iter, Len, List, Next, Reversed, Tuple, Zip,
+        };
+        match builtin {
+            All | Any | Bool | IsInstance | Len => 0,
+            Enumerate | Iter | List | Next | Reversed | Tuple | Zip => taint,
+            _ => self.consume(taint),
+        }
+    }
+}

@@ -1,0 +1,350 @@
+//! From a source to a program. Each stage goes on after a problem, so that all are found at once.
+
+use std::collections::BTreeMap;
+use std::mem::take;
+use std::sync::{Arc, OnceLock};
+
+use super::{ABSENT, Computed, Design, Mentions, NAMES_MAX, NodeField, Program, SOURCE_BYTES_MAX};
+use crate::parse::{DECLARATIONS, Line, parse};
+use crate::problem::{Checked, Problems, Spot, problem};
+use crate::resolve::{Known, Signature, resolve};
+use crate::tree::{Builtin, Expression, Function, Name, Statement};
+use crate::value::{Graph, Value};
+use stdx::worded;
+
+const START: Spot = Spot { line: 1, column: 1 };
+
+/// The program is of use only if there are no problems.
+pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
+    // All constants together have the limit of one function.
+    let _meter = stdx::meter::Meter::start(crate::WORK_MAX);
+    let mut program = Program::empty();
+    if source.len() > SOURCE_BYTES_MAX {
+        problems
+            .note::<()>(problem(START, format!("a protocol has at most {SOURCE_BYTES_MAX} bytes")));
+        return program;
+    }
+    let parsed = parse(source, &mut program.names, problems);
+    let mut reading = Reading::default();
+    parsed.lines.into_iter().for_each(|line| reading.take(line, problems));
+    program.design.largest_number = parsed.largest_number;
+    let signatures = reading.signatures();
+    let node = program.declare(&reading, problems);
+    let initialisers = program.resolve(&mut reading, &signatures, &node, problems);
+    for call in take(&mut reading.shown) {
+        if !call.iter().any(|(_, value)| names_doubtful(value, problems)) {
+            problems.note(program.take_show(call));
+        }
+    }
+    program.take_unused(problems);
+    program.note_features();
+
+    program.check_ghosts(problems);
+    program.take_cluster(&reading.cluster, problems);
+    for (place, (name, _)) in reading.constants.iter().enumerate() {
+        let result = program.compute(place, name).map_err(|problem| problem.or_at(name.spot));
+        if let (None, Some(computed)) = (problems.note(result), &mut program.computed[place]) {
+            computed.function.body = vec![(0, Statement::Broken)];
+        }
+    }
+    let has_collection = program.constants.iter().any(|it| matches!(it.1, Value::Object(_)));
+    program.settle_inputs(parsed.is_extended || reading.is_extended || has_collection);
+    // Version 0.2 computes a constant once, for one node and the source's own settings.
+    for computed in &mut program.computed {
+        computed.take_if(|it| {
+            it.may_vary &= program.design.is_declared;
+            !it.may_vary && it.usual.as_ref().is_some_and(|it| it.objects.is_empty())
+        });
+    }
+    for (name, value) in &reading.budget {
+        problems.note(program.take_budget(name, value));
+    }
+    let [fields, ghost] = initialisers
+        .each_ref()
+        .map(|it| problems.note(program.members(it, program.usual_nodes, &[])));
+    program.initial = fields.unwrap_or_default();
+    program.initial.roots.insert(0, Value::Int(0));
+    program.design.ghost = ghost.filter(|it| !it.roots.is_empty());
+    program.initialisers = program.design.is_declared.then_some(initialisers);
+    program
+}
+
+/// True if a value of `show(…)` names something whose line could not be read.
+fn names_doubtful(value: &Expression, problems: &Problems) -> bool {
+    match value {
+        Expression::Constant(Value::Text(text)) => ["", "on_", "timeout_"]
+            .iter()
+            .any(|prefix| problems.unless_doubtful(&format!("{prefix}{text}")).is_err()),
+        Expression::List(all) => all.iter().any(|it| names_doubtful(it, problems)),
+        _ => false,
+    }
+}
+
+impl Program {
+    fn empty() -> Self {
+        Program {
+            about: None,
+            fields: Vec::new(),
+            messages: Vec::new(),
+            timers: Vec::new(),
+            operations: Vec::new(),
+            commands: Vec::new(),
+            invariants: Vec::new(),
+            goals: Vec::new(),
+            rules: Vec::new(),
+            settings: Vec::new(),
+            shown: Vec::new(),
+            show_calls: Vec::new(),
+            functions: Vec::new(),
+            mentions: Vec::new(),
+            places: Vec::new(),
+            constants: Vec::new(),
+            computed: Vec::new(),
+            is_randomised: false,
+            node_numbers: OnceLock::new(),
+            projection: OnceLock::new(),
+            start: None,
+            lies: None,
+            // The first field of a node is its number.
+            names: vec!["id".into()],
+            initial: Graph::default(),
+            initialisers: None,
+            usual_nodes: 1,
+            design: Design::default(),
+        }
+    }
+
+    /// Takes the names of everything, and returns the numbers of a node's fields.
+    fn declare(&mut self, reading: &Reading, problems: &mut Problems) -> Vec<u16> {
+        let text = |name: &Name| Arc::clone(&name.text);
+        self.about.clone_from(&reading.about);
+        for (place, (name, _)) in reading.fields.iter().enumerate() {
+            self.fields.push(NodeField { name: text(name), is_durable: place < reading.durable });
+        }
+        self.constants = reading.constants.iter().map(|it| (text(&it.0), Value::None)).collect();
+        self.settings =
+            reading.constants[..reading.settings].iter().map(|it| (text(&it.0), 0)).collect();
+        self.design.ghost_fields = reading.ghost.iter().map(|it| text(&it.0)).collect();
+        self.design.is_declared = reading.is_design;
+        self.design.budget = reading.has_budget.then(Vec::new);
+        for (number, function) in (0..).zip(&reading.functions) {
+            if problems.note(self.take_handler(number, function)).is_none() {
+                problems.doubtful.push(Arc::clone(&function.name));
+            }
+        }
+        for (number, function) in (0..).zip(&reading.functions) {
+            if problems.unless_doubtful(&function.name.replacen("obsolete_", "on_", 1)).is_ok() {
+                problems.note(self.take_obsolete(number, function));
+            }
+        }
+        let mut number_of = |name: &Arc<str>| {
+            let known = self.names.iter().position(|other| other == name);
+            known.unwrap_or_else(|| {
+                self.names.push(Arc::clone(name));
+                self.names.len() - 1
+            }) as u16
+        };
+        let node = std::iter::once(0).chain(self.fields.iter().map(|it| number_of(&it.name)));
+        let mut kinds: Vec<Vec<u16>> = vec![node.collect()];
+        kinds.extend(self.messages.iter().map(|it| it.fields.iter().map(&mut number_of).collect()));
+        self.places = kinds.iter().map(|kind| places(kind, self.names.len())).collect();
+        kinds.swap_remove(0)
+    }
+
+    /// Looks up all names. Returns what computes the fields of a node and the history variables.
+    fn resolve(
+        &mut self,
+        reading: &mut Reading,
+        functions: &[Signature],
+        node: &[u16],
+        problems: &mut Problems,
+    ) -> [Function; 2] {
+        let mut known = Known {
+            program: self,
+            functions,
+            node,
+            problems,
+            rules: Vec::new(),
+            mentions: Mentions::default(),
+        };
+        let (mut mentions, mut computed) = (Vec::new(), Vec::new());
+        for function in &mut reading.functions {
+            resolve(function, &mut known);
+            mentions.push(take(&mut known.mentions));
+        }
+        let rules = take(&mut known.rules);
+        if rules.len() > NAMES_MAX {
+            known
+                .problems
+                .note::<()>(problem(START, format!("a protocol has at most {NAMES_MAX} rules")));
+        }
+        let is_randomised = mentions.iter().any(|it| it.calls(Builtin::Random));
+        for (place, (_, function)) in (0..).zip(&mut reading.constants) {
+            let (constants, calls, builtins) = (
+                known.mentions.constants.len(),
+                known.mentions.functions.len(),
+                take(&mut known.mentions.builtins),
+            );
+            resolve(function, &mut known);
+            let read = &known.mentions.constants[constants..];
+            reading.is_extended |= read.iter().any(|other| *other >= place);
+            let may_vary = !read.is_empty()
+                || known.mentions.functions.len() > calls
+                || known.mentions.builtins != 0;
+            known.mentions.builtins |= builtins;
+            computed.push(Some(Computed { function: function.clone(), usual: None, may_vary }));
+        }
+        let mut initialisers = [&mut reading.fields, &mut reading.ghost]
+            .map(|all| Function::of(Expression::Tuple(all.drain(..).map(|it| it.1).collect())));
+        let declared = reading.cluster.iter_mut().chain(&mut reading.budget).map(|it| &mut it.1);
+        declared.chain(&mut initialisers).for_each(|function| resolve(function, &mut known));
+        if let Some(rule) = known.rules.first() {
+            let text =
+                format!("the rule “{rule}” is asked outside the functions, before any node runs");
+            known.problems.note::<()>(problem(START, text));
+        }
+        mentions.push(known.mentions);
+        reading.is_extended |= mentions.iter().any(|it| it.is_extended);
+        (self.mentions, self.computed, self.rules) = (mentions, computed, rules);
+        (self.functions, self.is_randomised) = (take(&mut reading.functions), is_randomised);
+        initialisers
+    }
+
+    /// Computes a constant or a setting.
+    fn compute(&mut self, place: usize, name: &Name) -> Checked<()> {
+        let Some(computed) = &self.computed[place] else { return Ok(()) };
+        let graph = self.outside(&computed.function)?;
+        let value = graph.roots[0].clone();
+        match (&value, self.settings.get_mut(place)) {
+            (Value::Int(number), Some(setting)) => setting.1 = *number,
+            (_, Some(_)) => {
+                return problem(
+                    name.spot,
+                    worded!("expected a whole number for the setting “{0}”", name.text),
+                );
+            }
+            _ => {}
+        }
+        self.design.largest_number = self.design.largest_number.max(value.number().unwrap_or(0));
+        self.constants[place].1 = value;
+        let kept = self.computed[place].take().filter(|_| place >= self.settings.len());
+        self.computed[place] = kept.map(|it| Computed { usual: Some(graph), ..it });
+        Ok(())
+    }
+}
+
+fn places(kind: &[u16], names: usize) -> Vec<u16> {
+    let mut places = vec![ABSENT; names];
+    for (place, name) in (0..).zip(kind) {
+        places[usize::from(*name)] = place;
+    }
+    places
+}
+
+/// The lines outside the functions, as they come.
+#[derive(Default)]
+struct Reading {
+    about: Option<Arc<str>>,
+    /// With their initial values. The first `durable` ones survive a crash.
+    fields: Vec<(Name, Expression)>,
+    durable: usize,
+    ghost: Vec<(Name, Expression)>,
+    shown: Vec<Vec<(Name, Expression)>>,
+    /// The first `settings` ones are settings.
+    constants: Vec<(Name, Function)>,
+    settings: usize,
+    cluster: Vec<(Name, Function)>,
+    budget: Vec<(Name, Function)>,
+    has_budget: bool,
+    is_design: bool,
+    /// True if version 0.2 would refuse them.
+    is_extended: bool,
+    functions: Vec<Function>,
+    /// The place at which each name outside the functions was defined.
+    taken: BTreeMap<Arc<str>, Spot>,
+}
+
+impl Reading {
+    fn take(&mut self, line: Line, problems: &mut Problems) {
+        match line {
+            Line::About(about) => self.about = Some(about),
+            Line::Constant(name, value) => {
+                problems.note(self.claim(&name.text, name.spot));
+                self.constants.push((name, value));
+            }
+            Line::Function(function) => {
+                problems.note(self.claim(&function.name, function.spot));
+                self.functions.push(function);
+            }
+            Line::Declared(word, all) if *word == *"show" => self.shown.push(all),
+            Line::Declared(word, all) => {
+                self.is_design |= !DECLARATIONS.contains(&&*word);
+                self.has_budget |= *word == *"budget";
+                for (name, value) in all {
+                    problems.note(self.declare(&word, name, value));
+                }
+            }
+        }
+    }
+
+    fn declare(&mut self, word: &str, name: Name, value: Expression) -> Checked<()> {
+        match word {
+            "disk" | "memory"
+                if *name.text == *"id" || self.fields.iter().any(|it| it.0.text == name.text) =>
+            {
+                return problem(name.spot, worded!("a node has a field “{0}” already", name.text));
+            }
+            "disk" => {
+                self.is_extended |= self.fields.len() > self.durable;
+                self.fields.insert(self.durable, (name, value));
+                self.durable += 1;
+            }
+            "memory" => self.fields.push((name, value)),
+            "settings" => {
+                self.claim(&name.text, name.spot)?;
+                self.is_extended |=
+                    self.constants.len() > self.settings || !self.functions.is_empty();
+                self.constants.insert(self.settings, (name, Function::of(value)));
+                self.settings += 1;
+            }
+            _ => {
+                self.claim(&format!("{word}({}=…)", name.text).into(), name.spot)?;
+                match word {
+                    "ghost" => self.ghost.push((name, value)),
+                    "budget" => self.budget.push((name, Function::of(value))),
+                    _ => self.cluster.push((name, Function::of(value))),
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Each default becomes a constant without a name: as in Python, it is computed once.
+    fn signatures(&mut self) -> Vec<Signature> {
+        let signature = |function: &mut Function| {
+            let first = self.constants.len();
+            for default in take(&mut function.defaults) {
+                self.constants.push((Name::new("".into(), function.spot), Function::of(default)));
+            }
+            let inputs = function.inputs.iter().map(|input| Arc::clone(&input.text)).collect();
+            Signature {
+                name: Arc::clone(&function.name),
+                inputs,
+                defaults: first..self.constants.len(),
+            }
+        };
+        self.functions.iter_mut().map(signature).collect()
+    }
+
+    fn claim(&mut self, name: &Arc<str>, spot: Spot) -> Checked<()> {
+        if DECLARATIONS.contains(&&**name) || Builtin::reserves(name) {
+            return problem(spot, worded!("“{0}” has a meaning already: take another name", name));
+        }
+        match self.taken.insert(Arc::clone(name), spot) {
+            Some(other) => {
+                problem(spot, worded!("“{0}” is there already, on line {1}", name, other.line))
+            }
+            None => Ok(()),
+        }
+    }
+}

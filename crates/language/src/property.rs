@@ -1,0 +1,126 @@
+//! Properties: functions that look at the whole cluster and change nothing.
+
+use crate::event::{Message, Node, Surroundings, Verdict};
+use crate::problem::Problem;
+use crate::program::{Handler, Program};
+use crate::run::{Run, Stop};
+use crate::tree::Input;
+use crate::value::{Graph, Object, Value};
+use stdx::worded;
+
+/// A state of the cluster. Parts that a property does not read may be left empty.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Snapshot<'a> {
+    /// The running nodes.
+    pub nodes: &'a [&'a Node],
+    /// All nodes by number, and whether each is up. A crashed one is [`Program::node`] of its disk.
+    pub everyone: &'a [(&'a Node, bool)],
+    /// The same, one step earlier.
+    pub before: &'a [(&'a Node, bool)],
+    /// The messages in flight, each after its sender and its receiver.
+    pub messages: &'a [(u16, u16, &'a Message)],
+    /// The history variables; `None` for their initial values.
+    pub ghost: Option<&'a Graph>,
+    /// The time.
+    pub now_ms: i64,
+}
+
+impl Handler {
+    /// True if this property needs [`Snapshot::messages`].
+    pub fn reads_messages(&self) -> bool {
+        self.given.contains(&Input::Messages)
+    }
+
+    /// True if it needs [`Snapshot::before`].
+    pub fn reads_before(&self) -> bool {
+        self.given.contains(&Input::Before)
+    }
+
+    /// True if it needs [`Snapshot::everyone`], as an input or for `is_up`.
+    pub fn reads_everyone(&self) -> bool {
+        self.detects_failures || self.given.contains(&Input::Everyone)
+    }
+}
+
+impl Program {
+    /// Asks an invariant or a goal about the nodes that run.
+    ///
+    /// # Errors
+    /// The function failed.
+    pub fn check<'a>(
+        &'a self,
+        property: &Handler,
+        nodes: &[&Node],
+        surroundings: Surroundings<'a>,
+    ) -> Result<Verdict, Problem> {
+        let is_needed = property.reads_everyone() || property.reads_before();
+        let everyone: Vec<_> =
+            nodes.iter().filter(|_| is_needed).map(|node| (*node, true)).collect();
+        let snapshot =
+            Snapshot { nodes, everyone: &everyone, before: &everyone, ..Snapshot::default() };
+        self.evaluate(property, &snapshot, surroundings)
+    }
+
+    /// Asks a property about a state. An `assert` that fails in it is a violation.
+    ///
+    /// # Errors
+    /// The function failed.
+    pub fn evaluate(
+        &self,
+        property: &Handler,
+        snapshot: &Snapshot<'_>,
+        surroundings: Surroundings<'_>,
+    ) -> Result<Verdict, Problem> {
+        let down =
+            (0..).zip(snapshot.everyone).filter(|(_, it)| property.detects_failures && !it.1);
+        let down: Vec<u16> = down.map(|(number, _)| number).collect();
+        let mut run = Run::new(self, surroundings);
+        (run.may_act, run.sees_world) = (false, true);
+        (run.environment.now_ms, run.environment.down) = (snapshot.now_ms, &down);
+        if let Some(ghost) = snapshot.ghost.or(self.design().ghost.as_ref()) {
+            run.ghost.roots = run.heap.load(ghost);
+        }
+        let input = |input: &Input| match input {
+            Input::Nodes => run.nodes(snapshot.nodes.iter().map(|node| (*node, true))),
+            Input::Everyone => run.nodes(snapshot.everyone.iter().copied()),
+            Input::Before => run.nodes(snapshot.before.iter().copied()),
+            Input::Messages => run.messages(snapshot.messages),
+        };
+        let inputs = property.given.iter().map(input).collect();
+        let answer = match run.call(property.function, inputs) {
+            Err(problem) if run.stop == Some(Stop::Assert) => {
+                return Ok(Verdict::Broken(problem.text));
+            }
+            answer => answer.map_err(|problem| *problem)?,
+        };
+        Ok(match &answer {
+            // A text says what is wrong; an empty one says that nothing is.
+            Value::Text(text) if text.is_empty() => Verdict::Holds,
+            Value::Text(text) => Verdict::Broken(text.to_string()),
+            // Python takes these for true, but they are a forgotten `all`, or a verdict with its reason.
+            Value::Object(number) if contains_false(run.heap.object(*number)) => {
+                Verdict::Broken(worded!(
+                    "The function on line {0} returned a collection that contains False; expected True, \
+                     False or a reason.",
+                    property.line
+                ))
+            }
+            Value::None => Verdict::Broken(worded!(
+                "The function on line {0} returned None; a property that holds returns True.",
+                property.line
+            )),
+            value if run.is_true(value) => Verdict::Holds,
+            _ => Verdict::Broken(property.about.as_deref().unwrap_or(&property.name).to_owned()),
+        })
+    }
+}
+
+fn contains_false(object: &Object) -> bool {
+    let is_false = |value: &Value| matches!(value, Value::Bool(false));
+    match object {
+        Object::List(all) | Object::Tuple(all) | Object::Set(all) => all.iter().any(is_false),
+        Object::Dict(all) => all.iter().any(|(_, value)| is_false(value)),
+        Object::Record(..) | Object::Range(..) => false,
+    }
+}
