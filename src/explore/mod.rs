@@ -20,6 +20,7 @@
 //! **Left out.** Symmetry of nodes that compare their names (ballots, ties), and of clients beyond that a
 //! client is like those that have called nothing yet.
 
+mod cycles;
 mod request;
 mod result;
 mod search;
@@ -27,6 +28,7 @@ pub mod spec;
 mod states;
 
 pub use crate::model::budget::{Budget, Surprise};
+pub use cycles::with_cycles;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) use request::kind_of_offer;
 pub use request::{
@@ -39,6 +41,7 @@ pub use result::{
     after, minimise, open, run_caveats, run_of, search_caveats, searchable, tell, tell_with,
     worlds_after,
 };
+pub use result::{HandlerReport, PropertyReport, SearchReport, search_report};
 #[cfg(not(target_arch = "wasm32"))]
 #[allow(deprecated)]
 pub use search::Threads;

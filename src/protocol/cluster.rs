@@ -4,11 +4,12 @@ use std::any::Any;
 use std::marker::PhantomData;
 
 use crate::model::ids::{ClientId, NodeId, RuleSet};
+use crate::protocol::source_code::GhostVariables;
 use crate::protocol::{Execution, Opaque, Protocol, Reply, seen};
 
 /// A cluster, and what the last action did.
 pub struct Cluster<'a, P: Protocol> {
-    state: ClusterState<'a>,
+    pub(crate) state: ClusterState<'a>,
     protocol: PhantomData<P>,
     /// The rules that hold.
     pub rules: RuleSet,
@@ -26,6 +27,11 @@ pub(crate) trait Members {
     fn disk(&self, id: NodeId) -> &dyn Any;
     /// The number of times a node has started.
     fn boots(&self, id: NodeId) -> u32;
+    /// A node one step earlier, or its disk if it was down.
+    fn before(&self, id: NodeId) -> &dyn Any;
+    /// Visits the messages between nodes, the oldest first, with sender and receiver, and with true where
+    /// their link keeps the order.
+    fn messages<'a>(&'a self, visit: &mut dyn FnMut(NodeId, NodeId, &'a Opaque, bool));
     /// See [`Cluster::floor`].
     fn floor(&self, client: ClientId, reply: &Reply) -> Option<u64>;
 }
@@ -40,6 +46,10 @@ pub(crate) struct ClusterState<'a> {
     pub(crate) settings: &'a [u32],
     /// A bit for each property, by its place, whose reason nobody will read.
     pub(crate) unexplained: u64,
+    pub(crate) variables: &'a GhostVariables,
+    pub(crate) now_ms: u64,
+    /// True to check the invariants that read messages, and false to check the others.
+    pub(crate) checks_messages: bool,
 }
 
 impl<'a, P: Protocol> Cluster<'a, P> {

@@ -5,10 +5,12 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use crate::model::budget::Budget;
 use crate::model::operation::Text;
 use crate::protocol::Opaque;
 use crate::protocol::Sheet;
 use crate::protocol::machine::Machine;
+use crate::protocol::source_code::SourceCode;
 #[cfg(not(target_arch = "wasm32"))]
 use crate::protocol::{Protocol, machine::Typed};
 use consistency::Model;
@@ -22,7 +24,7 @@ pub struct Definition {
     pub(crate) promised: Option<Model>,
     /// True if the text says which messages a liar can make.
     pub(crate) has_lies: bool,
-    /// True if the text calls `random`.
+    /// True if the text calls `random` or `choose`.
     pub(crate) is_randomised: bool,
     /// The field that is `None` until a node has recorded its part of a snapshot.
     pub(crate) cut: Option<Text>,
@@ -39,6 +41,17 @@ pub struct Definition {
 /// What a checker must know of a text beside its descriptor.
 #[derive(Default)]
 pub(crate) struct Declarations {
+    pub code: Option<Arc<dyn SourceCode>>,
+    /// The value of `budget(…)`.
+    pub budget: Option<Budget>,
+    /// True if a property has the input `messages`.
+    pub reads_messages: bool,
+    /// True if a property has the input `before`.
+    pub reads_before: bool,
+    /// True if it calls `now`.
+    pub reads_clock: bool,
+    /// True if it calls `is_up`.
+    pub detects_failures: bool,
     /// True if it has an `eventually_` function.
     pub has_liveness: bool,
     /// True if it has an `obsolete_` function.
@@ -91,6 +104,16 @@ impl Definition {
     /// The protocol's description, made from the text.
     pub fn sheet(&self) -> &'static Sheet {
         self.sheet
+    }
+
+    /// The declarations of the source code; `None` for a protocol in Rust.
+    pub fn design(&self) -> Option<&language::Design> {
+        Some(self.declarations.code.as_ref()?.program().design())
+    }
+
+    /// All that is wrong with other source code in the same language.
+    pub fn faults(&self, text: &str) -> Vec<Fault> {
+        self.declarations.code.as_ref().map_or_else(Vec::new, |code| code.faults(text))
     }
 
     /// The names in the text, and those that its language has.

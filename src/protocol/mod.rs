@@ -7,12 +7,14 @@
 //! world does both. A new protocol is one module that implements [`Protocol`] and one line in
 //! [`crate::protocols::REGISTRY`].
 
+pub(crate) mod choice;
 pub(crate) mod cluster;
 pub(crate) mod definition;
 pub(crate) mod draws;
 pub(crate) mod machine;
 pub(crate) mod observation;
 pub(crate) mod sheet_macros;
+pub(crate) mod source_code;
 pub mod symmetry;
 
 use std::any::Any;
@@ -29,6 +31,7 @@ use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
 pub use crate::model::request::{Answer, Execution, Reply, Request, SESSION_BEFORE_THE_RUN};
 use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
+pub use crate::protocol::choice::ChoiceMade;
 pub use crate::protocol::cluster::Cluster;
 pub use crate::protocol::definition::{Definition, Fault, Name, Source};
 use crate::protocol::draws::Draws;
@@ -393,6 +396,10 @@ pub(crate) struct Effects {
     pub(crate) applied: RuleSet,
     pub(crate) missed: RuleSet,
     pub(crate) refused: Option<Phrase>,
+    pub(crate) outcomes_used: usize,
+    /// These two are the world's, lent for the call.
+    pub(crate) record: Option<Arc<choice::Record>>,
+    pub(crate) variables: source_code::GhostVariables,
 }
 
 /// A change to one of a node's timers.
@@ -418,6 +425,7 @@ pub struct Context<'a, P: Protocol> {
     pub is_disk_held: bool,
     chance: Chance,
     draws: &'a Draws<'a>,
+    pub(crate) oracle: choice::Oracle<'a>,
     effects: &'a mut Effects,
     protocol: PhantomData<P>,
 }
@@ -442,6 +450,7 @@ pub(crate) struct Surroundings<'a> {
     pub(crate) is_disk_held: bool,
     pub(crate) chance: Chance,
     pub(crate) draws: &'a Draws<'a>,
+    pub(crate) oracle: choice::Oracle<'a>,
     pub(crate) effects: &'a mut Effects,
 }
 
@@ -456,6 +465,7 @@ impl<'a, P: Protocol> Context<'a, P> {
             is_disk_held,
             chance,
             draws,
+            oracle,
             effects,
         } = surroundings;
         let protocol = PhantomData;
@@ -468,6 +478,7 @@ impl<'a, P: Protocol> Context<'a, P> {
             is_disk_held,
             chance,
             draws,
+            oracle,
             effects,
             protocol,
         }
@@ -519,7 +530,7 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// Sends a message to another node.
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         debug_assert_ne!(to, self.me, "a node does not send to itself");
-        self.effects.sends.push((to, Arc::new(message)));
+        self.send_to_any(to, message);
     }
 
     /// Sends a message to every other node.

@@ -11,8 +11,9 @@ use super::node::Status;
 use super::refusal::{changes_something, within};
 use super::{Refusal, World};
 use crate::model::action::{Action, ActionKind};
+use crate::model::command::Command;
 use crate::model::history::Completion;
-use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, NodeSet};
+use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, NodeSet, TimerId};
 use crate::model::operation::Operation;
 use crate::protocol::machine::Input;
 use crate::protocol::{Answer, Reply, Request};
@@ -45,6 +46,10 @@ impl World {
             super::LastAction { sent: std::mem::take(&mut self.last.sent), ..Default::default() };
         self.last.sent.clear();
         let meter = Meter::start(ACTION_WORK_MAX);
+        let record = self.record.take();
+        if self.config.declares(|it| it.reads_before) {
+            self.before = self.nodes.clone();
+        }
         match &action.kind {
             ActionKind::Wait => {}
             ActionKind::Deliver(message) => self.deliver(*message),
@@ -59,10 +64,8 @@ impl World {
                 self.network.delay(*message, self.now_ms, *by_ms);
             }
             ActionKind::Fire { node, timer } => {
-                let slot = Arc::make_mut(&mut self.nodes[node.index()]);
-                slot.timers.retain(|armed| armed.timer != *timer);
-                self.expect_timers(*node);
-                self.run(*node, Input::Timer(*timer));
+                let input = self.expire(*node, *timer);
+                self.run(*node, input);
             }
             ActionKind::Crash(node) => self.crash(*node),
             ActionKind::Restart(node) => self.start(*node),
@@ -122,19 +125,22 @@ impl World {
             ActionKind::Retry(client) => self.retry(*client),
             ActionKind::GiveUp(client) => self.give_up(*client),
             ActionKind::Command { node, command, argument } => {
-                let before = Arc::clone(&self.nodes[node.index()]);
-                self.run(*node, Input::Command { command: *command, argument: *argument });
-                let after = &self.nodes[node.index()];
-                let is_same = before.hash(self.machine) == after.hash(self.machine)
-                    && before.timers == after.timers
-                    && self.last.sent.is_empty();
-                if is_same && self.last.refused.is_none() {
-                    self.last.refused = Some(Refusal::NothingToDo.to_string());
+                match Command::new(*command, *argument) {
+                    Command::Loop => {}
+                    Command::Choice(outcome) => self.set_outcomes(&[(*node, outcome)]),
+                    Command::InitialChoice(outcome) => {
+                        self.record = record;
+                        let mut outcomes = self.outcomes_taken();
+                        outcomes.push((*node, outcome));
+                        self.start_anew(&outcomes);
+                    }
+                    _ => self.command(*node, *command, *argument),
                 }
             }
         }
+        self.observe_messages();
         self.hops = 0;
-        self.last.overflow = self.network.overflow - overflow_before;
+        self.last.overflow = self.network.overflow.saturating_sub(overflow_before);
         self.add_cost(meter.stop());
         Ok(())
     }
@@ -278,14 +284,30 @@ impl World {
                 }
             }
             ActionKind::Command { node, command, argument } => {
-                self.must_be_up(*node)?;
-                self.known_status(*argument)?;
-                if usize::from(*command) < sheet.commands.len() {
-                    Ok(())
-                } else {
-                    Err(Refusal::NoSuchName)
-                }
+                self.known_status(*node)?;
+                self.check_command(*node, Command::new(*command, *argument))
             }
+        }
+    }
+
+    /// Stops a timer that fires.
+    pub(super) fn expire(&mut self, node: NodeId, timer: TimerId) -> Input<'static> {
+        Arc::make_mut(&mut self.nodes[node.index()]).timers.retain(|armed| armed.timer != timer);
+        self.expect_timers(node);
+        Input::Timer(timer)
+    }
+
+    fn command(&mut self, node: NodeId, command: u8, argument: NodeId) {
+        let ghost = |world: &World| world.variables.as_ref().map(|variables| variables.hash);
+        let (before, ghost_before) = (Arc::clone(&self.nodes[node.index()]), ghost(self));
+        self.run(node, Input::Command { command, argument });
+        let after = &self.nodes[node.index()];
+        let is_same = before.hash(self.machine) == after.hash(self.machine)
+            && before.timers == after.timers
+            && ghost_before == ghost(self)
+            && self.last.sent.is_empty();
+        if is_same && self.last.refused.is_none() {
+            self.last.refused = Some(Refusal::NothingToDo.to_string());
         }
     }
 
@@ -293,11 +315,11 @@ impl World {
         self.network.get(message).ok_or(Refusal::NoSuchMessage)
     }
 
-    fn known_status(&self, node: NodeId) -> Result<Status, Refusal> {
+    pub(super) fn known_status(&self, node: NodeId) -> Result<Status, Refusal> {
         self.nodes.get(node.index()).map(|slot| slot.status).ok_or(Refusal::NoSuchNode(node))
     }
 
-    fn must_be_up(&self, node: NodeId) -> Result<(), Refusal> {
+    pub(super) fn must_be_up(&self, node: NodeId) -> Result<(), Refusal> {
         match self.known_status(node)? {
             Status::Up => Ok(()),
             status => Err(Refusal::NotUp(node, status)),
@@ -351,6 +373,9 @@ impl World {
         slot.node = None;
         slot.timers.clear();
         slot.withheld.clear();
+        if self.config.crash_loses_messages() == Some(true) {
+            self.network.lose_those_of(Endpoint::Node(id));
+        }
         self.set_status(id, Status::Down);
         self.observe(id, &[], &[]);
     }

@@ -1,6 +1,6 @@
 //! The configuration of a world: everything that is fixed before the first action.
 
-use crate::model::ids::{NodeId, RuleSet};
+use crate::model::ids::{Endpoint, NodeId, RuleSet};
 use crate::protocol::Definition;
 use stdx::sorted_map::SortedMap;
 
@@ -95,6 +95,22 @@ pub struct Config {
     pub disks: SortedMap<NodeId, String>,
     /// The text that defines the protocol, where one does.
     pub definition: Option<Definition>,
+}
+
+impl Config {
+    /// The conditions of a link.
+    pub(super) fn link(&self, from: Endpoint, to: Endpoint) -> &LinkConditions {
+        match (from, to) {
+            (Endpoint::Node(from), Endpoint::Node(to)) => {
+                self.links.get(&(from, to)).unwrap_or(&self.network)
+            }
+            _ => &self.network,
+        }
+    }
+
+    pub(super) fn is_ordered(&self, envelope: &super::Envelope) -> bool {
+        self.link(envelope.from, envelope.to).ordered
+    }
 }
 
 /// The bounds on a world. Reaching one is shown, never hidden.

@@ -63,6 +63,7 @@ impl World {
                 values += self.machine.values_in(&**message);
             }
         }
+        values += self.variables.as_ref().map_or(0, |it| self.machine.values_in(&*it.values));
         for state in self.nodes.iter().flat_map(|slot| [&slot.node, &slot.disk]).flatten() {
             values += self.machine.values_in(&**state);
         }

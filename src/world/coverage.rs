@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Config, World};
 use crate::model::caveat::Caveat;
+use crate::model::command::Command;
 use crate::model::ids::{NodeId, RuleSet};
 use crate::protocol::Sheet;
 use crate::protocol::machine::Input;
@@ -100,7 +101,8 @@ impl Coverage {
     }
 
     /// The handlers that never ran, by the names that source code gives them, and the number of all.
-    fn idle_handlers(&self, sheet: &Sheet, is_source: bool) -> (Vec<String>, usize) {
+    fn idle_handlers(&self, sheet: &Sheet, config: &Config) -> (Vec<String>, usize) {
+        let is_source = config.source().is_some();
         let (mut idle, mut count) = (Vec::new(), 0);
         let mut note = |bits: u64, place: usize, prefix: &str, name: &str| {
             count += 1;
@@ -121,7 +123,8 @@ impl Coverage {
             note(self.operations, kind.number().into(), "client_", kind.name);
         }
         for (place, kind) in sheet.commands.iter().enumerate() {
-            note(self.commands, place, "command_", kind.name);
+            let is_action = matches!(config.command(place as u8, NodeId(0)), Command::Action(_));
+            note(self.commands, place, if is_action { "action_" } else { "command_" }, kind.name);
         }
         (idle, count)
     }
@@ -130,7 +133,7 @@ impl Coverage {
     pub fn caveats(&self, sheet: &Sheet, config: &Config, off: RuleSet) -> Vec<Caveat> {
         let mut caveats = config.source_caveats();
         let is_source = config.source().is_some();
-        let (idle, count) = self.idle_handlers(sheet, is_source);
+        let (idle, count) = self.idle_handlers(sheet, config);
         let names = idle.join(", ");
         if idle.len() == count && count > 0 && is_source {
             caveats.push(Caveat::gap("handlers", worded!("No handler ran: {0}.", names)));
@@ -157,9 +160,10 @@ impl Config {
         self.definition.as_ref().filter(|definition| definition.machine().is_none())
     }
 
-    /// False if source code declares `eventually_` or `promises`, which a single run does not check.
+    /// False if source code declares `eventually_`, `sometimes_` or `promises`: one run checks none of them.
     pub fn has_only_invariants(&self) -> bool {
         self.source().is_none_or(|it| !it.declarations.has_liveness && it.promised().is_none())
+            && self.design().is_none_or(|design| design.sometimes.is_empty())
     }
 
     /// What the invariants of one run leave unchecked.

@@ -14,6 +14,7 @@ use super::ruled::kept;
 use super::{Violation, World};
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::protocol::Opaque;
+use crate::protocol::choice::Oracle;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::draws::Draws;
 use crate::protocol::machine::Input;
@@ -61,6 +62,7 @@ impl World {
             self.observe(id, &effects.executions, &effects.replies);
             self.dispatch(id, &mut effects);
         }
+        self.observe_messages();
     }
 
     /// Calls a node's handler and sets its timers. What else it asked for is left in `effects`.
@@ -70,6 +72,16 @@ impl World {
         call: impl FnOnce(Surroundings<'_>, &mut Option<Opaque>),
         effects: &mut Effects,
     ) {
+        let mut down = Vec::new();
+        if self.config.declares(|it| it.detects_failures) {
+            // A node that is about to start for the first time has not crashed.
+            let has_crashed =
+                |slot: &super::NodeSlot| slot.status == Status::Down && slot.boots > 0;
+            down.extend(
+                (0..self.config.nodes).filter(|id| has_crashed(&self.nodes[usize::from(*id)])),
+            );
+        }
+        self.swap_lent(effects);
         let slot = Arc::make_mut(&mut self.nodes[id.index()]);
         let draws = Draws::after(slot.drawn.at(self.now_ms));
         let surroundings = Surroundings {
@@ -85,13 +97,18 @@ impl World {
                 clients: self.config.clients,
             },
             draws: &draws,
+            oracle: Oracle { outcomes: &slot.outcomes, down: &down, is_searched: self.is_searched },
             effects,
         };
         call(surroundings, &mut slot.node);
         if let Some(event) = draws.event() {
             slot.drawn.add(self.now_ms, event);
         }
+        if effects.outcomes_used > 0 {
+            slot.outcomes.drain(..std::mem::take(&mut effects.outcomes_used));
+        }
         slot.touch();
+        self.swap_lent(effects);
         self.last.applied.0 |= effects.applied.0;
         self.last.missed.0 |= effects.missed.0;
         self.coverage.miss(effects.missed);
@@ -105,6 +122,11 @@ impl World {
             }
             self.expect_timers(id);
         }
+    }
+
+    fn swap_lent(&mut self, effects: &mut Effects) {
+        std::mem::swap(&mut self.record, &mut effects.record);
+        std::mem::swap(&mut self.variables, &mut effects.variables);
     }
 
     /// Sends what a node asked for, or withholds it. Its checkers have looked.
@@ -181,12 +203,7 @@ impl World {
 
     /// Puts a message under way: its delay and fate are drawn now, keyed by what it is and when.
     pub(super) fn send(&mut self, from: Endpoint, to: Endpoint, payload: Payload) {
-        let conditions = match (from, to) {
-            (Endpoint::Node(from), Endpoint::Node(to)) => {
-                self.config.links.get(&(from, to)).unwrap_or(&self.config.network)
-            }
-            _ => &self.config.network,
-        };
+        let conditions = self.config.link(from, to);
         let seed = self.config.seed;
         let mut hasher = StableHasher::default();
         (from, to).hash(&mut hasher);
@@ -234,6 +251,22 @@ impl World {
         executions: &[Execution],
         replies: &[(ClientId, Reply)],
     ) {
+        self.check_invariants(Some(touched), executions, replies);
+    }
+
+    /// Checks the invariants that read messages, once an action has sent and taken all of its own.
+    pub(super) fn observe_messages(&mut self) {
+        if !self.is_searched && self.config.declares(|it| it.reads_messages) {
+            self.check_invariants(None, &[], &[]);
+        }
+    }
+
+    fn check_invariants(
+        &mut self,
+        touched: Option<NodeId>,
+        executions: &[Execution],
+        replies: &[(ClientId, Reply)],
+    ) {
         let known = self.violations.iter().filter(|violation| violation.invariant < 64);
         let unexplained = known.fold(0, |bits, violation| bits | 1 << violation.invariant);
         let (step, at_ms, violations) = (self.step, self.now_ms, &mut self.violations);
@@ -245,10 +278,30 @@ impl World {
             }
         };
         let (nodes, clients, machine) = (&self.nodes, &self.clients, self.machine);
-        let members = &WorldMembers { nodes, clients, machine, tracker: None };
+        let (before, network, config) = (&self.before, &self.network, &self.config);
+        let members = &WorldMembers {
+            nodes,
+            before,
+            messages: &[],
+            network,
+            config,
+            clients,
+            machine,
+            tracker: None,
+        };
         let (rules, settings) = (self.rules, &*self.config.settings);
-        let cluster = ClusterState { members, executions, replies, rules, settings, unexplained };
-        self.machine.observe(&mut self.ghost, cluster, touched, &mut report);
+        let cluster = ClusterState {
+            members,
+            executions,
+            replies,
+            rules,
+            settings,
+            unexplained,
+            variables: &self.variables,
+            now_ms: at_ms,
+            checks_messages: touched.is_none(),
+        };
+        self.machine.observe(&mut self.ghost, cluster, touched.unwrap_or(NodeId(0)), &mut report);
         self.ghost_hash.take();
     }
 }

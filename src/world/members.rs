@@ -7,7 +7,7 @@ use std::any::Any;
 use std::cell::Cell;
 use std::sync::Arc;
 
-use super::{Client, NodeSlot};
+use super::{Client, Config, Envelope, Network, NodeSlot, Payload};
 use crate::model::ids::{ClientId, NodeId};
 use crate::protocol::cluster::Members;
 use crate::protocol::machine::Machine;
@@ -17,6 +17,12 @@ use crate::protocol::{Opaque, Reply};
 #[derive(Clone, Copy)]
 pub(super) struct WorldMembers<'a> {
     pub nodes: &'a [Arc<NodeSlot>],
+    /// The nodes one step earlier; none if that makes no difference.
+    pub before: &'a [Arc<NodeSlot>],
+    /// The messages that a search keeps apart from the world.
+    pub messages: &'a [&'a Envelope],
+    pub network: &'a Network,
+    pub config: &'a Config,
     pub clients: &'a [Client],
     pub machine: &'static dyn Machine,
     /// The node that acted, where it is not among the others as it is now.
@@ -68,6 +74,20 @@ impl Members for WorldMembers<'_> {
 
     fn boots(&self, id: NodeId) -> u32 {
         self.slot(id).boots
+    }
+
+    fn before(&self, id: NodeId) -> &dyn Any {
+        self.before.get(id.index()).unwrap_or(&self.nodes[id.index()]).state(self.machine)
+    }
+
+    fn messages<'a>(&'a self, visit: &mut dyn FnMut(NodeId, NodeId, &'a Opaque, bool)) {
+        for envelope in self.network.in_flight().chain(self.messages.iter().copied()) {
+            if let (Some(from), Some(to), Payload::Protocol(message)) =
+                (envelope.from.node(), envelope.to.node(), &envelope.payload)
+            {
+                visit(from, to, message, self.config.is_ordered(envelope));
+            }
+        }
     }
 
     fn floor(&self, client: ClientId, reply: &Reply) -> Option<u64> {

@@ -13,6 +13,7 @@ mod config;
 mod cost;
 mod coverage;
 pub(crate) mod describe;
+mod design;
 mod explored;
 mod handling;
 mod info;
@@ -33,7 +34,9 @@ pub use config::{
     ClientConditions, ClockConditions, Config, LinkConditions, WorkloadConditions, bounds,
 };
 pub use coverage::Coverage;
-pub(crate) use explored::{GhostState, HandlerResult, Remainder, RenamedParts, SplitWorld};
+pub(crate) use explored::{
+    GhostState, HandlerResult, Remainder, RenamedParts, SplitWorld, Stimulus,
+};
 pub use info::{
     ClientInfo, MessageInfo, REPLY_KIND, REQUEST_KIND, SetupError, TimerInfo, kind_name,
     kind_of_name,
@@ -50,8 +53,10 @@ use crate::model::history::History;
 use crate::model::ids::{ClientId, MessageId, NodeId, RuleSet};
 use crate::model::initial_data::{Owner, Past};
 use crate::protocol::Opaque;
+use crate::protocol::choice::Record;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::machine::Machine;
+use crate::protocol::source_code::GhostVariables;
 use crate::protocol::{Effects, Execution, Reply, Sheet};
 use stdx::Phrase;
 use stdx::stable_hash::{StableHasher, hash_of};
@@ -114,6 +119,12 @@ pub struct World {
     ghost: Opaque,
     /// The hash of the ghost, made when first asked for after a change.
     ghost_hash: OnceLock<u64>,
+    variables: GhostVariables,
+    /// The nodes before the last action, if a property reads them.
+    before: Vec<Arc<NodeSlot>>,
+    record: Option<Arc<Record>>,
+    /// See [`World::searched`].
+    is_searched: bool,
     violations: Vec<Violation>,
     coverage: Coverage,
     last: LastAction,
@@ -134,6 +145,17 @@ impl World {
         config: Config,
     ) -> Result<Self, SetupError> {
         let _meter = stdx::meter::Meter::start(bounds::ACTION_WORK_MAX);
+        let mut world = Self::unstarted(sheet, machine, Arc::new(config))?;
+        world.start_all();
+        world.last = LastAction::default();
+        Ok(world)
+    }
+
+    fn unstarted(
+        sheet: &'static Sheet,
+        machine: &'static dyn Machine,
+        config: Arc<Config>,
+    ) -> Result<Self, SetupError> {
         let disks = Self::disks(machine, &config)?;
         let mut nodes = Vec::with_capacity(disks.len());
         for (id, disk) in (0..config.nodes).map(NodeId).zip(disks) {
@@ -164,24 +186,26 @@ impl World {
             acknowledged: 0,
             ghost: machine.empty_ghost(),
             ghost_hash: OnceLock::new(),
+            variables: None,
+            before: Vec::new(),
+            record: None,
+            is_searched: false,
             violations: Vec::new(),
             coverage: Coverage::default(),
             last: LastAction::default(),
             scratch: Effects::default(),
             hops: 0,
             cost: cost::Cost::default(),
-            config: Arc::new(config),
+            config,
         };
         let config = Arc::clone(&world.config);
         let ruled = config.rules_off_at.iter().filter(|(node, _)| node.0 < config.nodes);
         for (node, off) in ruled {
             off.iter().for_each(|rule| world.set_rule_at(*node, rule, false));
         }
-        world.start_all();
         for id in (0..world.config.clients).map(ClientId) {
             world.rest(id);
         }
-        world.last = LastAction::default();
         Ok(world)
     }
 
@@ -291,6 +315,7 @@ impl World {
             }
         }
         self.machine.hash_ghost(&self.ghost, &mut hasher);
+        self.variables.iter().for_each(|variables| hasher.write_u64(variables.hash));
         hasher.finish()
     }
 
@@ -317,8 +342,17 @@ impl World {
 
     /// Its nodes and clients for checkers.
     fn members(&self) -> WorldMembers<'_> {
-        let World { nodes, clients, machine, .. } = self;
-        WorldMembers { nodes, clients, machine: *machine, tracker: None }
+        let World { nodes, before, network, config, clients, machine, .. } = self;
+        WorldMembers {
+            nodes,
+            before,
+            messages: &[],
+            network,
+            config,
+            clients,
+            machine: *machine,
+            tracker: None,
+        }
     }
 
     /// The checkers' view after these executions and replies, for verdicts without reasons.
@@ -329,6 +363,16 @@ impl World {
         replies: &'a [(ClientId, Reply)],
     ) -> ClusterState<'a> {
         let (rules, settings) = (self.rules, &*self.config.settings);
-        ClusterState { members, executions, replies, rules, settings, unexplained: u64::MAX }
+        ClusterState {
+            members,
+            executions,
+            replies,
+            rules,
+            settings,
+            unexplained: u64::MAX,
+            variables: &self.variables,
+            now_ms: self.now_ms,
+            checks_messages: false,
+        }
     }
 }

@@ -156,6 +156,20 @@ impl Network {
         Some(envelope)
     }
 
+    /// Marks the messages from and to a node as lost.
+    pub fn lose_those_of(&mut self, node: Endpoint) {
+        for (_, envelope) in &mut self.in_flight {
+            if envelope.from == node || envelope.to == node {
+                Arc::make_mut(envelope).lost = true;
+            }
+        }
+    }
+
+    /// Gives no message an id that another network has given.
+    pub fn continue_ids(&mut self, other: &Network) {
+        self.next_id = other.next_id;
+    }
+
     /// Makes a message arrive later.
     pub fn delay(&mut self, id: MessageId, now_ms: u64, by_ms: u32) {
         if let Some(place) = self.place(id) {

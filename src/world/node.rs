@@ -102,6 +102,10 @@ pub struct NodeSlot {
     pub(crate) rules_off: RuleSet,
     /// No part of `hash`, which stored links contain; a search adds it to its states.
     pub(crate) drawn: Drawn,
+    /// The outcomes that are set for its next choices.
+    pub(crate) outcomes: Vec<u16>,
+    /// The hash of what the properties of source code can see of it, made like `hash`.
+    pub(super) projection: OnceLock<u64>,
     /// The hash of what belongs to the cluster's state, made when first asked for after a change.
     hash: OnceLock<u64>,
 }
@@ -119,6 +123,8 @@ impl NodeSlot {
             boots: 0,
             rules_off: RuleSet::default(),
             drawn: Drawn::default(),
+            outcomes: Vec::new(),
+            projection: OnceLock::new(),
             hash: OnceLock::new(),
         }
     }
@@ -147,6 +153,14 @@ impl NodeSlot {
         }
     }
 
+    /// The running node, or the disk of a crashed one.
+    pub(super) fn state(&self, machine: &dyn Machine) -> &dyn Any {
+        match &self.node {
+            Some(node) => &**node,
+            None => self.disk_now(machine),
+        }
+    }
+
     /// Its running timers.
     pub fn timers(&self) -> &[ArmedTimer] {
         &self.timers
@@ -160,6 +174,7 @@ impl NodeSlot {
     /// Forgets the cached hash; call it on every change.
     pub(crate) fn touch(&mut self) {
         self.hash = OnceLock::new();
+        self.projection = OnceLock::new();
     }
 
     /// The node as part of a state. Which timers run counts, when they are due does not: two
@@ -188,6 +203,7 @@ impl NodeSlot {
             if self.rules_off != RuleSet::default() {
                 self.rules_off.hash(&mut hasher);
             }
+            self.outcomes.iter().for_each(|outcome| hasher.write_u16(*outcome));
             hasher.finish()
         })
     }

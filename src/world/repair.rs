@@ -24,6 +24,7 @@ pub fn repairs_of_all(world: &World) -> Vec<ActionKind> {
     for node in (0..world.config().nodes).map(NodeId) {
         repairs.push(ActionKind::SetClockRate { node, rate_permille: 1000 });
         match world.status(node) {
+            Status::Down if !world.config().restarts() => {}
             Status::Down => repairs.push(ActionKind::Restart(node)),
             Status::Paused => repairs.push(ActionKind::Resume(node)),
             Status::Up => {}

@@ -83,7 +83,7 @@ impl World {
         if envelope.lost || self.is_undeliverable(envelope) {
             return Some(ActionKind::Drop(envelope.id));
         }
-        let waits = envelope.to.node().is_some_and(|node| self.status(node) == Status::Paused);
+        let waits = envelope.to.node().is_some_and(|node| self.status(node) != Status::Up);
         (!waits).then_some(ActionKind::Deliver(envelope.id))
     }
 }

@@ -103,6 +103,7 @@ impl<'a, S: Space> Worker<'a, S> {
             status: Status::default(),
             report: Report::default(),
         };
+        space.set_counting(worker.index == 0);
         for state in space.initial() {
             // An initial state is its own parent.
             let fingerprint = space.fingerprint(&state);
@@ -254,6 +255,7 @@ impl<'a, S: Space> Worker<'a, S> {
     fn begin_level(&mut self, peers: &mut Peers<'_>) {
         if self.is_common && self.next.len() >= COMMON_MAX.min(SHARE_MIN * self.workers) {
             self.is_common = false;
+            self.space.set_counting(true);
             // Processes take turns, since they cannot steal from each other. Threads can, and get one
             // stretch each, so that their caches overlap less.
             let (states, threads) = (self.next.len(), self.shared.frontier.threads());

@@ -7,7 +7,7 @@
 //! **Converged**: all is repaired, and at some moment all copies of a key must be the same. The protocol says
 //! who keeps one: a view service, a spare server or a shard of other accounts has none.
 //! **Liveness**: all is repaired, and at some moment all `eventually_` functions of source code must be true.
-//! Convergence demands that too.
+//! Convergence demands that too. A design leaves this to [`crate::explore::with_cycles`].
 //!
 //! This is liveness for one fair schedule and a bounded time: what it finds is a run after which that
 //! schedule does not lead there, and not a proof that none would.
@@ -26,6 +26,8 @@ use stdx::worded;
 
 /// The most actions within which it must be so.
 const PROGRESS_ACTIONS: u32 = 5_000;
+/// A design's actions take turns, one among so many events.
+const ACTION_PERIOD: u32 = 8;
 
 /// What looking ahead from states has shown, beside findings.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
@@ -36,6 +38,8 @@ pub(in crate::explore) struct Outlook {
     pub has_compared: bool,
     /// The rules that were off where they would have decided something.
     pub missed: u64,
+    /// The line of an `eventually_` function that stayed false.
+    pub late: Option<u32>,
 }
 
 impl Outlook {
@@ -43,6 +47,7 @@ impl Outlook {
         self.has_waited |= other.has_waited;
         self.has_compared |= other.has_compared;
         self.missed |= other.missed;
+        self.late = self.late.or(other.late);
     }
 }
 
@@ -83,12 +88,18 @@ fn later(world: &World, is_repaired: bool, is_so: &mut dyn FnMut(&World) -> bool
         }
     }
     let until_ms = world.now_ms() + u64::from(PROGRESS_MS);
-    for _ in 0..PROGRESS_ACTIONS {
+    let mut turns = 0;
+    for count in 0..PROGRESS_ACTIONS {
         if is_so(&later) {
             break;
         }
         let next = later.next_action(Schedule::ByTime).filter(|next| next.at_ms <= until_ms);
-        let Some(next) = next else { break };
+        let is_turn = next.is_none() || count % ACTION_PERIOD == 0;
+        let possible = if is_turn { later.possible_actions() } else { Vec::new() };
+        turns += usize::from(is_turn);
+        let action =
+            possible.get(turns % possible.len().max(1)).map(|kind| kind.clone().at(later.now_ms()));
+        let Some(next) = action.or(next) else { break };
         if later.apply(&next).is_err() {
             break;
         }
@@ -133,10 +144,16 @@ fn unanswered(world: &World, is_repaired: bool, outlook: &mut Outlook) -> Option
 fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<String> {
     let mut differs =
         |world: &World| compares.then(|| compared(world, &mut outlook.has_compared))?;
-    let later = later(world, true, &mut |world| differs(world).is_none() && !world.is_awaiting());
+    let awaits = !world.config().is_design();
+    let later = later(world, true, &mut |world| {
+        differs(world).is_none() && !(awaits && world.is_awaiting())
+    });
     let difference = differs(&later);
     outlook.missed |= later.coverage().missed().0;
-    if let Some(awaited) = later.awaited() {
+    if awaits && let Some(awaited) = later.awaited() {
+        let mut goals = later.config().code().into_iter().flat_map(|code| &code.program().goals);
+        outlook.late =
+            goals.find(|goal| later.reason_against(goal).is_some()).map(|goal| goal.line);
         return Some(awaited);
     }
     let Difference { key, sides: [(one, _), (other, _)] } = difference?;

@@ -60,7 +60,7 @@ impl Request {
     /// The request of a person who names nothing.
     pub fn usual(scenario: &Scenario) -> Self {
         let mut request = Request {
-            plan: Plan::usual(scenario.sheet()),
+            plan: Plan { wait_ms: plan::usual_wait_ms(scenario), ..Plan::usual(scenario.sheet()) },
             way: Way::default(),
             limits: Limits::default(),
             offers_are_usual: true,

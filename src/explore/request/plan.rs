@@ -3,6 +3,7 @@
 use super::properties::Properties;
 use crate::model::action::ActionKind;
 use crate::model::budget::{Budget, Surprise};
+use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::model::operation::{Operation, OperationKind, PROPOSE, PUT, TRANSFER, Text};
 use crate::model::view::Shape;
@@ -161,7 +162,9 @@ pub(crate) fn surprise_of(kind: &ActionKind) -> Option<Surprise> {
         ActionKind::Partition(_) | ActionKind::Cut { .. } => Surprise::Cut,
         ActionKind::Retry(_) => Surprise::Retry,
         ActionKind::GiveUp(_) => Surprise::GiveUp,
-        ActionKind::Command { .. } => Surprise::Command,
+        _ if matches!(Command::of(kind), Some(Command::About(..) | Command::Plain(_))) => {
+            Surprise::Command
+        }
         ActionKind::HoldDisk(_) => Surprise::Hold,
         ActionKind::LoseDisk(_) => Surprise::Disk,
         ActionKind::JumpClock { .. } => Surprise::Jump,
@@ -202,11 +205,15 @@ impl Plan {
     /// clients know.
     pub(in crate::explore) fn needs_messages(&self) -> bool {
         let of_goal = self.goal.iter().any(|goal| goal.needs_messages());
-        of_goal || (self.goal.is_empty() && self.properties.look_ahead())
+        of_goal
+            || self.properties.reads_messages
+            || (self.goal.is_empty() && self.properties.look_ahead())
     }
 
     /// The plan without the reductions that would hide runs of it.
-    pub(in crate::explore) fn sound(mut self) -> Self {
+    pub(in crate::explore) fn sound(mut self, origin: &World) -> Self {
+        let config = origin.config();
+        self.properties.reads_messages = config.declares(|it| it.reads_messages);
         // A request that has arrived cannot be copied, or be overtaken by what its client does next.
         let of_requests = [Surprise::Duplicate, Surprise::Retry, Surprise::GiveUp];
         let may_lose = self.needs_messages() && self.budget.of(Surprise::Drop) > 0;
@@ -214,7 +221,15 @@ impl Plan {
             self.reductions.prompt = false;
         }
         // An obsolete message is still in flight.
-        self.reductions.dead &= !self.goal.iter().any(Goal::needs_messages);
+        self.reductions.dead &=
+            !self.goal.iter().any(Goal::needs_messages) && !self.properties.reads_messages;
+        // Most source code has none, and asking takes time.
+        self.reductions.dead &= config.source().is_none_or(|it| {
+            it.declarations.has_obsolete
+                || it.has_lies
+                || !it.sheet.operations.is_empty()
+                || !config.restarts()
+        });
         self
     }
 
@@ -246,8 +261,11 @@ impl Plan {
 
 /// The budget of a search that names none. For source code it has each kind of event that has a handler.
 pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
-    if scenario.config.source().is_none() {
+    let (Some(source), Some(design)) = (scenario.config.source(), scenario.config.design()) else {
         return Budget::usual();
+    };
+    if let Some(declared) = source.declarations.budget {
+        return declared;
     }
     let sheet = scenario.sheet();
     // Forged messages multiply the states.
@@ -259,7 +277,18 @@ pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
     (Budget::default().with(fault, 1))
         .with(Surprise::Operation, count(sheet.operations.len()))
         .with(Surprise::Timer, count(sheet.timers.len()))
-        .with(Surprise::Command, count(sheet.commands.len()))
+        .with(Surprise::Command, count(sheet.commands.len() - design.actions))
+        .with(Surprise::Wait, count(design.reads_clock.into()))
+}
+
+/// The length of a wait that nobody names. It outlasts any span that source code could compare with `now()`.
+pub(super) fn usual_wait_ms(scenario: &Scenario) -> u32 {
+    let Some(design) = scenario.config.design().filter(|design| design.reads_clock) else {
+        return WAIT_MS;
+    };
+    let largest = u32::try_from(design.largest_number.max(0)).unwrap_or(u32::MAX);
+    let largest = scenario.config.settings.iter().fold(largest, |most, it| most.max(*it));
+    largest.saturating_add(1).clamp(WAIT_MS, crate::world::bounds::SPAN_MS_MAX)
 }
 
 /// An operation of a kind.

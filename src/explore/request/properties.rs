@@ -34,6 +34,8 @@ pub struct Properties {
     pub converged: bool,
     /// The `eventually_` functions of source code become true; `converged` includes this.
     pub(in crate::explore) liveness: bool,
+    /// True if a property of source code can see the messages in flight.
+    pub(in crate::explore) reads_messages: bool,
     models: u32,
 }
 
@@ -58,6 +60,7 @@ impl Properties {
         unrepaired: false,
         converged: false,
         liveness: false,
+        reads_messages: false,
         models: 0,
     };
 
@@ -73,6 +76,12 @@ impl Properties {
             Some(model) => Properties { models: 1 << model as u32, ..declared },
             None => declared,
         }
+    }
+
+    /// Those that are judged in a state, or on one schedule from it. The liveness of a design is left to the
+    /// search for fair cycles.
+    pub(in crate::explore) fn scheduled(self, config: &Config) -> Self {
+        Properties { liveness: self.liveness && !config.is_design(), ..self }
     }
 
     /// These and the others.

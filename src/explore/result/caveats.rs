@@ -4,11 +4,13 @@
 use super::counterexample::FoundRun;
 use crate::explore::request::{LIVENESS, Plan, Properties};
 use crate::explore::search::Finding;
-use crate::explore::states::{Evidence, Worlds};
+use crate::explore::states::{Evidence, Liveness, Worlds};
 use crate::model::action::ActionKind;
 use crate::model::budget::Budget;
 use crate::model::caveat::Caveat;
+use crate::model::command::OUTCOMES_MAX;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
+use crate::protocol::choice::RANDOM_OUTCOMES_MAX;
 use crate::scenario::{Step, text};
 use crate::world::{Status, World};
 use stdx::worded;
@@ -19,12 +21,15 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let mut caveats = unchecked(worlds);
     if plan.goal.is_empty() {
         caveats.extend(without_evidence(origin, plan.properties, evidence));
+        caveats.extend(unreached(origin, evidence));
+        caveats.extend(open_liveness(worlds, evidence));
     }
     let mut coverage = evidence.coverage;
     coverage.miss(RuleSet(evidence.outlook.missed));
     caveats.extend(coverage.caveats(origin.sheet(), origin.config(), origin.rules_off_anywhere()));
     caveats.extend(idle_offers(origin, plan, evidence.offers));
     caveats.extend(assumptions(origin, plan));
+    caveats.extend(abstractions(origin, plan, evidence));
     caveats
 }
 
@@ -95,26 +100,130 @@ fn idle_offers(origin: &World, plan: &Plan, happened: u32) -> Option<Caveat> {
     (!idle.is_empty()).then(|| Caveat::note("allowed", text()))
 }
 
+/// The `sometimes_` functions that were never true.
+fn unreached(origin: &World, evidence: &Evidence) -> Vec<Caveat> {
+    let all = origin.config().design().into_iter().flat_map(|design| &design.sometimes);
+    let caveat = |property: &language::Handler| {
+        let name = format!("sometimes_{}", property.name);
+        Caveat::gap(
+            "unreached",
+            match evidence.failures.iter().find(|(line, _)| *line == property.line) {
+                Some((_, why)) => {
+                    worded!("{0} was true in no state, and failed in some: {1}.", name, why)
+                }
+                None => worded!("{0} was true in no state.", name),
+            },
+        )
+    };
+    all.filter(|property| !evidence.reached.contains(&property.line)).map(caveat).collect()
+}
+
+/// The liveness properties of which no search for cycles has come to an end.
+fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
+    let mut caveats = Vec::new();
+    for (place, goal) in worlds.goals().iter().enumerate() {
+        let name = format!("eventually_{}", goal.name);
+        let (kind, text) = match evidence.cycles.verdicts.get(place) {
+            Some(Liveness::Holds | Liveness::Violated) => continue,
+            Some(Liveness::Unbounded(growing)) => (
+                "unbounded",
+                worded!(
+                    "{0} is undecided: no state repeats in some runs, since these seem to grow without \
+                     bound: {1}. Bound them to get a verdict.",
+                    name,
+                    growing
+                ),
+            ),
+            Some(Liveness::TooLarge(states)) => (
+                "cycles",
+                worded!(
+                    "{0} is undecided: the search for cycles ended at {1} states.",
+                    name,
+                    states
+                ),
+            ),
+            Some(Liveness::Blocked) => (
+                "cycles",
+                worded!("{0} is undecided: copies of a message stay in flight for ever.", name),
+            ),
+            None => {
+                ("cycles", worded!("{0} is undecided: no search for cycles was completed.", name))
+            }
+        };
+        caveats.push(Caveat { kind, text, inconclusive: worlds.is_design() });
+    }
+    let mut scheduled = worlds.plan().properties.scheduled(worlds.origin().config());
+    scheduled.liveness &= !caveats.is_empty();
+    if scheduled.look_ahead() {
+        let text = "Liveness was checked on one fair schedule from each state, and being true at one moment \
+                    was enough.";
+        caveats.push(Caveat::note("liveness", text.to_owned()));
+    }
+    caveats
+}
+
+/// Where the search took a finite part of infinitely many, or of too many, possibilities.
+fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
+    let mut caveats = Vec::new();
+    if let Some(growing) = &evidence.cycles.growing {
+        let text = worded!(
+            "The search cannot end: no state repeats in some runs, since these seem to grow without bound: \
+             {0}. Bound them to get a verdict.",
+            growing
+        );
+        caveats.push(Caveat::gap("unbounded", text));
+    }
+    if evidence.has_large_draw || evidence.has_large_choice {
+        let text = worded!(
+            "A range was too large to try every outcome. The limits are {0} outcomes of a random draw, and \
+             {1} of all choices in one step.",
+            RANDOM_OUTCOMES_MAX,
+            OUTCOMES_MAX
+        );
+        caveats.push(Caveat { kind: "sampled", text, inconclusive: evidence.has_large_choice });
+    }
+    if evidence.has_postponed {
+        let text = "A retransmission that no budget bounds waited while copies of a message were in flight.";
+        caveats.push(Caveat::note("copies", text.to_owned()));
+    }
+    if origin.config().declares(|it| it.reads_clock) {
+        caveats.push(match evidence.has_time_passed {
+true => Caveat::note("clock", worded!("now() advanced only to the due times of timers, and by waits and jumps of {0} ms.", plan.wait_ms)),
+false => Caveat::gap("clock", "now() never advanced. Give the budget timers, waits or jumps.".to_owned()),
+});
+    }
+    caveats
+}
+
+pub(super) fn cluster_size(origin: &World) -> String {
+    let config = origin.config();
+    let clients = if origin.sheet().operations.is_empty() { 0 } else { config.clients };
+    worded!("One cluster was searched (nodes: {0}, clients: {1}).", config.nodes, clients)
+}
+
+/// The kinds of event that the budget lacks, and that could have happened.
+pub(super) fn absent_kinds(origin: &World, plan: &Plan) -> Option<String> {
+    let (sheet, config) = (origin.sheet(), origin.config());
+    let applies = |word: &&str| match (config.design().filter(|design| design.is_declared), *word) {
+        (Some(_), "operations" | "retries" | "give-ups") => !sheet.operations.is_empty(),
+        (Some(_), "timers") => !sheet.timers.is_empty(),
+        (Some(design), "commands") => sheet.commands.len() > design.actions,
+        (Some(design), "waits") => design.reads_clock,
+        (Some(design), "jumps") => design.reads_clock || design.has_ordered_timers,
+        (Some(_), "liars") => config.has_lies(),
+        _ => true,
+    };
+    let kinds = Budget::words().zip(plan.budget.numbers());
+    let absent: Vec<&str> =
+        kinds.filter(|(_, number)| *number == 0).map(|(word, _)| word).filter(applies).collect();
+    (!absent.is_empty()).then(|| worded!("The budget has no {0}.", absent.join(", ")))
+}
+
 /// The bounds of the model that was searched.
 fn assumptions(origin: &World, plan: &Plan) -> Vec<Caveat> {
     let config = origin.config();
-    let kinds = Budget::words().zip(plan.budget.numbers());
-    let absent: Vec<&str> =
-        kinds.filter(|(_, number)| *number == 0).map(|(word, _)| word).collect();
-    let size = worded!(
-        "One cluster was searched (nodes: {0}, clients: {1}).",
-        config.nodes,
-        config.clients
-    );
-    let mut caveats = vec![Caveat::note("cluster", size)];
-    if !absent.is_empty() {
-        caveats.push(Caveat::note("budget", worded!("The budget has no {0}.", absent.join(", "))));
-    }
-    if plan.goal.is_empty() && plan.properties.look_ahead() {
-        let text = "Liveness was checked on one fair schedule from each state, and being true at one moment \
-                    was enough. Cycles that go on for ever were not searched.";
-        caveats.push(Caveat::note("liveness", text.to_owned()));
-    }
+    let mut caveats = vec![Caveat::note("cluster", cluster_size(origin))];
+    caveats.extend(absent_kinds(origin, plan).map(|text| Caveat::note("budget", text)));
     if plan.reductions.dead && config.source().is_some_and(|it| it.declarations.has_obsolete) {
         let text = "The obsolete_ functions were trusted to stay true. Switch the reduction “obsolete” off \
                     to search without that assumption.";
@@ -126,9 +235,9 @@ fn assumptions(origin: &World, plan: &Plan) -> Vec<Caveat> {
 /// The reasons why a counterexample to source code may be a false alarm.
 pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
     let (mut world, mut caveats) = (worlds.origin().clone(), Vec::new());
-    if world.config().source().is_none() {
+    let Some(program) = worlds.origin().config().code().map(|code| code.program()) else {
         return caveats;
-    }
+    };
     // The running timers, in the order in which they were started.
     let mut started: Vec<(NodeId, TimerId)> = Vec::new();
     for action in &run.actions {
@@ -142,7 +251,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
             }
         }
         if let ActionKind::Fire { node, timer } = action.kind {
-            if caveats.is_empty() {
+            if caveats.is_empty() && !program.design().has_ordered_timers {
                 caveats.extend(overtaken_timer(&world, &started, (node, timer)));
             }
             started.retain(|other| *other != (node, timer));
@@ -156,9 +265,12 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         .filter(|node| world.status(*node) == Status::Down)
         .map(|node| node.to_string())
         .collect();
-    let own_invariants = world.sheet().invariants.split_last().map_or(&[][..], |(_, own)| own);
+    let sees_running_alone = |it: &language::Handler| {
+        !it.inputs.is_empty() && !(it.reads_everyone() || it.reads_messages() || it.reads_before())
+    };
+    let mut own = world.sheet().invariants.iter().zip(&program.invariants);
     if let Finding::Violation { property, .. } = &run.finding
-        && own_invariants.iter().any(|invariant| invariant.id == property)
+        && own.any(|(invariant, function)| invariant.id == property && sees_running_alone(function))
         && !down.is_empty()
     {
         let text = worded!(

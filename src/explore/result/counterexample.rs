@@ -8,6 +8,7 @@ use crate::explore::request::liveness::{difference, is_liveness};
 use crate::explore::request::{CONVERGED, LIVENESS, UNREPAIRED};
 use crate::explore::search::Finding;
 use crate::model::action::Action;
+use crate::model::command::Command;
 use crate::model::ids::ClientId;
 use crate::scenario::bounds::WORDS_BYTES_MAX;
 use crate::scenario::link::{self, Link};
@@ -25,6 +26,13 @@ pub struct FoundRun {
     pub finding: Finding,
     /// The goals that are reached in the end, where it is they that were looked for.
     pub goal: Vec<Goal>,
+}
+
+impl FoundRun {
+    /// The place of the action `loop`, if the rest of the run repeats for ever.
+    pub fn loop_start(&self) -> Option<usize> {
+        self.actions.iter().position(|action| Command::of(&action.kind) == Some(Command::Loop))
+    }
 }
 
 /// A run in every form that people and programs read.
@@ -109,8 +117,14 @@ pub fn tell_with(
         Goal::Expect(expectation) => Some(Step::Expect(expectation.clone())),
         Goal::Leaders(_) | Goal::Candidates(_) => None,
     }));
-    if let Finding::Violation { property, .. } = finding {
-        told.steps.extend(afterwards(&timeline, end, property, caption.is_some()));
+    match finding {
+        Finding::Violation { why, .. } if run.loop_start().is_some() => {
+            told.steps.extend(caption.is_none().then(|| Step::Note(Language::En, one_line(why))))
+        }
+        Finding::Violation { property, .. } => {
+            told.steps.extend(afterwards(&timeline, end, property, caption.is_some()))
+        }
+        Finding::Goal => {}
     }
     // The steps may unfold to more than was found.
     let recorded = Timeline::open(told.clone())

@@ -14,6 +14,8 @@ use serde::Serialize;
 use super::caveats::{run_caveats, search_caveats};
 use super::counterexample::{FoundRun, searchable};
 use super::found::run_of;
+use super::report::{SearchReport, search_report};
+use crate::explore::cycles::with_cycles;
 use crate::explore::request::Plan;
 use crate::explore::request::Request;
 use crate::explore::search::Finding;
@@ -44,6 +46,11 @@ pub trait Exploration {
     /// What the found run assumes; without one, what was not checked.
     fn caveats(&self) -> Vec<Caveat> {
         Vec::new()
+    }
+
+    /// The verdicts so far, and what they rest on.
+    fn report(&self) -> Option<SearchReport> {
+        None
     }
 }
 
@@ -102,7 +109,7 @@ pub fn open(scenario: &Scenario, request: &str) -> Result<Box<dyn Exploration>, 
     scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());
     let worlds = worlds_after(&scenario, plan)?;
     let strategy = way.strategy.word();
-    let search = begin(worlds, way, limits);
+    let search = with_cycles(begin(worlds, way, limits), limits);
     Ok(Box::new(WorldsExploration { search, strategy, scenario, found: OnceCell::new() }))
 }
 
@@ -169,6 +176,11 @@ impl Exploration for WorldsExploration {
             Ok(Some(run)) => run_caveats(worlds, &run),
             _ => search_caveats(worlds, &worlds.evidence()),
         }
+    }
+
+    fn report(&self) -> Option<SearchReport> {
+        let (search, worlds) = (&self.search, self.search.space());
+        Some(search_report(worlds, &worlds.evidence(), search.progress(), search.finding()))
     }
 
     fn scenario(&self) -> &Scenario {

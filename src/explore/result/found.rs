@@ -1,11 +1,11 @@
 //! From the steps that a search found to a run that shows the finding when it is replayed.
 
 use super::counterexample::FoundRun;
-use super::minimise::{Named, minimise};
+use super::minimise::{Named, fewer_steps, minimise};
 use crate::explore::request::UNREPAIRED;
 use crate::explore::request::liveness::is_liveness;
-use crate::explore::search::{Finding, Search, Space};
-use crate::explore::states::{Move, Situation, Worlds};
+use crate::explore::search::{Finding, Search};
+use crate::explore::states::{END_OF_FAULTS, Move, Situation, Worlds};
 use crate::model::action::Action;
 use crate::world::repair::repairs;
 use crate::world::{Schedule, World};
@@ -19,11 +19,18 @@ const FOLLOWED_MAX: usize = 500;
 /// The run cannot be repeated, a bug.
 pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
     const UNREPEATABLE: &str = "a run that cannot be repeated; a bug";
-    let (Some((initial, steps)), Some(finding)) = (search.run(), search.finding()) else {
+    let (Some((initial, mut steps)), Some(finding)) = (search.run(), search.finding()) else {
         return Ok(None);
     };
     let worlds = search.space();
+    let is_lasso = steps.contains(&END_OF_FAULTS);
+    if worlds.is_design() && !is_lasso {
+        steps = fewer_steps(worlds, &initial, steps, finding);
+    }
     let mut actions = worlds.actions(&steps).ok_or(UNREPEATABLE)?;
+    if is_lasso {
+        return Ok(Some(FoundRun { actions, finding: finding.clone(), goal: Vec::new() }));
+    }
     if let Finding::Violation { property, .. } = finding
         && is_liveness(property)
     {
@@ -31,7 +38,9 @@ pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
         let followed = follow(worlds, &actions, state.world(), property != UNREPAIRED);
         actions.extend(followed.unwrap_or_default());
     }
-    let actions = minimise(worlds, &actions);
+    if !worlds.is_design() {
+        actions = minimise(worlds, &actions);
+    }
     // The reason names nodes and values, which may be others in the shorter run.
     let world = world_after(worlds, &actions).ok_or(UNREPEATABLE)?;
     let finding = worlds.finding_in(&world).unwrap_or_else(|| finding.clone());
@@ -46,12 +55,7 @@ pub(super) fn world_after(worlds: &Worlds, actions: &[Action]) -> Option<World> 
 
 fn state_after(worlds: &Worlds, initial: Situation, steps: &[Move]) -> Option<Situation> {
     steps.iter().try_fold(initial, |state, step| {
-        let mut next = None;
-        worlds.successors(&state, &mut |other, _, make| {
-            next = (other == step).then(make);
-            next.is_none()
-        });
-        next
+        Some(worlds.successor(&state, &mut |other, _| other == step)?.2)
     })
 }
 

@@ -8,8 +8,8 @@
 //! A shorter run must be one that the search could have found: no message overtakes another on an ordered
 //! link, and a message that a crash or a cut lost is not lost without it.
 
-use crate::explore::search::Finding;
-use crate::explore::states::{Worlds, key_of, message_of as find};
+use crate::explore::search::{Finding, Space};
+use crate::explore::states::{Move, Situation, Worlds, key_of, message_of as find};
 use crate::model::action::{Action, ActionKind};
 use crate::model::ids::MessageId;
 use crate::world::World;
@@ -63,6 +63,40 @@ pub fn minimise(worlds: &Worlds, actions: &[Action]) -> Vec<Action> {
         place = named.len();
     }
     best
+}
+
+/// The same for the steps of a search. Only the space knows all that a design assumes, such as the order of
+/// its timers.
+pub(super) fn fewer_steps(
+    worlds: &Worlds,
+    initial: &Situation,
+    mut steps: Vec<Move>,
+    finding: &Finding,
+) -> Vec<Move> {
+    /// Each attempt replays the run.
+    const ATTEMPTS_MAX: usize = 400;
+    let without = |steps: &[Move], place: usize| {
+        let (mut state, mut taken) = (initial.clone(), Vec::new());
+        for step in steps[..place].iter().chain(&steps[place + 1..]) {
+            let Some((step, _, next)) = worlds.successor(&state, &mut |other, _| other == step)
+            else {
+                continue;
+            };
+            state = next;
+            taken.push(step);
+            if let Some(found) = worlds.finding(&state) {
+                return is_same(&found, finding).then_some(taken);
+            }
+        }
+        None
+    };
+    let mut place = steps.len();
+    for _ in 0..ATTEMPTS_MAX {
+        let Some(left_out) = place.checked_sub(1) else { break };
+        steps = without(&steps, left_out).unwrap_or(steps);
+        place = left_out.min(steps.len());
+    }
+    steps
 }
 
 /// Each action with what it is about, and what the run finds. A copy on an ordered link and its arrival are

@@ -7,6 +7,7 @@ mod exploration;
 mod found;
 mod minimise;
 mod preview;
+mod report;
 
 pub use caveats::{run_caveats, search_caveats};
 pub use counterexample::{
@@ -16,3 +17,4 @@ pub use exploration::{Exploration, ExplorationView, PRUNED, open, worlds_after};
 pub use found::run_of;
 pub use minimise::minimise;
 pub use preview::{After, after};
+pub use report::{HandlerReport, PropertyReport, SearchReport, search_report};

@@ -4,7 +4,7 @@
 //! differ in these alone. So a state is kept as a *base state* (a world whose network is empty), shared with
 //! all states of the same base state, beside a list of messages.
 //!
-//! Most moves are messages that arrive at nodes. What a node makes of a message does not depend on the
+//! Most moves are messages, timers and actions at nodes. What a node makes of one does not depend on the
 //! other nodes, so that is remembered by node and message for all base states, ten to twenty times fewer
 //! than pairs of base state and message ([`Reaction`]); and so is what checkers make of it, as long as they
 //! look at no other node. Both change a base state's sums by so much, whichever base state it is: so most
@@ -19,6 +19,7 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
 
+use super::branch::Branches;
 use super::effect::{Effect, Errand, LostMessages, Made, Memory, Outcome, Reaction};
 use super::enabled::EnabledMoves;
 use super::evidence::Evidence;
@@ -29,8 +30,8 @@ use super::symmetry::{Flying, Renamings, Sums};
 use crate::explore::request::Plan;
 use crate::explore::search::Finding;
 use crate::model::action::ActionKind;
-use crate::model::ids::{Endpoint, RuleSet};
-use crate::world::{Envelope, GhostState, Remainder, RenamedParts, SplitWorld, World};
+use crate::model::ids::{Endpoint, NodeId, RuleSet};
+use crate::world::{Envelope, GhostState, Remainder, RenamedParts, SplitWorld, Stimulus, World};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::hash_of;
 
@@ -64,8 +65,8 @@ struct Table {
     messages: FingerprintTable<Arc<Flying>>,
     /// Irrelevant messages of receivers, by the hashes of the receivers.
     lost: FingerprintTable<Arc<LostMessages>>,
-    /// The results of message handlers, by all that decides them.
-    reactions: FingerprintTable<Arc<Reaction>>,
+    /// The results of handlers, one for each branch, by all that decides them.
+    reactions: FingerprintTable<Arc<[Arc<Reaction>]>>,
     /// The ghost state after these, by all that decides it, for protocols that hash all of what checkers
     /// remember; `None` where they look at other nodes, too, or find something false.
     views: FingerprintTable<Option<GhostState>>,
@@ -134,34 +135,58 @@ impl BaseStates {
         Arc::clone(locked(&self.table).lost.get_or_make(hash, Arc::default))
     }
 
-    /// The effect of a move on a base state, and the base state after it if it was made. `message` is the
-    /// message that the move is about.
-    pub fn effect(
+    /// Appends the effect of each branch of a move on a base state; none if it is impossible. `message` is the
+    /// message that the move is about. Returns the base states that were made, which would be dropped.
+    pub fn effects(
         &self,
         base: &BaseState,
         step: &Move,
         message: Option<&Envelope>,
         plan: &Plan,
-    ) -> (Effect, Option<Arc<BaseState>>) {
-        if let Some((reaction, checked)) =
-            message.and_then(|message| self.arrival(base, message, plan))
-        {
-            return (self.at_node(base, reaction, checked, plan), None);
-        }
-        if !is_of_client(step, message, plan) {
-            let (effect, after, _) = self.carry_out(base, step, message, plan);
-            return (effect, after);
+        effects: &mut Vec<Effect>,
+    ) -> Vec<Arc<BaseState>> {
+        let (mut made, mut branches) = (Vec::new(), Branches::new());
+        let stimulus = match step {
+            Move::Act(kind) => Stimulus::of(kind, &base.split),
+            _ => message.map(Stimulus::Message),
+        };
+        if let Some(reactions) = stimulus.and_then(|it| self.reactions(base, step, it, plan)) {
+            for reaction in &*reactions {
+                if let Some(checked) = self.observed(base, reaction) {
+                    effects.push(self.at_node(base, Arc::clone(reaction), checked, plan));
+                } else if let Some((effect, after, _)) = self.carry_out(
+                    base,
+                    (step, &reaction.branch.outcomes),
+                    message,
+                    plan,
+                    &mut branches,
+                ) {
+                    effects.push(effect);
+                    made.push(after);
+                }
+            }
+            return made;
         }
         let address = Arc::as_ptr(base.split.rest()).addr() as u64;
-        let key = hash_of(&(address, step.key()));
-        let known = locked(&self.table).errands.get(key).cloned();
-        match known {
-            Some(errand) => (at_client(base, errand, plan), None),
-            None => self.errand(key, base, step, message, plan),
+        let key = is_of_client(step, message, plan).then(|| hash_of(&(address, step.key())));
+        if let Some(errand) = key.and_then(|key| locked(&self.table).errands.get(key).cloned()) {
+            effects.push(at_client(base, errand, plan));
+            return made;
         }
+        while let Some(outcomes) = branches.take()
+            && let Some((effect, after, rest)) =
+                self.carry_out(base, (step, &outcomes), message, plan, &mut branches)
+        {
+            if let Some(key) = key {
+                self.remember_errand(key, base, &effect, rest);
+            }
+            effects.push(effect);
+            made.push(after);
+        }
+        made
     }
 
-    /// The effect of a message that arrives at a node.
+    /// The effect of a node's handler.
     fn at_node(
         &self,
         base: &BaseState,
@@ -177,26 +202,17 @@ impl BaseStates {
             sums.add(&self.renamings.checked_change(&base.split, &checked, &mut table.renamed));
         }
         Effect {
-            after: Some(SymmetryHashes::from(&sums.0[..base.sums.len()])),
+            after: SymmetryHashes::from(&sums.0[..base.sums.len()]),
             base: Weak::new(),
-            // Nobody sends to itself: those who get what was sent are as they were.
+            // What is lost at a node stays lost, so its earlier state may judge a message to itself.
             kept: without_lost(&reaction.sent, &base.split, plan),
             made: Made::AtNode(reaction, checked),
         }
     }
 
-    /// The effect of a client's move, computed once.
-    fn errand(
-        &self,
-        key: u64,
-        base: &BaseState,
-        step: &Move,
-        message: Option<&Envelope>,
-        plan: &Plan,
-    ) -> (Effect, Option<Arc<BaseState>>) {
-        let (effect, after, rest) = self.carry_out(base, step, message, plan);
-        if let (Some(sums), Made::Whole(outcome), Some(rest)) = (&effect.after, &effect.made, rest)
-        {
+    /// Remembers the effect of a client's move for all base states with the same rest.
+    fn remember_errand(&self, key: u64, base: &BaseState, effect: &Effect, rest: Arc<Remainder>) {
+        if let (sums, Made::Whole(outcome)) = (&effect.after, &effect.made) {
             let mut change = Sums::ZERO;
             change.add(sums);
             change.take(&base.sums);
@@ -208,7 +224,6 @@ impl BaseStates {
             };
             locked(&self.table).errands.get_or_make(key, || Arc::new(errand));
         }
-        (effect, after)
     }
 
     /// The base state after a move that made this of one.
@@ -220,7 +235,7 @@ impl BaseStates {
         message: Option<&Envelope>,
         plan: &Plan,
     ) -> Option<Arc<BaseState>> {
-        let sums = effect.after.as_ref()?;
+        let sums = &effect.after;
         let made = || match &effect.made {
             Made::AtNode(reaction, checked) => {
                 let after = || before.split.adopted(&reaction.handled, checked);
@@ -230,7 +245,10 @@ impl BaseStates {
                 let after = || before.split.with_rest(&errand.rest);
                 Some(locked(&self.table).base(sums, after))
             }
-            Made::Whole(_) => self.carry_out(before, step, message, plan).1,
+            Made::Whole(outcome) => {
+                let step = (step, &*outcome.branch.outcomes);
+                Some(self.carry_out(before, step, message, plan, &mut Branches::new())?.1)
+            }
         };
         effect.base.upgrade().or_else(made)
     }
@@ -240,21 +258,27 @@ impl BaseStates {
     fn carry_out(
         &self,
         base: &BaseState,
-        step: &Move,
+        (step, outcomes): (&Move, &[(NodeId, u16)]),
         message: Option<&Envelope>,
         plan: &Plan,
-    ) -> (Effect, Option<Arc<BaseState>>, Option<Arc<Remainder>>) {
+        branches: &mut Branches,
+    ) -> Option<(Effect, Arc<BaseState>, Arc<Remainder>)> {
         let mut world = base.split.whole();
-        let is_there = message.is_none_or(|message| world.put_back(message).is_some());
-        if !is_there || step.carry_out(&mut world, plan, &mut |_| ()).is_none() {
-            let made = Made::Whole(Arc::default());
-            return (Effect { after: None, base: Weak::new(), made, kept: None }, None, None);
+        if let Some(message) = message {
+            world.put_back(message)?;
         }
-        {
+        world.set_outcomes(outcomes);
+        let before_ms = world.now_ms();
+        step.carry_out(&mut world, plan, &mut |_| ())?;
+        let branch = {
             let evidence = &mut *locked(&self.evidence);
             evidence.coverage.add(world.coverage());
             evidence.offers |= step.offers(plan);
-        }
+            evidence.has_time_passed |= world.now_ms() > before_ms
+                || matches!(step, Move::Act(ActionKind::JumpClock { .. }));
+            let fixed = world.last().touched.map_or(0, |node| base.split.outcomes_set(node));
+            branches.ran(world.record(), fixed, evidence)
+        };
         let touched = match message {
             Some(message) => Some(message.to),
             None => world.last().touched.map(Endpoint::Node),
@@ -267,33 +291,26 @@ impl BaseStates {
         let after = locked(&self.table).base(&sums, || apart);
         let judged = |touched| (touched, self.lost_at(after.split.endpoint_hash(touched)));
         let effect = Effect {
-            after: Some(after.sums.clone()),
+            after: after.sums.clone(),
             base: Arc::downgrade(&after),
             kept: without_lost(&sent, &after.split, plan),
             made: Made::Whole(Arc::new(Outcome {
+                branch,
                 sent,
                 touched: touched.filter(|_| plan.loses_any()).map(judged),
             })),
         };
-        (effect, Some(after), Some(rest))
+        Some((effect, after, rest))
     }
 
-    /// The effect of a message on a node, and of that on the ghost state; `None` where the message
-    /// cannot arrive, or not at a node, or something false is found.
-    fn arrival(
-        &self,
-        base: &BaseState,
-        message: &Envelope,
-        plan: &Plan,
-    ) -> Option<(Arc<Reaction>, GhostState)> {
-        let reaction = self.reaction(base, message, plan)?;
+    /// The ghost state after a handler; `None` where something false is found.
+    fn observed(&self, base: &BaseState, reaction: &Reaction) -> Option<GhostState> {
         let Some(key) = base.split.observing_key(&reaction.handled) else {
-            let (checked, _) = base.split.observed(&reaction.handled);
-            return Some((reaction, checked?));
+            return base.split.observed(&reaction.handled).0;
         };
         let known = locked(&self.table).views.get(key).cloned();
         if let Some(Some(checked)) = known {
-            return Some((reaction, checked));
+            return Some(checked);
         }
         let (checked, read_other_node) = base.split.observed(&reaction.handled);
         let table = &mut *locked(&self.table);
@@ -304,29 +321,48 @@ impl BaseStates {
             let view = checked.clone().filter(|_| !read_other_node);
             table.views.get_or_make(key, || view);
         }
-        Some((reaction, checked?))
+        checked
     }
 
     /// True if a message would leave its node as it is, and silent.
     pub fn is_ignored(&self, base: &BaseState, message: &Envelope, plan: &Plan) -> bool {
-        let reaction = self.reaction(base, message, plan);
-        reaction.is_some_and(|reaction| reaction.sent.is_empty() && reaction.change[0] == 0)
+        let reactions =
+            self.reactions(base, &Move::Deliver(message.hash), Stimulus::Message(message), plan);
+        reactions.is_some_and(|all| all.iter().all(|reaction| reaction.is_idle))
     }
 
-    /// The result of a message handler, computed once.
-    fn reaction(&self, base: &BaseState, message: &Envelope, plan: &Plan) -> Option<Arc<Reaction>> {
-        let key = base.split.handling_key(message)?;
+    /// The results of a handler, computed once. An action has none where it has no effect.
+    fn reactions(
+        &self,
+        base: &BaseState,
+        step: &Move,
+        stimulus: Stimulus<'_>,
+        plan: &Plan,
+    ) -> Option<Arc<[Arc<Reaction>]>> {
+        let key = base.split.handling_key(stimulus)?;
         if let Some(known) = locked(&self.table).reactions.get(key) {
             return Some(Arc::clone(known));
         }
-        let (handled, sent) = base.split.handled(key, message)?;
-        locked(&self.evidence).coverage.add(handled.coverage);
-        let sent = self.known(sent);
-        let lost = plan.loses_any().then(|| self.lost_at(base.split.hash_after(&handled)));
-        let table = &mut *locked(&self.table);
-        let change = self.renamings.node_change(&base.split, &handled, &mut table.renamed);
-        let reaction = Arc::new(Reaction { handled, sent, change, lost });
-        Some(Arc::clone(table.reactions.get_or_make(key, || reaction)))
+        let (mut all, mut branches) = (Vec::new(), Branches::new());
+        while let Some(outcomes) = branches.take() {
+            let (mut handled, sent) = base.split.handled(key, stimulus, &outcomes)?;
+            let sent = self.known(sent);
+            let lost = plan.loses_any().then(|| self.lost_at(base.split.hash_after(&handled)));
+            let change =
+                self.renamings.node_change(&base.split, &handled, &mut locked(&self.table).renamed);
+            let is_idle = sent.is_empty() && change[0] == 0 && !handled.writes_ghost;
+            let (evidence, fixed) =
+                (&mut *locked(&self.evidence), base.split.outcomes_set(handled.node));
+            let branch = branches.ran(handled.record.take().as_deref(), fixed, evidence);
+            if is_idle && branch.timers.is_empty() && step.is_action() {
+                evidence.coverage.miss(handled.coverage.missed());
+                continue;
+            }
+            evidence.coverage.add(handled.coverage);
+            evidence.offers |= step.offers(plan);
+            all.push(Arc::new(Reaction { handled, branch, is_idle, sent, change, lost }));
+        }
+        Some(Arc::clone(locked(&self.table).reactions.get_or_make(key, || all.into())))
     }
 
     /// The enabled moves besides messages and calls.
@@ -359,7 +395,7 @@ fn at_client(base: &BaseState, errand: Arc<Errand>, plan: &Plan) -> Effect {
     sums.add(&base.sums);
     sums.add(&errand.change);
     Effect {
-        after: Some(SymmetryHashes::from(&sums.0[..base.sums.len()])),
+        after: SymmetryHashes::from(&sums.0[..base.sums.len()]),
         base: Weak::new(),
         kept: without_lost(&errand.outcome.sent, &base.split, plan),
         made: Made::AtClient(errand),

@@ -5,9 +5,11 @@
 //! messages are lost at a receiver ([`LostMessages`]) are the same for many base states, and held once for
 //! all.
 
+use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
 
 use super::base_state::{BaseState, locked};
+use super::branch::Branch;
 use super::symmetry::Flying;
 use super::symmetry::SymmetryHashes;
 use crate::model::ids::Endpoint;
@@ -16,15 +18,16 @@ use crate::world::{GhostState, HandlerResult, Remainder};
 /// The effects of moves on a base state, by the moves' keys.
 #[derive(Default)]
 pub(super) struct Memory {
-    keys: Vec<u64>,
+    /// Each with the end of its effects, one for each branch.
+    keys: Vec<(u64, usize)>,
     pub effects: Vec<Effect>,
 }
 
 /// The cached effect of a move on a base state. Kept small, because many are held: facts that others hold
 /// are not in it.
 pub(super) struct Effect {
-    /// The sums of the base state after it; `None` where the move is impossible.
-    pub after: Option<SymmetryHashes>,
+    /// The sums of the base state after it.
+    pub after: SymmetryHashes,
     /// The base state after it, if it was ever made, and is there still.
     pub base: Weak<BaseState>,
     pub made: Made,
@@ -34,7 +37,7 @@ pub(super) struct Effect {
 
 /// The origin of a base state.
 pub(super) enum Made {
-    /// A message arrived at a node, and checkers remember this.
+    /// A node's handler ran, and checkers remember this.
     AtNode(Arc<Reaction>, GhostState),
     /// A client did something, and nothing changed but the rest.
     AtClient(Arc<Errand>),
@@ -43,8 +46,8 @@ pub(super) enum Made {
 }
 
 /// The result of a move besides the base state.
-#[derive(Default)]
 pub(super) struct Outcome {
+    pub branch: Branch,
     pub sent: Arc<[Arc<Flying>]>,
     /// The endpoint that changed, with its cache of messages that are now irrelevant.
     pub touched: Option<(Endpoint, Arc<LostMessages>)>,
@@ -63,6 +66,9 @@ pub(super) struct Errand {
 /// The effect of a message on a node, in any base state.
 pub(super) struct Reaction {
     pub handled: HandlerResult,
+    pub branch: Branch,
+    /// True if it changes nothing and sends nothing.
+    pub is_idle: bool,
     pub sent: Arc<[Arc<Flying>]>,
     /// The change of the sums by the node's new state.
     pub change: SymmetryHashes,
@@ -84,6 +90,14 @@ impl Effect {
     /// The number of messages sent that are lost already.
     pub fn lost(&self) -> u64 {
         (self.all_sent().len() - self.sent().len()) as u64
+    }
+
+    pub fn branch(&self) -> &Branch {
+        match &self.made {
+            Made::AtNode(reaction, _) => &reaction.branch,
+            Made::AtClient(errand) => &errand.outcome.branch,
+            Made::Whole(outcome) => &outcome.branch,
+        }
     }
 
     fn all_sent(&self) -> &[Arc<Flying>] {
@@ -109,16 +123,18 @@ impl Effect {
 }
 
 impl Memory {
-    /// The place of what a move made of the base state.
-    pub fn place(&self, key: u64) -> Option<usize> {
-        self.keys.iter().position(|known| *known == key)
+    /// The places of what a move made of the base state.
+    pub fn places(&self, key: u64) -> Option<Range<usize>> {
+        let place = self.keys.iter().position(|(known, _)| *known == key)?;
+        Some(place.checked_sub(1).map_or(0, |last| self.keys[last].1)..self.keys[place].1)
     }
 
-    /// Remembers what a move made of the base state; its place.
-    pub fn insert(&mut self, key: u64, effect: Effect) -> usize {
-        self.keys.push(key);
-        self.effects.push(effect);
-        self.effects.len() - 1
+    /// Remembers the effects that `add` appends for a move; their places.
+    pub fn insert(&mut self, key: u64, add: impl FnOnce(&mut Vec<Effect>)) -> Range<usize> {
+        let first = self.effects.len();
+        add(&mut self.effects);
+        self.keys.push((key, self.effects.len()));
+        first..self.effects.len()
     }
 }
 

@@ -7,6 +7,7 @@ use super::moves::Move;
 use crate::explore::request::{Plan, surprise_of};
 use crate::model::action::ActionKind;
 use crate::model::budget::Surprise;
+use crate::model::command::Command;
 use crate::model::ids::{ClientId, NodeId, NodeSet};
 use crate::world::{SplitWorld, Status, World};
 
@@ -14,6 +15,10 @@ use crate::world::{SplitWorld, Status, World};
 pub(super) struct EnabledMoves {
     /// Moves, what each costs, and the bit of those that are on offer: each happens once.
     pub moves: Box<[(Move, Option<Surprise>, u32)]>,
+    /// The moves after the end of faults, with their keys: timers, retries and actions.
+    pub fair: Box<[(Move, u64)]>,
+    /// True if no repair is among the moves.
+    pub is_repaired: bool,
     /// The lies, which cost nothing.
     pub lies: Box<[Lie]>,
     /// The reason why the lies could not be listed.
@@ -32,6 +37,8 @@ struct Listed<'a> {
     plan: &'a Plan,
     moves: Vec<(Move, Option<Surprise>, u32)>,
     never: u64,
+    fair: Vec<ActionKind>,
+    is_repaired: bool,
 }
 
 impl Listed<'_> {
@@ -43,17 +50,20 @@ impl Listed<'_> {
         }
     }
 
-    fn free(&mut self, kind: ActionKind) {
+    fn repair(&mut self, kind: ActionKind) {
+        self.is_repaired = false;
         self.moves.push((Move::Act(kind), None, 0));
     }
 
     fn node(&mut self, world: &World, node: NodeId) {
         match world.status(node) {
             Status::Down => {
-                self.free(ActionKind::Restart(node));
+                if world.config().restarts() {
+                    self.repair(ActionKind::Restart(node));
+                }
                 self.surprise(Surprise::Disk, Move::Act(ActionKind::LoseDisk(node)));
             }
-            Status::Paused => self.free(ActionKind::Resume(node)),
+            Status::Paused => self.repair(ActionKind::Resume(node)),
             Status::Up => self.running(world, node),
         }
         let ahead_ms = self.plan.wait_ms;
@@ -67,12 +77,22 @@ impl Listed<'_> {
         for timer in world.timer_ids(node).filter(|timer| silent & 1 << timer.0 == 0) {
             self.surprise(Surprise::Timer, Move::Act(ActionKind::Fire { node, timer }));
         }
-        self.surprise(Surprise::Crash, Move::Act(ActionKind::Crash(node)));
+        self.fair.extend(world.timer_ids(node).map(|timer| ActionKind::Fire { node, timer }));
+        let (config, commands) = (world.config(), 0..world.sheet().commands.len() as u8);
+        for command in commands.clone().map(|place| config.command(place, node)) {
+            if let Command::Action(_) = command {
+                self.moves.push((Move::Act(command.at(node)), None, 0));
+                self.fair.push(command.at(node));
+            }
+        }
+        if config.may_crash(node) {
+            self.surprise(Surprise::Crash, Move::Act(ActionKind::Crash(node)));
+        }
         if world.config().has_lies() && !world.is_liar(node) {
             self.surprise(Surprise::Liar, Move::Act(ActionKind::Corrupt(node)));
         }
         if world.is_disk_held(node) {
-            self.free(ActionKind::SyncDisk(node));
+            self.repair(ActionKind::SyncDisk(node));
         } else {
             self.surprise(Surprise::Hold, Move::Act(ActionKind::HoldDisk(node)));
         }
@@ -81,10 +101,13 @@ impl Listed<'_> {
             self.never += 1;
             return;
         }
-        for command in 0..world.sheet().commands.len() as u8 {
+        for place in commands {
             for argument in (0..world.config().nodes).map(NodeId) {
-                let kind = ActionKind::Command { node, command, argument };
-                self.surprise(Surprise::Command, Move::Act(kind));
+                match config.command(place, argument) {
+                    Command::Action(_) => {}
+                    Command::Plain(_) if argument != node => {}
+                    command => self.surprise(Surprise::Command, Move::Act(command.at(node))),
+                }
             }
         }
     }
@@ -118,10 +141,12 @@ impl EnabledMoves {
 
     /// Lists them.
     pub fn of(world: &World, plan: &Plan, claims: Claims) -> Self {
-        let mut listed = Listed { plan, moves: Vec::new(), never: 0 };
+        let mut listed =
+            Listed { plan, moves: Vec::new(), never: 0, fair: Vec::new(), is_repaired: true };
         let (mut callers, mut equal, mut is_first_fresh) = (Vec::new(), 0, true);
         for client in (0..world.config().clients).map(ClientId) {
             if !world.is_idle(client) {
+                listed.fair.push(ActionKind::Retry(client));
                 listed.surprise(Surprise::Retry, Move::Act(ActionKind::Retry(client)));
                 listed.surprise(Surprise::GiveUp, Move::Act(ActionKind::GiveUp(client)));
                 continue;
@@ -138,12 +163,14 @@ impl EnabledMoves {
             listed.node(world, node);
         }
         if world.cuts().iter().any(|unreachable| !unreachable.is_empty()) {
-            listed.free(ActionKind::HealAll);
+            listed.repair(ActionKind::HealAll);
         }
         listed.surprise(Surprise::Wait, Move::Wait);
         listed.offered(world);
         EnabledMoves {
             moves: listed.moves.into(),
+            fair: listed.fair.into_iter().map(Move::Act).map(|it| (it.clone(), it.key())).collect(),
+            is_repaired: listed.is_repaired,
             lies: lies(world, &claims),
             failure: claims.err(),
             callers: callers.into(),

@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::explore::request::liveness::Outlook;
-use crate::world::Coverage;
+use crate::protocol::choice::Record;
+use crate::world::{Coverage, World};
 
 /// The evidence on which a search's verdict rests.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -16,6 +17,48 @@ pub struct Evidence {
     pub(in crate::explore) has_telling_history: bool,
     /// The hash of each judged history in ascending order, with the reason if it stayed undecided.
     pub(in crate::explore) histories: Vec<(u64, Option<String>)>,
+    /// The number of transitions of each handler of source code; see [`Record::handler`].
+    pub(in crate::explore) handlers: Vec<u64>,
+    /// The lines of source code that ran, in ascending order.
+    pub(in crate::explore) lines: Vec<u32>,
+    /// The lines of the `sometimes_` functions that were true in some state.
+    pub(in crate::explore) reached: Vec<u32>,
+    /// The first failure of each property's function, by its line.
+    pub(in crate::explore) failures: Vec<(u32, String)>,
+    /// True if `random` had too many outcomes to try them all.
+    pub(in crate::explore) has_large_draw: bool,
+    /// The same for `choose`.
+    pub(in crate::explore) has_large_choice: bool,
+    /// True if a retransmission had to wait for earlier copies.
+    pub(in crate::explore) has_postponed: bool,
+    pub(in crate::explore) has_time_passed: bool,
+    pub(in crate::explore) cycles: CycleEvidence,
+}
+
+/// The results of the search for fair cycles, which one worker makes alone.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(in crate::explore) struct CycleEvidence {
+    /// True if all states within the budget were seen before.
+    pub follows_complete_search: bool,
+    /// What seems to grow without bound within the budget.
+    pub growing: Option<String>,
+    /// Of the first `eventually_` functions, as far as the search came.
+    pub verdicts: Vec<Liveness>,
+    /// As [`Evidence::handlers`].
+    pub handlers: Vec<u64>,
+}
+
+/// The verdict on an `eventually_` function.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::explore) enum Liveness {
+    Holds,
+    Violated,
+    /// These values seem to grow without bound.
+    Unbounded(String),
+    /// The search ended after so many states.
+    TooLarge(u64),
+    /// A retransmission waits for copies that never leave the network.
+    Blocked,
 }
 
 impl Evidence {
@@ -28,6 +71,44 @@ impl Evidence {
         self.histories.extend(other.histories);
         self.histories.sort_unstable();
         self.histories.dedup_by_key(|(hash, _)| *hash);
+        self.handlers.resize(self.handlers.len().max(other.handlers.len()), 0);
+        self.handlers.iter_mut().zip(other.handlers).for_each(|(count, more)| *count += more);
+        self.add_lines(&other.lines);
+        self.reached.extend(other.reached);
+        other.failures.into_iter().for_each(|(line, why)| self.add_failure(line, why));
+        self.has_large_draw |= other.has_large_draw;
+        self.has_large_choice |= other.has_large_choice;
+        self.has_postponed |= other.has_postponed;
+        self.has_time_passed |= other.has_time_passed;
+        if other.cycles != CycleEvidence::default() {
+            self.cycles = other.cycles;
+        }
+    }
+
+    pub(super) fn add_record(&mut self, record: &Record) {
+        self.has_large_draw |= record.has_large_draw;
+        self.has_large_choice |= record.has_large_choice;
+        self.add_lines(&record.lines);
+    }
+
+    fn add_lines(&mut self, lines: &[u32]) {
+        for line in lines {
+            if let Err(place) = self.lines.binary_search(line) {
+                self.lines.insert(place, *line);
+            }
+        }
+    }
+
+    pub(super) fn add_failure(&mut self, line: u32, why: String) {
+        if self.failures.iter().all(|(known, _)| *known != line) {
+            self.failures.push((line, why));
+        }
+    }
+
+    /// True if some outcomes of a choice were not tried. A program's own protocol draws without naming any.
+    pub(in crate::explore) fn is_sampled(&self, origin: &World) -> bool {
+        let is_native = origin.config().definition.is_some() && origin.config().source().is_none();
+        self.has_large_draw || self.has_large_choice || (is_native && origin.is_randomised())
     }
 
     /// The number of different histories that were judged.

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use super::base_state::BaseState;
+use super::annex::Annex;
+use super::base_state::{BaseState, locked};
+use super::branch::Branch;
 use super::effect::{LostMessages, Memory};
 use super::enabled::EnabledMoves;
 use super::lies::Lie;
@@ -13,8 +15,18 @@ use crate::explore::request::Plan;
 use crate::explore::search::{Pruned, Visit};
 use crate::model::budget::{Budget, Surprise};
 use crate::model::ids::{ClientId, Endpoint, NodeId};
-use crate::world::Envelope;
-use stdx::stable_hash::scramble;
+use crate::world::{Envelope, Status};
+
+/// A transition in detail, for the search for fair cycles and for replays.
+pub(in crate::explore) struct Transition {
+    /// Its move without outcomes; `None` for the first start.
+    pub step: Option<Move>,
+    pub branch: Branch,
+    /// The message, timer or action that it serves, as a hash.
+    pub event: u64,
+    /// False if it was not visited, because it has to wait.
+    pub is_taken: bool,
+}
 
 /// One state being expanded.
 pub(super) struct Expansion<'a> {
@@ -30,6 +42,8 @@ pub(super) struct Expansion<'a> {
     visit: Visit<'a, Worlds>,
     pruned: Pruned,
     goes_on: bool,
+    /// Where they are asked for.
+    transitions: Option<&'a mut Vec<Transition>>,
 }
 
 /// A move in a state: about which message, and what may still happen after it.
@@ -62,6 +76,7 @@ impl Change<'_> {
         base: Arc<BaseState>,
         left: Budget,
         called: u32,
+        annex: Option<Arc<Annex>>,
     ) -> Situation {
         let gone = usize::from(self.without.is_some()) + self.lost.len();
         let mut messages = Vec::with_capacity(state.messages.len() + self.sent.len() - gone);
@@ -76,7 +91,7 @@ impl Change<'_> {
             messages.extend(self.messages(state).cloned());
         }
         let messages = messages.into_boxed_slice();
-        Situation { base, messages, left, called }
+        Situation { base, messages, left, called, annex, is_fair: state.is_fair }
     }
 }
 
@@ -89,6 +104,7 @@ impl<'a> Expansion<'a> {
         state: &'a Situation,
         memory: &'a mut Memory,
         visit: Visit<'a, Worlds>,
+        transitions: Option<&'a mut Vec<Transition>>,
     ) -> Self {
         let (network, rest) =
             (state.network(), space.bases.renamings.rest(&state.left, state.called));
@@ -102,12 +118,19 @@ impl<'a> Expansion<'a> {
             visit,
             pruned: Pruned::default(),
             goes_on: true,
+            transitions,
         }
     }
 
     /// Looks at all that may happen. `memory` is that of its base state.
     pub fn take(mut self) -> Pruned {
         self.messages();
+        if let &Situation { is_fair: true, left, called, .. } = self.state {
+            for &(ref step, key) in &self.enabled.fair {
+                self.act(&Step { step, key, message: None, left, called });
+            }
+            return self.pruned;
+        }
         self.calls();
         self.lies();
         self.pruned.equal += self.enabled.equal;
@@ -156,19 +179,56 @@ impl<'a> Expansion<'a> {
         }
         let (space, state) = (self.space, self.state);
         let (bases, plan) = (&space.bases, space.plan());
-        let mut known = None;
-        let remembered = self.memory.place(step.key).unwrap_or_else(|| {
-            let effect;
-            (effect, known) = bases.effect(&state.base, like, envelope, plan);
-            self.memory.insert(step.key, effect)
-        });
-        let effect = &self.memory.effects[remembered];
-        let Some(sums) = &effect.after else { return };
+        let mut _kept_alive = Vec::new();
+        let places = match state.annex.as_ref().is_none_or(|annex| annex.allows(like)) {
+            true => self.memory.places(step.key).unwrap_or_else(|| {
+                self.memory.insert(step.key, |all| {
+                    _kept_alive = bases.effects(&state.base, like, envelope, plan, all)
+                })
+            }),
+            false => 0..0,
+        };
+        if places.is_empty() && state.is_fair && !like.is_action() {
+            // A timer that is not due yet must still fire at some time.
+            tell(&mut self.transitions, step, &Branch::default(), false);
+        }
+        for place in places {
+            if self.goes_on {
+                self.branch(step, like, envelope, place);
+            }
+        }
+    }
+
+    /// Takes the branch of a move whose effect is remembered at this place.
+    fn branch(
+        &mut self,
+        step: &Step<'_>,
+        like: &Move,
+        envelope: Option<&Envelope>,
+        remembered: usize,
+    ) {
+        let (space, state) = (self.space, self.state);
+        let (bases, plan) = (&space.bases, space.plan());
+        let (effect, mut known) = (&self.memory.effects[remembered], None);
+        let (sums, branch) = (&effect.after, effect.branch());
         let (sent, is_same_core) = (effect.sent(), sums[0] == state.base.sums[0]);
+        if copies_max(state, like, is_same_core).is_some_and(|most| is_crowded(state, sent, most)) {
+            self.pruned.budget += 1;
+            locked(&bases.evidence).has_postponed = true;
+            return tell(&mut self.transitions, step, branch, false);
+        }
+        if let Some(handler) = branch.handler
+            && (state.is_fair || self.transitions.is_none())
+        {
+            space.count(handler, state.is_fair);
+        }
         // A message that is used up is missed by liveness, and makes way on an ordered link.
         let is_missed = || {
             let used = envelope.filter(|_| step.message.is_some());
             used.is_some_and(|used| plan.needs_messages() || space.is_ordered(used))
+                || state.is_fair
+                || (!branch.timers.is_empty()
+                    && state.annex.as_ref().is_some_and(|it| it.has_zone()))
         };
         if plan.reductions.idle && sent.is_empty() && is_same_core && !is_missed() {
             self.pruned.idle += 1;
@@ -182,6 +242,9 @@ impl<'a> Expansion<'a> {
             Arc::clone(known.insert(base))
         };
         let lost = match effect.touched() {
+            _ if let Some(node) = like.loses_inbox(space.origin()) => (0..state.messages.len())
+                .filter(|place| state.messages[*place].to == node)
+                .collect(),
             Some(touched) if !is_same_core => lost(plan, state, step, touched, &mut base),
             _ => Vec::new(),
         };
@@ -201,9 +264,16 @@ impl<'a> Expansion<'a> {
             }
             least = least.min(sum);
         }
-        let fingerprint = scramble(least.wrapping_add(order(self, &change)));
-        let mut make = || change.situation(state, base(), step.left, step.called);
-        self.goes_on = (self.visit)(step.step, fingerprint, &mut make);
+        let annex =
+            state.annex.as_ref().map(|it| it.after(&state.base, like, branch, space.origin()));
+        let fingerprint = state.fingerprint(least.wrapping_add(order(self, &change)), &annex);
+        let mut make = || change.situation(state, base(), step.left, step.called, annex.clone());
+        tell(&mut self.transitions, step, branch, true);
+        self.goes_on = (self.visit)(
+            branch.step(step.step).as_ref().unwrap_or(step.step),
+            fingerprint,
+            &mut make,
+        );
         if let Some(base) = known {
             self.memory.effects[remembered].base = Arc::downgrade(&base);
         }
@@ -236,12 +306,12 @@ impl<'a> Expansion<'a> {
             // As in a run by time, a crash or a cut loses messages. Elsewhere that equals never arriving.
             let is_free = !self.enabled.is_whole
                 && (is_ordered || plan.needs_messages())
-                && state.base.split.is_undeliverable(envelope);
+                && (state.base.split.is_undeliverable(envelope) || is_orphan(state, envelope));
             if let Some(left) = if is_free { Some(state.left) } else { dropped } {
                 let change = Change { without: Some(place), lost: Vec::new(), sent: &[] };
                 let older = if is_ordered { equal().count() as u64 } else { 0 };
                 let step = &Move::Drop(hash.wrapping_add(older));
-                self.remain(&Step { step, key: 0, message: None, left, called }, &change);
+                self.remain(&Step { step, key: hash, message: None, left, called }, &change);
             }
             if self.can_arrive(envelope, before) {
                 let (step, message) = (&Move::Deliver(hash), Some(place));
@@ -262,7 +332,7 @@ impl<'a> Expansion<'a> {
     }
 
     fn lies(&mut self) {
-        let Situation { base, messages, left, called } = self.state;
+        let Situation { base, messages, left, called, .. } = self.state;
         for Lie { step, envelope } in &self.enabled.lies {
             // Most lies are ignored, and checkers need not look at those.
             if self.space.bases.is_ignored(base, envelope, self.space.plan()) {
@@ -286,8 +356,13 @@ impl<'a> Expansion<'a> {
         network.add(&state.base.sums);
         let rest = self.space.bases.renamings.rest(&step.left, step.called);
         let least = network.least_with(&rest.0[..state.base.sums.len()]);
-        let fingerprint = scramble(least.wrapping_add(order(self, change)));
-        let mut make = || change.situation(state, Arc::clone(&state.base), step.left, step.called);
+        let (base, branch) = (&state.base, &Branch::default());
+        let annex =
+            state.annex.as_ref().map(|it| it.after(base, step.step, branch, self.space.origin()));
+        let fingerprint = state.fingerprint(least.wrapping_add(order(self, change)), &annex);
+        let mut make =
+            || change.situation(state, Arc::clone(base), step.left, step.called, annex.clone());
+        tell(&mut self.transitions, step, branch, true);
         self.goes_on = (self.visit)(step.step, fingerprint, &mut make);
     }
 
@@ -320,6 +395,43 @@ impl<'a> Expansion<'a> {
         let is_left = |other: usize| self.state.called & 1 << other == 0;
         (0..offer).any(|other| offers[other] == offers[offer] && is_left(other))
     }
+}
+
+fn tell(all: &mut Option<&mut Vec<Transition>>, step: &Step<'_>, branch: &Branch, is_taken: bool) {
+    if let Some(all) = all {
+        all.push(Transition {
+            step: Some(step.step.clone()),
+            branch: branch.clone(),
+            event: step.key,
+            is_taken,
+        });
+    }
+}
+
+/// True if a message may be lost because its sender has crashed.
+fn is_orphan(state: &Situation, envelope: &Envelope) -> bool {
+    let world = &state.base.split;
+    !state.is_fair
+        && world.config().crash_loses_messages() == Some(true)
+        && envelope.from.node().is_some_and(|node| world.status(node) == Status::Down)
+}
+
+/// The most copies of a message that a move may bring about, if no budget bounds it. Otherwise a protocol
+/// that retransmits would have infinitely many states.
+fn copies_max(state: &Situation, step: &Move, changes_no_node: bool) -> Option<usize> {
+    match step {
+        Move::Act(_) if step.is_action() => changes_no_node.then_some(2),
+        Move::Act(_) if state.is_fair => Some(if changes_no_node { 1 } else { 2 }),
+        _ => None,
+    }
+}
+
+/// True if one of these messages has so many copies in flight, or another one, such as an answer, has more.
+fn is_crowded(state: &Situation, sent: &[Arc<Flying>], most: usize) -> bool {
+    let copies = |of: &Flying| state.messages.iter().filter(|it| it.hash == of.hash).count();
+    let piles_up = |it: &Arc<Flying>| copies(it) > most;
+    !sent.is_empty()
+        && (sent.iter().any(|it| copies(it) >= most) || state.messages.iter().any(piles_up))
 }
 
 /// The order of messages after a step, where a link keeps it.

@@ -1,7 +1,9 @@
 //! Worlds as states to search: what is shared between them, what may happen in each, and which of them are
 //! one.
 
+mod annex;
 mod base_state;
+mod branch;
 mod effect;
 mod enabled;
 mod evidence;
@@ -9,11 +11,16 @@ mod expand;
 mod hints;
 mod lies;
 mod moves;
+mod replay;
 mod symmetry;
 mod values;
+mod verdicts;
 mod worlds;
+mod zone;
 
 pub use evidence::Evidence;
+pub(super) use evidence::Liveness;
 pub use moves::Move;
 pub(super) use moves::{key_of, message_of};
+pub(super) use replay::{END_OF_FAULTS, loop_mark};
 pub use worlds::{Situation, Worlds};

@@ -3,7 +3,8 @@
 
 use crate::explore::request::{Plan, leads};
 use crate::model::action::{Action, ActionKind};
-use crate::model::ids::{ClientId, MessageId, NodeId};
+use crate::model::command::Command;
+use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::model::operation::Operation;
 use crate::world::bounds::MESSAGES_MAX;
 use crate::world::{Envelope, World};
@@ -12,7 +13,8 @@ use stdx::stable_hash::hash_of;
 /// An action, wherever it happens.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Move {
-    /// The message of this hash arrives.
+    /// The message of this hash arrives. A hash that no message has stands for any move with the outcomes of
+    /// its choices; [`super::Worlds::actions`] resolves it.
     Deliver(u64),
     /// It is lost. On an ordered link the number of equal messages before it is added to the hash.
     Drop(u64),
@@ -39,11 +41,22 @@ type Apply<'a> = &'a mut dyn FnMut(&mut World, Action) -> Option<()>;
 
 impl Move {
     /// A number that tells it apart from other messages and calls that may happen in one world.
-    pub(super) fn key(&self) -> u64 {
+    pub(in crate::explore) fn key(&self) -> u64 {
         match self {
             Move::Deliver(hash) => *hash,
             other => hash_of(other),
         }
+    }
+
+    /// True if it calls an `action_` function.
+    pub(super) fn is_action(&self) -> bool {
+        matches!(self, Move::Act(kind) if matches!(Command::of(kind), Some(Command::Action(_))))
+    }
+
+    /// The node whose incoming messages it loses.
+    pub(super) fn loses_inbox(&self, world: &World) -> Option<Endpoint> {
+        let Move::Act(ActionKind::Crash(node)) = self else { return None };
+        (world.config().crash_loses_messages() == Some(true)).then_some(Endpoint::Node(*node))
     }
 
     /// A bit for each operation or other action on offer that it is.
@@ -85,6 +98,13 @@ impl Move {
                 matches!(self, Move::Duplicate(_)) && world.is_ordered(world.envelope(message)?);
         }
         apply(world, action)?;
+        if let Some(node) = self.loses_inbox(world) {
+            let lost: Vec<_> =
+                world.envelopes().filter(|it| it.to == node).map(|it| it.id).collect();
+            for message in lost {
+                apply(world, ActionKind::Drop(message).at(world.now_ms()))?;
+            }
+        }
         let is_lie = matches!(self, Move::Act(ActionKind::Lie { .. }));
         let is_prompt = matches!(self, Move::Call { .. }) && plan.reductions.prompt;
         if is_lie || is_prompt || is_ordered_copy {
@@ -104,6 +124,13 @@ impl Move {
     fn action(&self, world: &World, plan: &Plan) -> Option<Action> {
         let message = |hash: u64| message_of(world, hash);
         let now_ms = world.now_ms();
+        let reads_clock = world.config().declares(|it| it.reads_clock);
+        // With timers in order, the clock cannot pass a due time.
+        let is_in_order =
+            reads_clock && world.config().design().is_some_and(|it| it.has_ordered_timers);
+        let first_due_ms =
+            is_in_order.then(|| world.due_times().map(|(_, due_ms)| due_ms).min()).flatten();
+        let latest_ms = first_due_ms.unwrap_or(u64::MAX).max(now_ms);
         let kind = match self {
             Move::Deliver(hash) => ActionKind::Deliver(message(*hash)?),
             Move::Drop(hash) => ActionKind::Drop(message(*hash)?),
@@ -114,7 +141,13 @@ impl Move {
                 node: Some(*node),
                 operation: plan.offers.get(usize::from(*offer))?.clone(),
             },
-            Move::Wait => return Some(ActionKind::Wait.at(now_ms + u64::from(plan.wait_ms))),
+            Move::Wait => {
+                return Some(ActionKind::Wait.at(latest_ms.min(now_ms + u64::from(plan.wait_ms))));
+            }
+            Move::Act(kind @ ActionKind::Fire { node, timer }) if reads_clock => {
+                let (_, due_ms) = world.due_times().find(|(it, _)| *it == (*node, *timer))?;
+                return (due_ms <= latest_ms).then(|| kind.clone().at(due_ms.max(now_ms)));
+            }
             Move::Act(kind) => kind.clone(),
         };
         Some(kind.at(now_ms))

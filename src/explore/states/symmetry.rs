@@ -53,6 +53,8 @@ pub(super) struct Flying {
     pub hash: u64,
     pub to: Endpoint,
     pub parts: SymmetryHashes,
+    /// The hash of what the properties of source code can see of it.
+    pub projection: u64,
     pub envelope: Arc<Envelope>,
 }
 
@@ -157,7 +159,13 @@ impl Renamings {
             true => SymmetryHashes::One(scramble(envelope.hash)),
             false => SymmetryHashes::Many(self.names.iter().map(part).collect()),
         };
-        Flying { hash: envelope.hash, to: envelope.to, parts, envelope }
+        Flying {
+            hash: envelope.hash,
+            to: envelope.to,
+            parts,
+            projection: self.origin.message_projection(&envelope),
+            envelope,
+        }
     }
 }
 

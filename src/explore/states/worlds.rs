@@ -14,22 +14,28 @@
 //! deliverable until it is delivered or dead. Liveness and ordered links can tell that from a loss; there a
 //! message is dropped, at the cost of a budget or because its receiver is down or cut off.
 
-use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
+use language::Handler;
+
+use super::annex::Annex;
 use super::base_state::{BaseState, BaseStates, locked};
+use super::branch::{Branch, Branches};
 use super::effect::Memory;
-use super::evidence::Evidence;
-use super::expand::Expansion;
+use super::evidence::{CycleEvidence, Evidence};
+use super::expand::{Expansion, Transition};
 use super::moves::Move;
 use super::symmetry::{Flying, Renamings, Sums};
+use super::verdicts::Verdicts;
 use crate::explore::request::Judged;
 use crate::explore::request::liveness;
 use crate::explore::request::{Goal, Plan};
 use crate::explore::search::{Finding, Pruned, Space, Visit};
 use crate::history::promise::is_telling;
-use crate::model::action::Action;
 use crate::model::budget::Budget;
 use crate::model::ids::Endpoint;
+use crate::protocol::Sheet;
 use crate::world::{Envelope, SplitWorld, Violation, World};
 use stdx::compact_sort::{self, pair};
 use stdx::stable_hash::{hash_of, scramble};
@@ -43,6 +49,9 @@ pub struct Situation {
     pub(super) left: Budget,
     /// A bit for each operation or other action on offer that has happened.
     pub(super) called: u32,
+    pub(super) annex: Option<Arc<Annex>>,
+    /// True after the end of faults.
+    pub(super) is_fair: bool,
 }
 
 impl Situation {
@@ -51,6 +60,37 @@ impl Situation {
         let mut sums = Sums::ZERO;
         self.messages.iter().for_each(|flying| sums.add(&flying.parts));
         sums
+    }
+
+    /// The fingerprint of itself or of a successor, from the sum of all other parts.
+    pub(super) fn fingerprint(&self, sum: u64, annex: &Option<Arc<Annex>>) -> u64 {
+        scramble(sum ^ annex.as_ref().map_or(0, |annex| annex.hash) ^ u64::from(self.is_fair))
+    }
+
+    pub(super) fn before(&self) -> Option<&SplitWorld> {
+        Some(&self.annex.as_ref()?.before.as_ref()?.split)
+    }
+
+    fn is_unstarted(&self) -> bool {
+        self.annex.as_ref().is_some_and(|annex| annex.is_unstarted)
+    }
+
+    /// The same world, in which only messages, timers, retries and actions happen from now on.
+    pub(in crate::explore) fn without_faults(self) -> Self {
+        Situation { left: Budget::default(), called: 0, is_fair: true, ..self }
+    }
+
+    pub(in crate::explore) fn is_fair(&self) -> bool {
+        self.is_fair
+    }
+
+    /// A dead end as properties see it in the long run: one step earlier it was the same.
+    pub(in crate::explore) fn stuttered(&self) -> Self {
+        Situation { annex: None, ..self.clone() }
+    }
+
+    pub(in crate::explore) fn message_count(&self) -> usize {
+        self.messages.len()
     }
 
     /// The rest of the budget.
@@ -69,6 +109,7 @@ impl Situation {
         for flying in &self.messages {
             let _ = world.put_back(&flying.envelope);
         }
+        world.leave_search(self.before());
         world
     }
 }
@@ -80,19 +121,45 @@ pub struct Worlds {
     keeps_order: bool,
     pub(super) bases: BaseStates,
     judged: Judged,
+    /// True if a finding needs the whole world with its messages.
+    needs_worlds: bool,
+    pub(super) verdicts: Verdicts,
+    /// The transitions of each handler, within the budget and after the end of faults.
+    handlers: Vec<[AtomicU64; 2]>,
+    is_counting: AtomicBool,
+    cycles: Mutex<CycleEvidence>,
+    /// The evidence before the search for cycles, which checks no invariant.
+    within_budget: OnceLock<Evidence>,
 }
 
 impl Worlds {
     /// The worlds that can be reached from `origin`.
     pub fn new(origin: World, plan: Plan) -> Self {
-        let plan = plan.sound();
+        let plan = plan.sound(&origin);
         // Of what clients saw a goal can tell as well as a model can.
         let tells = plan.properties.has_models() || plan.goal.iter().any(Goal::tells_of_history);
         let history_since = tells.then(|| origin.step());
         let bases = BaseStates::new(Renamings::new(&origin, &plan), history_since);
         let judged = Judged::default();
         let keeps_order = origin.keeps_order();
-        Worlds { keeps_order, origin, plan, bases, judged }
+        let Sheet { messages, timers, operations, commands, .. } = origin.sheet();
+        let handlers = 1 + messages.len() + timers.len() + operations.len() + commands.len();
+        Worlds {
+            needs_worlds: match plan.goal.is_empty() {
+                true => plan.properties.scheduled(origin.config()).look_ahead(),
+                false => plan.needs_messages(),
+            },
+            verdicts: Verdicts::new(origin.config()),
+            handlers: (0..handlers).map(|_| Default::default()).collect(),
+            is_counting: AtomicBool::new(true),
+            cycles: Mutex::default(),
+            within_budget: OnceLock::new(),
+            keeps_order,
+            origin,
+            plan,
+            bases,
+            judged,
+        }
     }
 
     /// The world that a search begins in.
@@ -105,14 +172,118 @@ impl Worlds {
         &self.plan
     }
 
-    /// A run as the actions that repeat it in the world that it begins in.
-    pub fn actions(&self, steps: &[Move]) -> Option<Vec<Action>> {
-        let mut world = self.origin.clone();
-        let mut actions = Vec::new();
-        for step in steps {
-            step.carry_out(&mut world, &self.plan, &mut |action| actions.push(action))?;
+    pub(in crate::explore) fn is_design(&self) -> bool {
+        self.origin.config().is_design()
+    }
+
+    /// The `eventually_` functions, if they are looked for.
+    pub(in crate::explore) fn goals(&self) -> &[Handler] {
+        let Plan { goal, properties, .. } = &self.plan;
+        let is_asked = goal.is_empty() && (properties.liveness || properties.converged);
+        self.origin.config().code().filter(|_| is_asked).map_or(&[], |code| &code.program().goals)
+    }
+
+    /// True if the faults can end in a state.
+    pub(in crate::explore) fn is_repaired(&self, state: &Situation) -> bool {
+        !state.is_unstarted() && state.base.enabled(&self.bases, &self.plan).is_repaired
+    }
+
+    /// As [`Space::successors`], with the details of each transition.
+    pub(in crate::explore) fn transitions(
+        &self,
+        state: &Situation,
+        visit: Visit<'_, Self>,
+    ) -> Vec<Transition> {
+        let mut transitions = Vec::new();
+        self.expand(state, visit, Some(&mut transitions));
+        transitions
+    }
+
+    fn expand(
+        &self,
+        state: &Situation,
+        visit: Visit<'_, Self>,
+        mut transitions: Option<&mut Vec<Transition>>,
+    ) -> Pruned {
+        if state.is_unstarted() {
+            let mut branches = Branches::new();
+            while let Some((world, branch)) = self.start(&mut branches) {
+                let (next, step) = (self.first(world, Some(&branch)), branch.step(&Move::Wait));
+                if let Some(all) = &mut transitions {
+                    all.push(Transition { step: None, branch, event: 0, is_taken: true });
+                }
+                if !step
+                    .is_some_and(|step| visit(&step, self.fingerprint(&next), &mut || next.clone()))
+                {
+                    break;
+                }
+            }
+            return Pruned::default();
         }
-        Some(actions)
+        // If the base state's cache is in use by another state, work without it.
+        match state.base.memory.try_lock() {
+            Ok(mut memory) => Expansion::new(self, state, &mut memory, visit, transitions).take(),
+            Err(_) => {
+                Expansion::new(self, state, &mut Memory::default(), visit, transitions).take()
+            }
+        }
+    }
+
+    /// The next branch of the first start of source code.
+    fn start(&self, branches: &mut Branches) -> Option<(World, Branch)> {
+        let outcomes = branches.take().filter(|_| self.origin.config().code().is_some())?;
+        let mut world = self.origin.clone().searched();
+        world.start_anew(&outcomes);
+        let evidence = &mut *locked(&self.bases.evidence);
+        evidence.coverage.add(world.coverage());
+        let branch = branches.ran(world.record(), 0, evidence);
+        Some((world, branch))
+    }
+
+    /// The state of a world in which the search has done nothing.
+    fn first(&self, world: World, start: Option<&Branch>) -> Situation {
+        let (base, messages) = self.bases.of(world.clone().searched(), &self.plan);
+        let annex = Annex::first(&world, &base, start);
+        Situation { base, messages, left: self.plan.budget, called: 0, annex, is_fair: false }
+    }
+
+    /// Counts a transition of a handler. Each worker has a space of its own, so nothing races.
+    pub(super) fn count(&self, handler: u16, is_fair: bool) {
+        if is_fair || self.is_counting.load(Relaxed) {
+            let count = &self.handlers[usize::from(handler)][usize::from(is_fair)];
+            count.store(count.load(Relaxed) + 1, Relaxed);
+        }
+    }
+
+    pub(in crate::explore) fn cycle_evidence(&self) -> MutexGuard<'_, CycleEvidence> {
+        locked(&self.cycles)
+    }
+
+    /// Closes the evidence on invariants. Without any, all that the search for cycles exercises counts too.
+    pub(in crate::explore) fn end_first_search(&self, is_complete: bool) {
+        self.set_counting(false);
+        self.cycle_evidence().follows_complete_search = is_complete;
+        if self.origin.sheet().invariants.len() > 1 {
+            self.within_budget.get_or_init(|| locked(&self.bases.evidence).clone());
+        }
+    }
+
+    /// The evidence of [`crate::explore::with_cycles`], to be added to that of the workers before it.
+    pub fn liveness_evidence(&self) -> Evidence {
+        let mut evidence = locked(&self.bases.evidence).clone();
+        evidence.cycles = self.cycle_evidence().clone();
+        match self.within_budget.get() {
+            Some(within) => {
+                evidence.outlook.missed |= evidence.coverage.missed().0;
+                (evidence.coverage, evidence.lines) = (within.coverage, within.lines.clone());
+                evidence.has_time_passed = within.has_time_passed;
+            }
+            None => {
+                evidence.cycles.handlers =
+                    self.handlers.iter().map(|[_, it]| it.load(Relaxed)).collect()
+            }
+        }
+        evidence
     }
 
     /// The number of histories judged, the number of those that stayed undecided, and
@@ -128,7 +299,9 @@ impl Worlds {
 
     /// What the states so far have exercised and judged.
     pub fn evidence(&self) -> Evidence {
-        let mut evidence = locked(&self.bases.evidence).clone();
+        let mut evidence = self.liveness_evidence();
+        evidence.handlers = self.handlers.iter().map(|[it, _]| it.load(Relaxed)).collect();
+        evidence.reached = self.verdicts.reached();
         evidence.coverage.add(self.origin.coverage());
         Evidence { histories: self.judged.histories(), ..evidence }
     }
@@ -146,7 +319,7 @@ impl Worlds {
             let is_reached = self.plan.goal.iter().all(|goal| goal.is_reached(world));
             return is_reached.then_some(Finding::Goal);
         }
-        let properties = self.plan.properties;
+        let properties = self.plan.properties.scheduled(world.config());
         let violated = self.violated(world.violations());
         if violated.is_some() {
             return violated;
@@ -211,16 +384,21 @@ impl Space for Worlds {
     type Step = Move;
 
     fn initial(&self) -> Vec<Situation> {
-        let (base, messages) = self.bases.of(self.origin.clone(), &self.plan);
-        vec![Situation { base, messages, left: self.plan.budget, called: 0 }]
+        let start =
+            self.start(&mut Branches::new()).filter(|_| self.origin.step() == 0).map(|(_, it)| it);
+        let mut first = self.first(self.origin.clone(), start.as_ref());
+        if start.is_some_and(|start| !start.outcomes.is_empty()) {
+            first.annex = Some(Annex::unstarted());
+        }
+        vec![first]
     }
 
     fn successors(&self, state: &Situation, visit: Visit<'_, Self>) -> Pruned {
-        // If the base state's cache is in use by another state, work without it.
-        match state.base.memory.try_lock() {
-            Ok(mut memory) => Expansion::new(self, state, &mut memory, visit).take(),
-            Err(_) => Expansion::new(self, state, &mut Memory::default(), visit).take(),
-        }
+        self.expand(state, visit, None)
+    }
+
+    fn set_counting(&self, is_counting: bool) {
+        self.is_counting.store(is_counting, Relaxed);
     }
 
     fn fingerprint(&self, state: &Situation) -> u64 {
@@ -229,7 +407,7 @@ impl Space for Worlds {
         sums.add(&state.base.sums);
         let rest = self.bases.renamings.rest(&state.left, state.called);
         let least = sums.least_with(&rest.0[..state.base.sums.len()]);
-        scramble(least.wrapping_add(order))
+        state.fingerprint(least.wrapping_add(order), &state.annex)
     }
 
     fn finding(&self, state: &Situation) -> Option<Finding> {
@@ -242,7 +420,8 @@ impl Space for Worlds {
                 why: why.clone(),
             });
         }
-        if self.plan.needs_messages() {
+        self.note_reached(state);
+        if self.needs_worlds || self.has_bad_messages(state) {
             return self.finding_in(&state.world());
         }
         state.base.finding(|apart| self.finding_apart(apart))

@@ -44,11 +44,16 @@ pub fn partners(context: &mut Ctx<'_>, node: &mut Node) -> Vec<NodeId> {
         node.disk.choices += 1;
         let key = [u64::from(context.me.0), node.disk.choices, context.now_ms];
         let left = u64::from(end - first) - taken.len() as u64;
-        let mut pick = first + (draw(0, Purpose::Workload, key) % left) as u16;
-        for other in &taken {
-            pick += u16::from(other.0 <= pick);
-        }
-        let pick = NodeId(pick);
+        let partner = |outcome: u16| {
+            NodeId(
+                taken.iter().fold(first + outcome, |pick, other| pick + u16::from(other.0 <= pick)),
+            )
+        };
+        let word = &mut |_: &Ctx<'_>| draw(0, Purpose::Workload, key);
+        let pick = partner(match left {
+            1 => 0,
+            _ => context.choose((left.into(), true), word, &|it| partner(it).to_string()) as u16,
+        });
         taken.insert(taken.partition_point(|other| *other < pick), pick);
         chosen.push(pick);
     }

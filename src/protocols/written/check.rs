@@ -1,14 +1,17 @@
 //! The invariants of a written protocol, and what must hold once all is repaired. A text says what must be
 //! so; the sentence that says why it is not is made here.
 
-use language::{Handler, Verdict};
+use std::any::Any;
+use std::borrow::Cow;
+
+use language::{Graph, Handler, Problem, Snapshot, Verdict};
 
 use super::blame::Inquiry;
-use super::state::{Code, Node, Setup};
-use super::{Running, Written};
+use super::state::{Code, Disk, Message, Node, Setup};
+use super::{Written, code_in};
 use crate::model::ids::NodeId;
 use crate::model::view::Meter;
-use crate::protocol::Cluster;
+use crate::protocol::{Cluster, seen};
 use stdx::worded;
 use stdx::{Phrase, phrase};
 
@@ -17,53 +20,139 @@ const NAMED_MAX: usize = 4;
 /// The most work spent on finding those nodes, for one property.
 const BLAME_WORK_MAX: u64 = 500_000;
 
-/// The running honest nodes, and the numbers around them: nothing is promised of liars.
+/// A node as a property sees it.
+struct Member<'a> {
+    id: NodeId,
+    state: Cow<'a, Graph>,
+    is_up: bool,
+    is_liar: bool,
+}
+
+impl<'a> Member<'a> {
+    /// Of a running node, or of the disk of a crashed one.
+    fn new(code: &Code, id: NodeId, state: &'a dyn Any) -> Self {
+        match state.downcast_ref::<Node>() {
+            Some(node) => {
+                Member { id, state: Cow::Borrowed(&node.state), is_up: true, is_liar: node.is_liar }
+            }
+            None => {
+                let Disk { state, is_liar, .. } = seen(state);
+                let state = Cow::Owned(code.program.node(id.0, state.as_deref()));
+                Member { id, state, is_up: false, is_liar: *is_liar }
+            }
+        }
+    }
+}
+
+/// A property with its inputs.
 pub(super) struct Checked<'a> {
-    pub running: Vec<Running<'a>>,
-    pub setup: Setup,
+    code: &'a Code,
+    property: &'a Handler,
+    /// All nodes if it can see them, or else the running honest ones: nothing is promised of liars.
+    members: Vec<Member<'a>>,
+    before: Vec<Member<'a>>,
+    messages: Vec<(u16, u16, &'a language::Message)>,
+    ghost: Option<&'a Graph>,
+    now_ms: u64,
+    setup: Setup,
+}
+
+/// The messages in flight, in an order that tells nothing of the run: states that a search takes for one
+/// must get one verdict. Those on an ordered link keep their order.
+fn messages<'a>(
+    code: &Code,
+    cluster: &Cluster<'a, Written>,
+) -> Vec<(u16, u16, &'a language::Message)> {
+    let mut ranked = Vec::new();
+    cluster.state.members.messages(&mut |from, to, message, is_ordered| {
+        let held = &seen::<Message>(&**message).held;
+        let rank = match is_ordered {
+            true => stdx::compact_sort::pair(from.0.into(), to.0.into()),
+            false => code.program.message_projection(from.0, to.0, held),
+        };
+        ranked.push((rank, (from.0, to.0, held)));
+    });
+    stdx::compact_sort::by_number(&mut ranked, |(rank, _)| *rank);
+    ranked.into_iter().map(|(_, message)| message).collect()
 }
 
 impl<'a> Checked<'a> {
-    pub fn new(cluster: &Cluster<'a, Written>) -> Self {
+    pub fn new(code: &'a Code, cluster: &Cluster<'a, Written>, property: &'a Handler) -> Self {
+        let sees_all = property.reads_everyone() || code.program.design().detects_failures;
+        let now = |id| match cluster.node(id) {
+            Some(node) => (sees_all || !node.is_liar).then(|| Member::new(code, id, node)),
+            None => sees_all.then(|| Member::new(code, id, cluster.disk(id))),
+        };
+        let before = cluster.ids().filter(|_| property.reads_before());
         Checked {
-            running: cluster
-                .ids()
-                .filter_map(|id| Some((id, cluster.node(id).filter(|node| !node.is_liar)?)))
+            code,
+            property,
+            members: cluster.ids().filter_map(now).collect(),
+            before: before
+                .map(|id| Member::new(code, id, cluster.state.members.before(id)))
                 .collect(),
+            messages: if property.reads_messages() { messages(code, cluster) } else { Vec::new() },
+            ghost: code.ghost(cluster.state.variables),
+            now_ms: cluster.state.now_ms,
             setup: Setup::new(cluster.node_count(), cluster.settings),
         }
     }
 
-    fn states(&self) -> Vec<&'a language::Node> {
-        self.running.iter().map(|(_, node)| &*node.state).collect()
+    /// The `eventually_` functions.
+    pub fn goals(cluster: &Cluster<'a, Written>) -> impl Iterator<Item = Self> {
+        let of = move |code: &'a Code| {
+            code.program.goals.iter().map(move |goal| Self::new(code, cluster, goal))
+        };
+        code_in(cluster).into_iter().flat_map(of).filter(Self::has_subject)
     }
 
-    /// Why something does not hold of some nodes, in the program's words; `None` where it holds.
-    fn broken(
-        &self,
-        code: &Code,
-        property: &Handler,
-        states: &[&language::Node],
-    ) -> Option<String> {
+    /// False if it speaks of running nodes alone, and none runs.
+    pub fn has_subject(&self) -> bool {
+        let property = self.property;
+        self.members.iter().any(|member| member.is_up && !member.is_liar)
+            || property.inputs.is_empty()
+            || property.reads_everyone()
+            || property.reads_messages()
+            || property.reads_before()
+    }
+
+    fn states(&self) -> Vec<&Graph> {
+        self.members.iter().map(|member| &*member.state).collect()
+    }
+
+    pub fn verdict(&self) -> Result<Verdict, Problem> {
+        self.verdict_on(&self.states())
+    }
+
+    /// The verdict if the members had these states.
+    fn verdict_on(&self, states: &[&Graph]) -> Result<Verdict, Problem> {
+        let all = || states.iter().copied().zip(&self.members);
+        let nodes: Vec<_> =
+            all().filter(|(_, it)| it.is_up && !it.is_liar).map(|(state, _)| state).collect();
+        let everyone: Vec<_> = all().map(|(state, member)| (state, member.is_up)).collect();
+        let before: Vec<_> = self.before.iter().map(|it| (&*it.state, it.is_up)).collect();
+        let mut snapshot = Snapshot::default();
+        (snapshot.nodes, snapshot.everyone, snapshot.before) = (&nodes, &everyone, &before);
+        (snapshot.messages, snapshot.ghost, snapshot.now_ms) =
+            (&self.messages, self.ghost, self.now_ms as i64);
         let mut random = |least, _| least;
-        let surroundings = self.setup.surroundings(&mut random);
-        match code.program.check(property, states, surroundings) {
-            Ok(Verdict::Holds) => None,
-            Ok(Verdict::Broken(why)) => Some(why),
-            Err(problem) => Some(format!("it cannot be checked: {problem}")),
-        }
+        self.code.program.evaluate(self.property, &snapshot, self.setup.surroundings(&mut random))
     }
 
-    /// Why a property does not hold, if `blames` with the nodes and values at fault; `None` where it holds.
-    pub fn reason(&self, code: &Code, property: &Handler, blames: bool) -> Option<Phrase> {
-        let states = self.states();
-        let why = self.broken(code, property, &states)?;
+    /// Why it does not hold, if `blames` with the nodes and values at fault; `None` where it holds.
+    pub fn reason(&self, blames: bool) -> Option<Phrase> {
+        let (Checked { code, property, .. }, states) = (self, self.states());
+        let why = match self.verdict_on(&states) {
+            Ok(Verdict::Holds) => return None,
+            Ok(Verdict::Broken(why)) => why,
+            Err(problem) => format!("it cannot be checked: {problem}"),
+        };
         let is_said = property.about.as_deref().unwrap_or(&property.name) != why;
         if is_said || !blames {
             return Some(Phrase::Plain(why));
         }
         let fields = code.program.fields_read_by(property);
-        let holds = |states: &[&language::Node]| self.broken(code, property, states).is_none();
+        let holds = |states: &[&language::Node]| self.verdict_on(states) == Ok(Verdict::Holds);
         // The inquiry must not use up the work that other invariants of the action need.
         let meter = stdx::meter::Meter::start(BLAME_WORK_MAX);
         let mut blamed =
@@ -73,8 +162,7 @@ impl<'a> Checked<'a> {
         }
         let has_culprit = !blamed.is_empty() || states.len() == 1;
         let blamed = if blamed.is_empty() { (0..states.len()).collect() } else { blamed };
-        let facts =
-            |place: &usize| facts(code, &fields, self.running[*place].0, self.running[*place].1);
+        let facts = |place: &usize| facts(code, &fields, self.members[*place].id, states[*place]);
         let mut nodes: Vec<String> = blamed.iter().take(NAMED_MAX).map(facts).collect();
         if blamed.len() > NAMED_MAX {
             nodes.push("…".to_owned());
@@ -96,9 +184,9 @@ impl<'a> Checked<'a> {
         })
     }
 
-    /// `n1, n2 and n4`, for places among the running nodes.
+    /// `n1, n2 and n4`, for places among the members.
     fn names(&self, places: &[usize]) -> Phrase {
-        let ids: Vec<NodeId> = places.iter().map(|place| self.running[*place].0).collect();
+        let ids: Vec<NodeId> = places.iter().map(|place| self.members[*place].id).collect();
         match ids.as_slice() {
             _ if ids.len() > NAMED_MAX => phrase!("{0} nodes", ids.len()),
             [others @ .., last] if !others.is_empty() => {
@@ -108,21 +196,17 @@ impl<'a> Checked<'a> {
         }
     }
 
-    /// A meter for each thing that must hold in the end.
-    pub fn meters(&self, code: &Code) -> Vec<Meter> {
-        let meter = |goal: &Handler| Meter {
-            name: super::kept::word(goal.about.as_deref().unwrap_or(&goal.name)),
-            value: u64::from(self.broken(code, goal, &self.states()).is_none()),
-            of: 1,
-        };
-        code.program.goals.iter().map(meter).collect()
+    /// The meter of something that must hold in the end.
+    pub fn meter(&self) -> Meter {
+        let name = super::kept::word(self.property.about.as_deref().unwrap_or(&self.property.name));
+        Meter { name, value: u64::from(self.verdict() == Ok(Verdict::Holds)), of: 1 }
     }
 }
 
 /// `n1: role leader, term 2`.
-fn facts(code: &Code, fields: &[usize], id: NodeId, node: &Node) -> String {
+fn facts(code: &Code, fields: &[usize], id: NodeId, state: &Graph) -> String {
     let fact = |place: &usize| {
-        let value = super::view::shown_value(&code.program, &node.state, *place);
+        let value = super::view::shown_value(&code.program, state, *place);
         format!("{} {value}", code.program.fields[*place].name)
     };
     match fields.iter().map(fact).collect::<Vec<_>>() {

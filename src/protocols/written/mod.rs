@@ -6,6 +6,7 @@
 mod blame;
 mod check;
 mod comments;
+mod event;
 mod figure;
 mod inspected;
 mod kept;
@@ -13,29 +14,29 @@ mod lies;
 mod node_names;
 mod read;
 mod sheet;
+mod source_code;
 mod state;
 mod view;
 
 use std::sync::Arc;
 
-use language::{Effect, Event, Graph, Surroundings, Value};
+use language::{Event, Graph, Value};
 
 use crate::model::card::Card;
 use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
-use crate::model::operation::{OPERATION_KINDS, Outcome, Text};
+use crate::model::operation::Text;
 use crate::model::view::{Field, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
-use crate::protocol::{
-    Answer, Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source,
-};
+use crate::protocol::{Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source};
 use consistency::Model;
-use stdx::stable_hash::hash_of;
 use stdx::{Phrase, phrase};
 
 use check::Checked;
+use event::happen;
+pub use read::{DESIGNS, faults};
 use state::Setup;
 pub use state::{Code, Disk, Message, Node};
 
@@ -43,8 +44,13 @@ pub use state::{Code, Disk, Message, Node};
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Written;
 
-/// A running node with its name.
-type Running<'a> = (NodeId, &'a Node);
+/// The program of a cluster.
+fn code_in<'a>(cluster: &Cluster<'a, Written>) -> Option<&'a Code> {
+    match cluster.node(NodeId(0)) {
+        Some(node) => Some(&node.code),
+        None => cluster.disk(NodeId(0)).code.as_deref(),
+    }
+}
 
 /// The program of a disk. A world gives each of its disks one; a disk made otherwise has the usual.
 fn code_of(disk: &Disk) -> Option<Arc<Code>> {
@@ -53,102 +59,6 @@ fn code_of(disk: &Disk) -> Option<Arc<Code>> {
         usual.disk.downcast_ref::<Disk>()?.code.clone()
     };
     disk.code.clone().or_else(usual)
-}
-
-/// All that a draw depends on beside the node and the moment.
-fn key_of(event: &Event<'_>) -> u64 {
-    match event {
-        Event::Start => hash_of(&0_u8),
-        Event::Message { from, message } => hash_of(&(1_u8, from, message)),
-        Event::Timer(timer) => hash_of(&(2_u8, timer)),
-        Event::Request { client, .. } => hash_of(&(3_u8, client)),
-        Event::Command { command, node } => hash_of(&(4_u8, command, node)),
-    }
-}
-
-/// A number between two others, both included, from a random word.
-fn between(word: u64, least: i64, most: i64) -> i64 {
-    let span = i128::from(most) - i128::from(least) + 1;
-    (i128::from(least) + i128::from(word) % span) as i64
-}
-
-/// Lets an event happen to a node. One whose handler fails leaves the node as it was, and the reason in it.
-fn happen(context: &mut Context<'_, Written>, node: &mut Node, event: &Event<'_>) {
-    if node.is_liar {
-        return;
-    }
-    let code = Arc::clone(&node.code);
-    let (mut key, mut count) = (None, 0);
-    let mut random = |least, most| {
-        count += 1;
-        let key = *key.get_or_insert_with(|| key_of(event));
-        between(context.draw(key, count), least, most)
-    };
-    let surroundings =
-        Surroundings { rules: context.rules.0, ..node.setup.surroundings(&mut random) };
-    let done = match code.program.happen(&node.state, event, surroundings) {
-        Ok(done) => done,
-        Err(problem) => {
-            node.failure = Some(problem.to_string().into());
-            return;
-        }
-    };
-    let stranger = done.effects.iter().find_map(|effect| match effect {
-        Effect::Reply { client, .. } if context.client(client[0]).is_none() => Some(client[0]),
-        _ => None,
-    });
-    if let Some(stranger) = stranger {
-        node.failure = Some(format!("a node answers client {stranger}, and there is none").into());
-        return;
-    }
-    for rule in (0..64).filter(|rule| (done.applied | done.missed) >> rule & 1 == 1) {
-        context.enforces(RuleId(rule));
-    }
-    if matches!(event, Event::Command { .. }) && done.effects.is_empty() && done.node == *node.state
-    {
-        context.refuse(phrase!("its handler changes nothing now"));
-    }
-    node.failure = None;
-    if done.node != *node.state {
-        *node = Node::new(Arc::clone(&code), Arc::clone(&node.setup), done.node);
-    }
-    for effect in done.effects {
-        carry_out(context, node, effect);
-    }
-}
-
-fn carry_out(context: &mut Context<'_, Written>, node: &Node, effect: Effect) {
-    let Node { code, setup, .. } = node;
-    let of = |held| Message { code: Arc::clone(code), setup: Arc::clone(setup), held };
-    match effect {
-        Effect::Send { to, message } => context.send(NodeId(to), of(message)),
-        Effect::Broadcast { message } => context.broadcast(&of(message)),
-        Effect::SetTimer { timer, least, most } => context.arm(TimerId(timer), least, most),
-        Effect::StopTimer { timer } => context.disarm(TimerId(timer)),
-        Effect::Reply { client: [client, session, sequence, kind], answer } => {
-            let Some(client) = context.client(client) else { return };
-            let outcome = outcome(code, kind, &answer);
-            let number = |number| u32::try_from(number).unwrap_or(0);
-            let answer = Answer::Done { outcome, as_of: 0 };
-            context.reply_to(client, (number(session), number(sequence)), answer);
-        }
-    }
-}
-
-/// An answer as clients understand it, by the kind of what they asked for.
-fn outcome(code: &Code, kind: i64, answer: &Graph) -> Outcome {
-    let kind = usize::try_from(kind).ok().and_then(|kind| OPERATION_KINDS.get(kind));
-    let name = kind.map_or("", |kind| kind.name);
-    match (name, &answer.roots[0]) {
-        ("get" | "dequeue", Value::None) => Outcome::Absent,
-        ("cas", Value::Bool(true)) => Outcome::Swapped,
-        ("cas", Value::Bool(false)) => Outcome::NotSwapped,
-        ("get" | "dequeue" | "propose", _) => {
-            Outcome::Found(Text::from(code.program.printed(answer, 0)))
-        }
-        (_, Value::Bool(false)) => Outcome::Refused,
-        _ => Outcome::Done,
-    }
 }
 
 impl Protocol for Written {
@@ -267,7 +177,10 @@ impl Protocol for Written {
         let node = state.downcast_ref::<Node>().map(|node| &*node.state);
         let disk = || state.downcast_ref::<Disk>()?.state.as_deref();
         let message = || state.downcast_ref::<Message>().map(|message| &message.held.fields);
-        node.or_else(disk).or_else(message).map_or(0, Graph::weight)
+        node.or_else(disk)
+            .or_else(message)
+            .or_else(|| state.downcast_ref())
+            .map_or(0, Graph::weight)
     }
 
     fn waits_for_disk(&self, _: &Message, _: RuleSet) -> bool {
@@ -287,19 +200,23 @@ impl Protocol for Written {
         touched: NodeId,
         report: &mut dyn FnMut(u8, Phrase),
     ) {
-        if let Some(node) = cluster.node(touched) {
-            let invariants = node.code.program.invariants.len();
-            if let Some(failure) = &node.failure {
-                report(invariants as u8, phrase!("{0} failed: {1}.", touched, failure));
-            }
-            if invariants == 0 {
-                return;
-            }
+        let checks_messages = cluster.state.checks_messages;
+        if let Some(node @ Node { failure: Some(failure), .. }) = cluster.node(touched)
+            && !checks_messages
+        {
+            let last = (node.code.sheet.invariants.len() - 1) as u8;
+            report(
+                last - u8::from(node.is_failed_assert),
+                phrase!("{0} failed: {1}.", touched, failure),
+            );
         }
-        let checked = Checked::new(cluster);
-        let Some((_, node)) = checked.running.first() else { return };
-        for (place, invariant) in node.code.program.invariants.iter().enumerate() {
-            if let Some(why) = checked.reason(&node.code, invariant, cluster.needs_reason(place)) {
+        let Some(code) = code_in(cluster) else { return };
+        for (place, invariant) in code.program.invariants.iter().enumerate() {
+            if invariant.reads_messages() == checks_messages
+                && let checked = Checked::new(code, cluster, invariant)
+                && checked.has_subject()
+                && let Some(why) = checked.reason(cluster.needs_reason(place))
+            {
                 report(place as u8, why);
             }
         }
@@ -314,15 +231,12 @@ impl Protocol for Written {
     }
 
     fn awaited(&self, cluster: &Cluster<'_, Self>) -> Option<String> {
-        let checked = Checked::new(cluster);
-        let (_, node) = checked.running.first()?;
-        let reason = |goal| checked.reason(&node.code, goal, cluster.needs_reason(0));
-        node.code.program.goals.iter().find_map(reason).map(|why| why.english())
+        let why = Checked::goals(cluster).find_map(|goal| goal.reason(cluster.needs_reason(0)));
+        why.map(|why| why.english())
     }
 
     fn meters(&self, cluster: &Cluster<'_, Self>) -> Vec<Meter> {
-        let checked = Checked::new(cluster);
-        checked.running.first().map_or_else(Vec::new, |(_, node)| checked.meters(&node.code))
+        Checked::goals(cluster).map(|goal| goal.meter()).collect()
     }
 
     fn view(&self, node: &Node) -> NodeView {

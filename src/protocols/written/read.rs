@@ -8,6 +8,7 @@ use language::{Problem, Program, VERSION, perhaps};
 use super::comments::is_word_in;
 use super::sheet::{self, SETTING_MAX};
 use super::state::{Code, Disk};
+use crate::model::budget::Budget;
 use crate::model::operation::{OPERATION_KINDS, OperationKind};
 use crate::protocol::definition::Declarations;
 use crate::protocol::{Definition, Fault, Name, Source};
@@ -46,6 +47,30 @@ pub const TEXTS: [(&str, &str); 25] = [
     ("hotstuff", include_str!("texts/hotstuff.py")),
 ];
 
+/// Designs to start from. Each declares its cluster and budget, and fails without any of its rules.
+pub const DESIGNS: [(&str, &str); 8] = [
+    ("alternating-bit", include_str!("texts/designs/alternating_bit.py")),
+    ("cache-lease", include_str!("texts/designs/cache_lease.py")),
+    ("chord", include_str!("texts/designs/chord.py")),
+    ("duelling", include_str!("texts/designs/duelling.py")),
+    ("kip101", include_str!("texts/designs/kip101.py")),
+    ("outbox", include_str!("texts/designs/outbox.py")),
+    ("s3-lease", include_str!("texts/designs/s3_lease.py")),
+    ("termination", include_str!("texts/designs/termination.py")),
+];
+
+/// All that is wrong with source code, by line.
+pub fn faults(text: &str) -> Vec<Fault> {
+    match Program::read(text) {
+        Ok(program) => misfits(&program, text),
+        Err(_) => Program::problems(text).into_iter().map(fault_of).collect(),
+    }
+}
+
+fn fault_of(Problem { spot, text }: Problem) -> Fault {
+    Fault { line: spot.line.max(1), column: spot.column.max(1), message: text }
+}
+
 /// Reads a text, wherever it comes from.
 pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
     static USUAL: OnceLock<Definition> = OnceLock::new();
@@ -56,11 +81,13 @@ pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
             "this protocol is written in version {version} of its language, and this playground reads \
              version {VERSION}: open it in a newer one"
         ))),
-        Source::Named(name) => match TEXTS.iter().find(|(known, _)| *known == name) {
+        Source::Named(name) => match TEXTS.iter().chain(&DESIGNS).find(|(known, _)| *known == name)
+        {
             Some((_, text)) => read(text),
             None => {
-                let names = TEXTS.map(|(name, _)| name);
-                let near = perhaps(name, names);
+                let names: Vec<&str> =
+                    TEXTS.iter().chain(&DESIGNS).map(|(name, _)| *name).collect();
+                let near = perhaps(name, names.iter().copied());
                 let names = names.join(", ");
                 let message = near.after(worded!(
                     "there is no example “{0}”; expected one of: {1}",
@@ -77,35 +104,67 @@ pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
     }
 }
 
-fn read(text: &str) -> Result<Definition, Fault> {
-    let program = Program::read(text).map_err(|Problem { spot, text }| Fault {
-        line: spot.line.max(1),
-        column: spot.column.max(1),
-        message: text,
-    })?;
-    let operations = operations(&program)?;
+/// What the language accepts and the playground does not.
+fn misfits(program: &Program, text: &str) -> Vec<Fault> {
+    let firsts = [operations(program).err(), promised(program, text).err(), budget(program).err()];
+    let mut faults: Vec<Fault> = firsts.into_iter().flatten().collect();
     for kind in &program.messages {
         if ["Request", "Reply"].contains(&&*kind.name) {
             let message = format!(
                 "“{0}” is a message between clients and nodes: take another name, such as “My{0}”",
                 kind.name
             );
-            return Err(Fault { line: kind.line, column: 1, message });
+            faults.push(Fault { line: kind.line, column: 1, message });
         }
     }
     if let Some((name, value)) =
         program.settings.iter().find(|(_, value)| !(0..=i64::from(SETTING_MAX)).contains(value))
     {
         let message = format!("“{name}” is {value}; a setting is a number from 0 to {SETTING_MAX}");
-        return Err(Fault { line: line_naming(text, name), column: 1, message });
+        faults.push(Fault { line: line_naming(text, name), column: 1, message });
     }
+    let (_, (least, most)) = sheet::NODES;
+    if let Some(nodes) = program.design().nodes.filter(|nodes| !(least..=most).contains(nodes)) {
+        let message = worded!("expected {0} to {1} nodes, found {2}", least, most, nodes);
+        faults.push(Fault { line: line_naming(text, "cluster"), column: 1, message });
+    }
+    // A byte names each invariant, and two are the playground's.
+    if let Some(last) = program.invariants.get(254).filter(|_| program.design().has_asserts) {
+        let message = "a protocol with an assert has at most 254 invariants".to_owned();
+        faults.push(Fault { line: last.line, column: 1, message });
+    }
+    stdx::compact_sort::by_number(&mut faults, |fault| fault.line.into());
+    faults
+}
+
+/// The value of `budget(…)`.
+fn budget(program: &Program) -> Result<Option<Budget>, Fault> {
+    let Some(kinds) = &program.design().budget else { return Ok(None) };
+    let (mut text, mut budget) = (String::new(), Budget::default());
+    for (kind, number, spot) in kinds {
+        text += &format!("{}={number},", kind.replace('_', "-"));
+        let fault =
+            |expected| fault_of(Problem { spot: *spot, text: worded!("expected {0}", expected) });
+        budget = Budget::parse(&text).map_err(fault)?;
+    }
+    Ok(Some(budget))
+}
+
+fn read(text: &str) -> Result<Definition, Fault> {
+    let program = Program::read(text).map_err(fault_of)?;
+    if let Some(first) = misfits(&program, text).into_iter().next() {
+        return Err(first);
+    }
+    let operations = operations(&program)?;
     let promised = promised(&program, text)?;
     let source: Arc<str> = text.into();
     let sheet = sheet::of(&program, text, operations, promised);
-    let (names, declarations) = (names(&program), Arc::new(declarations(&program)));
-    let (has_lies, is_randomised) = (program.has_lies(), program.is_randomised);
+    let (names, budget) = (names(&program), budget(&program)?);
+    let (has_lies, is_randomised) =
+        (program.has_lies(), program.is_randomised || program.design().has_choices);
     let cut = program.shown.iter().find(|(way, _)| **way == *"cut").map(|(_, field)| field.clone());
     let code = Arc::new(Code { program, sheet });
+    let declarations = Arc::new(Declarations { budget, ..declarations(&code) });
     let disk = Arc::new(Disk { code: Some(code), ..Disk::default() });
     Ok(Definition {
         source,
@@ -123,9 +182,19 @@ fn read(text: &str) -> Result<Definition, Fault> {
     })
 }
 
-fn declarations(program: &Program) -> Declarations {
-    let (has_liveness, has_obsolete) = (!program.goals.is_empty(), program.has_obsolete());
-    let mut declarations = Declarations { has_liveness, has_obsolete, ..Declarations::default() };
+fn declarations(code: &Arc<Code>) -> Declarations {
+    let (program, design) = (&code.program, code.program.design());
+    let properties = || program.invariants.iter().chain(&program.goals).chain(&design.sometimes);
+    let mut declarations = Declarations {
+        code: Some(code.clone()),
+        reads_messages: properties().any(|property| property.reads_messages()),
+        reads_before: properties().any(|property| property.reads_before()),
+        reads_clock: design.reads_clock,
+        detects_failures: design.detects_failures,
+        has_liveness: !program.goals.is_empty(),
+        has_obsolete: program.has_obsolete(),
+        ..Declarations::default()
+    };
     for (name, is_property) in program.uncalled() {
         match is_property {
             true => declarations.misnamed.push(name),

@@ -16,12 +16,16 @@ pub const ID: &str = "written";
 /// The most that a setting may be.
 pub const SETTING_MAX: u32 = 1_000_000;
 /// The number of nodes of a scenario that names none, and the fewest and the most.
-const NODES: (u16, (u16, u16)) = (3, (1, 100));
+pub const NODES: (u16, (u16, u16)) = (3, (1, 100));
 /// The longest title, in characters.
 const TITLE_CHARS_MAX: usize = 60;
 /// The invariant that every text has, behind its own.
 const NO_FAILURE: Invariant =
     Invariant { id: "no-failure", source: "", text: "Every handler runs to its end." };
+
+/// The invariant of a text that has an `assert`, just before that one.
+const ASSERTIONS: Invariant =
+    Invariant { id: "assertions", source: "", text: "Every assert holds." };
 
 /// The sheet before any text has been read.
 pub static EMPTY: Sheet = Sheet {
@@ -62,7 +66,13 @@ pub fn of(
         timers: program.timers.iter().map(timer).collect(),
         commands: program.commands.iter().map(command).collect(),
         rules: program.rules.iter().map(|name| rule(name, source)).collect(),
-        invariants: program.invariants.iter().map(invariant).chain([NO_FAILURE]).collect(),
+        invariants: program
+            .invariants
+            .iter()
+            .map(invariant)
+            .chain(program.design().has_asserts.then_some(ASSERTIONS))
+            .chain([NO_FAILURE])
+            .collect(),
         settings: (program.settings.iter())
             .map(|(name, value)| setting(name, *value, source))
             .collect(),

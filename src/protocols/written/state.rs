@@ -47,6 +47,8 @@ pub struct Node {
     pub(super) state: Arc<Graph>,
     /// Why its last handler failed, if it did; its fields are as they were before.
     pub(super) failure: Option<Arc<str>>,
+    /// True if that failure is an `assert`.
+    pub(super) is_failed_assert: bool,
     /// True once it was corrupted: no handler runs any more.
     pub(super) is_liar: bool,
     /// The part that survives a crash, made when it is first asked for.
@@ -79,6 +81,7 @@ impl Node {
             setup,
             state: Arc::new(state),
             failure: None,
+            is_failed_assert: false,
             is_liar: false,
             disk: OnceLock::new(),
         }

@@ -1,11 +1,12 @@
 //! The parts of a world that only the explorer uses: a state as one number, under other names too, and what
 //! one action changes, apart from all else.
 
+mod projection;
 mod reaction;
 mod renamed;
 mod split_world;
 mod state_hash;
 
-pub(crate) use reaction::HandlerResult;
+pub(crate) use reaction::{HandlerResult, Stimulus};
 pub(crate) use renamed::RenamedParts;
 pub(crate) use split_world::{GhostState, Remainder, SplitWorld};

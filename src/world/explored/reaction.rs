@@ -1,4 +1,4 @@
-//! The result of one message handler, apart from the rest of the world.
+//! The result of one handler, apart from the rest of the world.
 //!
 //! A handler sees its node, the message and the rules, and nothing else ([`crate::protocol::Context`]); so
 //! what it makes of them is the same in every world in which they are the same, and a search calls it once.
@@ -9,8 +9,12 @@ use std::sync::Arc;
 
 use super::renamed::{RenamedParts, RenamedSums};
 use super::split_world::{GhostState, SplitWorld};
-use crate::model::ids::{ClientId, Endpoint, NodeId, RuleSet};
+use crate::model::action::ActionKind;
+use crate::model::ids::{ClientId, Endpoint, NodeId, RuleSet, TimerId};
+use crate::protocol::choice::Record;
+use crate::protocol::cluster::ClusterState;
 use crate::protocol::machine::Input;
+use crate::protocol::source_code::GhostVariables;
 use crate::protocol::symmetry::Renaming;
 use crate::protocol::{Effects, Execution, Reply, Surroundings};
 use crate::world::members::{ReadTracker, WorldMembers};
@@ -18,7 +22,41 @@ use crate::world::network::{Envelope, Payload};
 use crate::world::{Coverage, NodeSlot};
 use stdx::stable_hash::hash_of;
 
-/// The result of one message handler.
+/// What calls a node's handler, and changes nothing else.
+#[derive(Clone, Copy)]
+pub(crate) enum Stimulus<'a> {
+    Message(&'a Envelope),
+    Timer(NodeId, TimerId),
+    Command(NodeId, u8, NodeId),
+}
+
+impl Stimulus<'_> {
+    /// That of an action which is about no message, if it is one.
+    pub fn of(kind: &ActionKind, world: &SplitWorld) -> Option<Self> {
+        match *kind {
+            // It moves the clock.
+            ActionKind::Fire { .. } if world.config().declares(|it| it.reads_clock) => None,
+            ActionKind::Fire { node, timer } => Some(Stimulus::Timer(node, timer)),
+            ActionKind::Command { node, command, argument } => {
+                Some(Stimulus::Command(node, command, argument))
+            }
+            _ => None,
+        }
+    }
+
+    /// Its node, and a number that tells it from the others there.
+    fn identity(self) -> Option<(NodeId, u64)> {
+        Some(match self {
+            Stimulus::Message(envelope) => (envelope.to.node()?, envelope.hash),
+            Stimulus::Timer(node, timer) => (node, timer.0.into()),
+            Stimulus::Command(node, command, argument) => {
+                (node, (u64::from(command) + 1) << 16 | u64::from(argument.0))
+            }
+        })
+    }
+}
+
+/// The result of one handler.
 pub(crate) struct HandlerResult {
     /// The node.
     pub node: NodeId,
@@ -32,36 +70,54 @@ pub(crate) struct HandlerResult {
     decided: (RuleSet, RuleSet),
     /// With this handler.
     pub coverage: Coverage,
+    variables: GhostVariables,
+    /// True if it changed the ghost variables.
+    pub writes_ghost: bool,
+    pub record: Option<Arc<Record>>,
 }
 
 impl SplitWorld {
     /// All that decides what a node makes of a message that could arrive now, as 64 bits; `None` where it is
     /// not for a node.
-    pub fn handling_key(&self, envelope: &Envelope) -> Option<u64> {
-        let node = envelope.to.node()?;
-        debug_assert!(self.could_arrive(envelope), "asked only of what could arrive");
+    pub fn handling_key(&self, stimulus: Stimulus<'_>) -> Option<u64> {
+        let (node, event) = stimulus.identity()?;
         let world = &self.rest.world;
         let (part, boots) = (self.node_part(node), self.slot(node).boots);
+        let mut beyond = self.checked.variables.as_ref().map_or(0, |variables| variables.hash);
+        if world.config.declares(|it| it.detects_failures) {
+            beyond = self.nodes.iter().fold(beyond, |hash, slot| hash_of(&(hash, slot.status)));
+        }
         // Checkers may ask how often a node has started, and timers are armed at a moment.
-        Some(hash_of(&(part, envelope.hash, boots, world.now_ms, world.rules.0)))
+        Some(hash_of(&(part ^ beyond, event, boots, world.now_ms, world.rules.0)))
     }
 
-    /// The result of a message that could arrive, which its key says, and the messages sent then.
+    /// The result of a possible stimulus of this key, with these outcomes of its choices, and the messages
+    /// sent then.
     pub fn handled(
         &self,
         key: u64,
-        envelope: &Envelope,
+        stimulus: Stimulus<'_>,
+        outcomes: &[(NodeId, u16)],
     ) -> Option<(HandlerResult, Vec<Arc<Envelope>>)> {
-        let node = envelope.to.node()?;
-        let input = match (&envelope.payload, envelope.from) {
-            (Payload::Protocol(message), Endpoint::Node(from)) => Input::Message { from, message },
-            (Payload::Request(request), _) => Input::Request(request),
-            (Payload::RepeatedRequest(request), _) => Input::RepeatedRequest(request),
-            _ => return None,
-        };
+        let (node, _) = stimulus.identity()?;
         let (mut world, mut effects) = (self.whole(), Effects::default());
         world.step += 1;
-        world.hops = envelope.hops;
+        world.set_outcomes(outcomes);
+        let input = match stimulus {
+            Stimulus::Message(envelope) => {
+                world.hops = envelope.hops;
+                match (&envelope.payload, envelope.from) {
+                    (Payload::Protocol(message), Endpoint::Node(from)) => {
+                        Input::Message { from, message }
+                    }
+                    (Payload::Request(request), _) => Input::Request(request),
+                    (Payload::RepeatedRequest(request), _) => Input::RepeatedRequest(request),
+                    _ => return None,
+                }
+            }
+            Stimulus::Timer(_, timer) => world.expire(node, timer),
+            Stimulus::Command(_, command, argument) => Input::Command { command, argument },
+        };
         let machine = world.machine;
         world.nodes[node.index()].node()?;
         world.cover(node, &input);
@@ -74,10 +130,28 @@ impl SplitWorld {
         let (executions, replies) = (effects.executions.clone(), effects.replies.clone());
         world.dispatch(node, &mut effects);
         let decided = (world.last.applied, world.last.missed);
+        let record = world.record.take();
         let sent = world.take_messages();
         let slot = world.nodes.swap_remove(node.index());
-        let coverage = world.coverage;
-        Some((HandlerResult { node, key, slot, executions, replies, decided, coverage }, sent))
+        let (coverage, variables, key) =
+            (world.coverage, world.variables, hash_of(&(key, outcomes)));
+        let writes_ghost = variables.as_ref().map(|it| it.hash)
+            != self.checked.variables.as_ref().map(|it| it.hash);
+        Some((
+            HandlerResult {
+                node,
+                key,
+                slot,
+                executions,
+                replies,
+                decided,
+                coverage,
+                variables,
+                writes_ghost,
+                record,
+            },
+            sent,
+        ))
     }
 
     /// [`SplitWorld::endpoint_hash`] of a node after it handled a message.
@@ -86,8 +160,17 @@ impl SplitWorld {
     }
 
     /// All that decides what checkers make of it that a node has handled a message, as long as they look at
-    /// no other; `None` where what they remember is not all in its hash.
+    /// no other; `None` where what they remember is not all in its hash. For source code the other nodes
+    /// are part of it.
     pub fn observing_key(&self, handled: &HandlerResult) -> Option<u64> {
+        if self.config().code().is_some() {
+            let node = handled.node;
+            let (all, old) = (self.projection(), self.projection_of(node, self.slot(node)));
+            let after = all.wrapping_sub(old).wrapping_add(self.projection_of(node, &handled.slot));
+            let before = if self.config().declares(|it| it.reads_before) { all } else { 0 };
+            let variables = handled.variables.as_ref().map_or(0, |variables| variables.hash);
+            return Some(hash_of(&(after, before, variables, self.rest.hash)));
+        }
         let is_whole = self.rest.world.machine.hashes_all();
         is_whole.then(|| hash_of(&(handled.key, self.checked.hash, self.rest.hash)))
     }
@@ -102,18 +185,23 @@ impl SplitWorld {
             let mut known = world.violations.iter();
             is_clean &= known.any(|violation| violation.invariant == invariant);
         };
-        let members =
-            WorldMembers { nodes: &self.nodes, tracker: Some(&tracker), ..world.members() };
+        let members = WorldMembers {
+            nodes: &self.nodes,
+            before: &[],
+            tracker: Some(&tracker),
+            ..world.members()
+        };
         let cluster = world.cluster(&members, &handled.executions, &handled.replies);
+        let cluster = ClusterState { variables: &handled.variables, ..cluster };
         world.machine.observe(&mut ghost, cluster, handled.node, &mut report);
         let checked = || {
-            if world.machine.are_same(&ghost, &self.checked.ghost) {
+            if !handled.writes_ghost && world.machine.are_same(&ghost, &self.checked.ghost) {
                 return self.checked.clone();
             }
-            let hash = world.hash_of_ghost(&ghost);
-            GhostState { ghost, hash }
+            let hash = world.hash_of_ghost(&ghost, &handled.variables);
+            GhostState { ghost, variables: handled.variables.clone(), hash }
         };
-        (is_clean.then(checked), tracker.read_other_node())
+        (is_clean.then(checked), tracker.read_other_node() && self.config().code().is_none())
     }
 
     /// The world after a node has handled a message and the checkers made this of it, without what it sent.
@@ -216,9 +304,11 @@ mod tests {
         let arrival = ActionKind::Deliver(id).at(whole.now_ms());
         let could_arrive = apart.could_arrive(envelope);
         assert_eq!(whole.apply(&arrival).is_ok(), could_arrive);
-        let key = could_arrive.then(|| apart.handling_key(envelope)).flatten();
+        let key = could_arrive.then(|| apart.handling_key(Stimulus::Message(envelope))).flatten();
         let Some(key) = key else { return };
-        let Some((handled, sent)) = apart.handled(key, envelope) else { return };
+        let Some((handled, sent)) = apart.handled(key, Stimulus::Message(envelope), &[]) else {
+            return;
+        };
         let hashes = |sent: &[Arc<Envelope>]| sent.iter().map(|it| it.hash).collect::<Vec<_>>();
         let decided = (whole.last().applied, whole.last().missed);
         assert_eq!(handled.decided, decided);

@@ -176,6 +176,7 @@ impl NodeSlot {
             let timers: u64 = self.timers.iter().map(|armed| 1 << armed.timer.0).sum();
             (self.status, timers, self.node.is_some(), self.disk.is_some()).hash(hasher);
             self.rules_off.hash(hasher);
+            self.outcomes.iter().for_each(|outcome| hasher.write_u16(*outcome));
             if let Some(node) = &self.node {
                 machine.hash_renamed(Value::Node(node), names, hasher);
             }

@@ -9,6 +9,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::model::ids::{ClientId, Endpoint, NodeId, RuleSet, TimerId};
 use crate::protocol::Opaque;
+use crate::protocol::source_code::GhostVariables;
 use crate::world::network::{Envelope, Payload};
 use crate::world::{Config, NodeSlot, Status, Violation, World};
 use stdx::stable_hash::{StableHasher, hash_of, scramble};
@@ -36,6 +37,7 @@ pub(crate) struct Remainder {
 #[derive(Clone)]
 pub(crate) struct GhostState {
     pub(in crate::world) ghost: Opaque,
+    pub(in crate::world) variables: GhostVariables,
     /// Its hash.
     pub(in crate::world) hash: u64,
 }
@@ -46,7 +48,11 @@ impl SplitWorld {
     pub fn of(world: World, decided: (RuleSet, RuleSet), other: Option<&SplitWorld>) -> Self {
         let nodes = world.nodes.clone().into_boxed_slice();
         let hash = world.ghost_hash();
-        let checked = GhostState { ghost: Arc::clone(&world.ghost), hash };
+        let checked = GhostState {
+            ghost: Arc::clone(&world.ghost),
+            variables: world.variables.clone(),
+            hash,
+        };
         let step = world.step;
         let rest = match other.filter(|other| other.rest.world.has_rest_of(&world)) {
             Some(other) => Arc::clone(&other.rest),
@@ -72,6 +78,7 @@ impl SplitWorld {
             }
         }
         world.ghost = Arc::clone(&self.checked.ghost);
+        world.variables.clone_from(&self.checked.variables);
         world.ghost_hash = OnceLock::from(self.checked.hash);
         world
     }
@@ -83,10 +90,22 @@ impl SplitWorld {
         checked: &GhostState,
         decided: (RuleSet, RuleSet),
     ) -> Self {
-        let mut after = SplitWorld { step: self.step + 1, decided, ..self.clone() };
-        after.nodes[node.index()] = Arc::clone(slot);
-        after.checked = checked.clone();
-        after
+        let nodes = self.nodes.iter().enumerate();
+        let nodes = nodes
+            .map(|(place, own)| Arc::clone(if place == node.index() { slot } else { own }))
+            .collect();
+        SplitWorld {
+            rest: Arc::clone(&self.rest),
+            nodes,
+            checked: checked.clone(),
+            step: self.step + 1,
+            decided,
+        }
+    }
+
+    /// See [`World::outcomes_set`].
+    pub fn outcomes_set(&self, node: NodeId) -> usize {
+        self.slot(node).outcomes.len()
     }
 
     /// The rest, shared.
@@ -164,7 +183,10 @@ impl SplitWorld {
 
     /// As [`World::is_undeliverable`].
     pub fn is_undeliverable(&self, envelope: &Envelope) -> bool {
-        self.rest.world.network.is_undeliverable(envelope, |node| self.status(node))
+        self.rest
+            .world
+            .network
+            .is_undeliverable(envelope, |node| self.config().receiving(self.status(node)))
     }
 
     /// A hash of all that decides whether a message to it is dead or late: the state of a node, or the
@@ -199,7 +221,7 @@ impl SplitWorld {
                     let is_dead = |rules| world.machine.is_dead(node, message, rules);
                     world.under_all_rules(&self.nodes, is_dead)
                 };
-                self.slot(node).node().is_some_and(is_dead)
+                self.slot(node).node().map_or_else(|| !world.config.restarts(), is_dead)
             }
             // A client never waits again for an operation that is over.
             (Payload::Reply(reply), Endpoint::Client(client)) => {

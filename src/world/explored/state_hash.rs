@@ -10,9 +10,10 @@
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, RuleSet, TimerId};
+use crate::model::ids::{ClientId, MessageId, NodeId, RuleSet, TimerId};
 use crate::protocol::Effects;
 use crate::protocol::Opaque;
+use crate::protocol::source_code::GhostVariables;
 use crate::world::network::Envelope;
 use crate::world::{Client, LastAction, NodeSlot, Status, World};
 use stdx::stable_hash::{StableHasher, hash_of, scramble};
@@ -36,7 +37,11 @@ impl World {
     /// A node's part of the sum where it has this name and was hashed to this.
     pub(in crate::world) fn node_part(&self, name: NodeId, slot: &NodeSlot, hash: u64) -> u64 {
         let place = (u64::from(name.0) + 1).wrapping_mul(NODE);
-        let clock = scramble(slot.clock.local_ms(self.now_ms));
+        let mut clock = scramble(slot.clock.local_ms(self.now_ms));
+        if self.config.declares(|it| it.reads_clock) {
+            // A timer that fires moves the clock to its due time.
+            clock = slot.timers.iter().fold(clock, |hash, it| hash_of(&(hash, it.due_local_ms)));
+        }
         scramble(hash ^ place ^ clock ^ slot.drawn.sum(self.now_ms))
     }
 
@@ -64,12 +69,17 @@ impl World {
 
     /// The hash of the history variables, made when first asked for after a change.
     pub(in crate::world) fn ghost_hash(&self) -> u64 {
-        *self.ghost_hash.get_or_init(|| self.hash_of_ghost(&self.ghost))
+        *self.ghost_hash.get_or_init(|| self.hash_of_ghost(&self.ghost, &self.variables))
     }
 
-    pub(in crate::world) fn hash_of_ghost(&self, ghost: &Opaque) -> u64 {
+    pub(in crate::world) fn hash_of_ghost(
+        &self,
+        ghost: &Opaque,
+        variables: &GhostVariables,
+    ) -> u64 {
         let mut hasher = StableHasher::default();
         self.machine.hash_ghost(ghost, &mut hasher);
+        variables.iter().for_each(|variables| hasher.write_u64(variables.hash));
         hasher.finish()
     }
 
@@ -85,6 +95,7 @@ impl World {
     pub(crate) fn take_messages(&mut self) -> Vec<Arc<Envelope>> {
         self.last = LastAction::default();
         self.scratch = Effects::default();
+        (self.record, self.before) = (None, Vec::new());
         let followed = |client: &Client| client.open.as_ref().map_or(0, |open| open.redirections);
         for place in 0..self.clients.len() {
             if followed(&self.clients[place]) > 0 {
@@ -120,7 +131,7 @@ impl World {
 
     /// True if a message would be lost if it fell due now, since its receiver is down or its link is cut.
     pub(crate) fn is_undeliverable(&self, envelope: &Envelope) -> bool {
-        self.network.is_undeliverable(envelope, |node| self.status(node))
+        self.network.is_undeliverable(envelope, |node| self.config.receiving(self.status(node)))
     }
 
     /// True if every message could arrive: every node runs and no link is cut.
@@ -136,12 +147,7 @@ impl World {
 
     /// True if a message may not overtake those before it on its link.
     pub(crate) fn is_ordered(&self, envelope: &Envelope) -> bool {
-        match (envelope.from, envelope.to) {
-            (Endpoint::Node(from), Endpoint::Node(to)) => {
-                self.config.links.get(&(from, to)).unwrap_or(&self.config.network).ordered
-            }
-            _ => self.config.network.ordered,
-        }
+        self.config.is_ordered(envelope)
     }
 
     /// True if a client waits for nothing.
@@ -152,6 +158,22 @@ impl World {
     /// The rules that are off at some node.
     pub(crate) fn rules_off_anywhere(&self) -> RuleSet {
         RuleSet(self.rules_off().0 | self.rules_split.0)
+    }
+
+    /// True if handlers make choices.
+    pub(crate) fn is_randomised(&self) -> bool {
+        self.config.definition.as_ref().is_some_and(|definition| definition.is_randomised)
+            || self.machine.is_randomised(self.config.nodes, &self.config.settings)
+    }
+
+    /// The timers of running nodes that will ever be due, with their due times.
+    pub(crate) fn due_times(&self) -> impl Iterator<Item = ((NodeId, TimerId), u64)> {
+        let running =
+            (0..).map(NodeId).zip(&self.nodes).filter(|(_, slot)| slot.status == Status::Up);
+        let all = running.flat_map(|(id, slot)| {
+            slot.timers.iter().map(move |it| ((id, it.timer), slot.clock.true_ms(it.due_local_ms)))
+        });
+        all.filter(|(_, due_ms)| *due_ms < u64::MAX)
     }
 
     /// The running timers of a node.

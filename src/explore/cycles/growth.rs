@@ -1,0 +1,65 @@
+//! Values that seem to grow without bound, so that no state repeats and a search cannot end. This is a guess
+//! from one long run. It only ever explains why there is no verdict.
+
+use crate::explore::states::{Situation, Worlds};
+use stdx::fingerprint_table::FingerprintTable;
+use stdx::sorted_map::SortedMap;
+
+/// The steps of that run.
+pub(super) const RUN_STEPS: usize = 1024;
+/// It ends sooner with so many messages in flight.
+const MESSAGES_MAX: usize = 128;
+/// The most states that are expanded to find it.
+const STATES_MAX: usize = 4 * RUN_STEPS;
+/// A value must rise from each of so many parts of the run to the next.
+const PARTS: usize = 16;
+
+/// The names of what grows in a run from a state, through states that `is_followed` accepts.
+pub(super) fn growing(
+    worlds: &Worlds,
+    start: &Situation,
+    is_followed: &dyn Fn(&Situation) -> bool,
+) -> Option<String> {
+    let run = long_run(worlds, start, is_followed).filter(|run| run.len() >= PARTS)?;
+    let mut peaks: SortedMap<String, [u64; PARTS]> = SortedMap::new();
+    for (place, state) in run.iter().enumerate() {
+        for (name, magnitude) in state.world().magnitudes() {
+            let mut known = peaks.get(&name).copied().unwrap_or_default();
+            let peak = &mut known[place * PARTS / run.len()];
+            *peak = magnitude.max(*peak);
+            peaks.insert(name, known);
+        }
+    }
+    let rising = peaks.iter().filter(|(_, peaks)| peaks.is_sorted_by(|a, b| a < b));
+    let mut names: Vec<&str> = rising.map(|(name, _)| name.as_str()).collect();
+    // Messages mostly carry copies of what nodes count.
+    if names.iter().any(|name| name.starts_with("my.")) {
+        names.retain(|name| !name.starts_with(char::is_uppercase));
+    }
+    (!names.is_empty()).then(|| names.join(", "))
+}
+
+/// A run without a repeated state, found depth-first.
+fn long_run(
+    worlds: &Worlds,
+    start: &Situation,
+    is_followed: &dyn Fn(&Situation) -> bool,
+) -> Option<Vec<Situation>> {
+    let (mut run, mut seen) = (vec![start.clone()], FingerprintTable::default());
+    for _ in 0..STATES_MAX {
+        let last = run.last()?;
+        if run.len() == RUN_STEPS || last.message_count() > MESSAGES_MAX {
+            return Some(run);
+        }
+        let mut next = None;
+        worlds.transitions(last, &mut |_, fingerprint, make| {
+            next = seen.insert(fingerprint, ()).then(make).filter(is_followed);
+            next.is_none()
+        });
+        match next {
+            Some(next) => run.push(next),
+            None => drop(run.pop()),
+        }
+    }
+    None
+}

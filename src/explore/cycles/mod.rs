@@ -1,0 +1,190 @@
+//! Liveness of source code: the search for a run that goes on for ever, is fair, and violates an
+//! `eventually_` function. It follows the search for all other violations, in whatever order and on however
+//! many workers that ran.
+
+mod graph;
+mod growth;
+mod property;
+
+use language::Handler;
+
+use crate::explore::request::{CONVERGED, LIVENESS};
+use crate::explore::search::{Counts, Finding, Limits, Progress, Search, Space};
+use crate::explore::states::{Liveness, Move, Situation, Worlds};
+use property::{Lasso, PropertySearch, Room, is_stability};
+use stdx::worded;
+
+/// The states at which a search is asked whether it can end, and those at which it ends if it cannot.
+const PROBED_AT: u64 = 1_000_000;
+const GROWING_STATES_MAX: u64 = 50_000;
+/// Source code that declares no design has been checked on one schedule already, and gets a short search.
+const UNDECLARED_STATES_MAX: u64 = 5_000;
+
+/// A search that goes on with fair cycles when it has found nothing else.
+pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn Search<Worlds>> {
+    let worlds = search.space();
+    if worlds.origin().config().design().is_none() {
+        return search;
+    }
+    let goals = worlds.goals().iter().rev().cloned().collect();
+    let mut search = Cycles {
+        first: search,
+        limits,
+        ended: None,
+        is_growing: None,
+        goals,
+        present: None,
+        found: None,
+    };
+    search.watch_first();
+    Box::new(search)
+}
+
+struct Cycles {
+    first: Box<dyn Search<Worlds>>,
+    limits: Limits,
+    /// The end of the first search.
+    ended: Option<Progress>,
+    /// True if values seem to grow without bound within the budget; `None` until that was asked.
+    is_growing: Option<bool>,
+    /// The properties that are left, the next one last.
+    goals: Vec<Handler>,
+    present: Option<PropertySearch>,
+    found: Option<(Vec<Move>, Finding)>,
+}
+
+impl Cycles {
+    /// True if somebody has said how long to search.
+    fn has_own_limit(&self) -> bool {
+        self.limits.states != Limits::default().states
+    }
+
+    /// Notices the end of the first search, or that it would have none.
+    fn watch_first(&mut self) {
+        let (worlds, counts, mut progress) =
+            (self.first.space(), self.first.counts(), self.first.progress());
+        let is_long =
+            counts.distinct >= PROBED_AT || counts.depth as usize >= growth::RUN_STEPS / 8;
+        let is_asked =
+            progress == Progress::StatesReached || (progress == Progress::Running && is_long);
+        if worlds.is_design() && is_asked && self.is_growing.is_none() {
+            let growing =
+                worlds.initial().pop().and_then(|it| growth::growing(worlds, &it, &|_| true));
+            self.is_growing = Some(growing.is_some());
+            worlds.cycle_evidence().growing = growing;
+        }
+        let is_growing = self.is_growing == Some(true);
+        match progress {
+            Progress::Running
+                if is_growing && counts.distinct >= GROWING_STATES_MAX && !self.has_own_limit() =>
+            {
+                progress = Progress::StatesReached;
+            }
+            Progress::Running => return,
+            Progress::Exhausted => worlds.cycle_evidence().growing = None,
+            Progress::StatesReached if is_growing => {}
+            _ => self.goals.clear(),
+        }
+        worlds.end_first_search(progress == Progress::Exhausted);
+        self.ended = Some(progress);
+    }
+
+    fn room(&self) -> Room {
+        let beyond = |more: u64| more + 2 * self.first.counts().distinct;
+        let states = match (self.ended, self.space().is_design()) {
+            (Some(Progress::Exhausted), true) => u64::from(u32::MAX / 2),
+            (Some(Progress::Exhausted), false) => beyond(UNDECLARED_STATES_MAX),
+            _ => GROWING_STATES_MAX,
+        };
+        let if_growing =
+            (self.limits.states <= Limits::default().states).then(|| beyond(GROWING_STATES_MAX));
+        Room { states: states.min(self.limits.states), if_growing }
+    }
+
+    fn search_cycles(&mut self) {
+        if self.present.is_none() {
+            self.present = self
+                .goals
+                .pop()
+                .map(|goal| PropertySearch::new(self.first.space(), goal, self.room()));
+        }
+        let (worlds, Some(present)) = (self.first.space(), &mut self.present) else { return };
+        let Some(verdict) = present.go_on(worlds) else { return };
+        if let Some(lasso) = present.lasso.take().filter(|_| verdict == Liveness::Violated) {
+            let finding = finding(worlds, &present.property, &lasso);
+            self.found = Some((lasso.steps, finding));
+        }
+        worlds.cycle_evidence().verdicts.push(verdict);
+        self.present = None;
+    }
+}
+
+fn finding(worlds: &Worlds, property: &Handler, lasso: &Lasso) -> Finding {
+    let name = format!("eventually_{}", property.name);
+    let reason = lasso.state.world().reason_against(property).unwrap_or_default();
+    let why = match (lasso.is_dead_end, is_stability(property)) {
+        (true, _) => worded!("Nothing can happen any more, and {0} is false: {1}", name, reason),
+        (false, false) => {
+            worded!("The loop can repeat for ever, and {0} is never true in it: {1}", name, reason)
+        }
+        (false, true) => worded!(
+            "The loop can repeat for ever, and {0} is false at each start of it: {1}",
+            name,
+            reason
+        ),
+    };
+    let property = if worlds.plan().properties.converged { CONVERGED } else { LIVENESS };
+    Finding::Violation { property: property.to_owned(), why }
+}
+
+impl Search<Worlds> for Cycles {
+    fn go_on(&mut self) {
+        self.advance(1);
+    }
+
+    fn advance(&mut self, mut states: u64) -> Progress {
+        while states > 0 && self.progress() == Progress::Running {
+            if self.ended.is_some() {
+                self.search_cycles();
+                states -= 1;
+            } else {
+                let slice = states.min(growth::RUN_STEPS as u64);
+                self.first.advance(slice);
+                self.watch_first();
+                states -= slice;
+            }
+        }
+        self.progress()
+    }
+
+    fn progress(&self) -> Progress {
+        match self.ended {
+            _ if self.found.is_some() => Progress::Found,
+            Some(ended) if self.goals.is_empty() && self.present.is_none() => ended,
+            _ => Progress::Running,
+        }
+    }
+
+    fn space(&self) -> &Worlds {
+        self.first.space()
+    }
+
+    fn counts(&self) -> Counts {
+        let counts = self.first.counts();
+        Counts {
+            frontier: self.present.as_ref().map_or(counts.frontier, PropertySearch::waiting),
+            ..counts
+        }
+    }
+
+    fn finding(&self) -> Option<&Finding> {
+        self.found.as_ref().map(|(_, finding)| finding).or(self.first.finding())
+    }
+
+    fn run(&self) -> Option<(Situation, Vec<Move>)> {
+        match &self.found {
+            Some((steps, _)) => Some((self.space().initial().pop()?, steps.clone())),
+            None => self.first.run(),
+        }
+    }
+}

@@ -1,0 +1,247 @@
+//! The report of a search: each property with its verdict, and what the verdicts rest on.
+
+use language::{Handler, Program};
+use serde::Serialize;
+
+use super::caveats::{absent_kinds, cluster_size};
+use crate::explore::request::LIVENESS;
+use crate::explore::request::liveness::is_liveness;
+use crate::explore::search::{Finding, Progress};
+use crate::explore::states::{Evidence, Liveness, Worlds};
+use crate::model::budget::Surprise;
+use crate::model::ids::NodeId;
+use stdx::worded;
+
+/// What a search has checked.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct SearchReport {
+    /// The properties that were declared or asked for.
+    pub properties: Vec<PropertyReport>,
+    /// The model that was searched, in sentences.
+    pub assumptions: Vec<String>,
+    /// What lay outside it, in sentences.
+    pub not_tried: Vec<String>,
+    /// The handlers of source code, by line.
+    pub handlers: Vec<HandlerReport>,
+    /// The lines of handlers that never ran; none if the search ended early with a finding.
+    pub unreached_lines: Vec<u32>,
+    /// True if a choice had too many outcomes to try them all.
+    pub is_sampled: bool,
+}
+
+/// A property and its verdict.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct PropertyReport {
+    /// The name of its function, or its id.
+    pub name: String,
+    /// `invariant`, `reachability`, `liveness` or `consistency`.
+    pub kind: &'static str,
+    /// Its description; it may be empty.
+    pub text: String,
+    /// The line of its function, or zero.
+    pub line: u32,
+    /// `holds`, `violated`, `reached`, `unreached` or `undecided`.
+    pub verdict: &'static str,
+}
+
+/// A handler and its use.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HandlerReport {
+    /// The name of its function.
+    pub name: String,
+    /// The line on which that begins.
+    pub line: u32,
+    /// The number of transitions in which it ran. An action counts where it had an effect.
+    pub count: u64,
+}
+
+/// The report of a search, given the evidence of all its workers.
+pub fn search_report(
+    worlds: &Worlds,
+    evidence: &Evidence,
+    progress: Progress,
+    finding: Option<&Finding>,
+) -> SearchReport {
+    let (origin, code) = (worlds.origin(), worlds.origin().config().code());
+    let is_complete = progress == Progress::Exhausted || evidence.cycles.follows_complete_search;
+    let is_telling = is_complete || finding.is_none();
+    let mut unreached_lines =
+        code.filter(|_| is_telling).map_or_else(Vec::new, |code| code.handler_lines());
+    unreached_lines.retain(|line| !evidence.lines.contains(line));
+    let mut not_tried: Vec<String> = absent_kinds(origin, worlds.plan()).into_iter().collect();
+    let caveats = evidence.coverage.caveats(origin.sheet(), origin.config(), Default::default());
+    not_tried.extend(
+        caveats.into_iter().filter(|it| is_telling && it.kind == "handlers").map(|it| it.text),
+    );
+    SearchReport {
+        properties: properties(
+            worlds,
+            evidence,
+            is_complete && !evidence.has_large_choice,
+            finding,
+        ),
+        assumptions: assumptions(worlds),
+        not_tried,
+        handlers: code.map_or_else(Vec::new, |code| handlers(code.program(), evidence)),
+        unreached_lines,
+        is_sampled: evidence.is_sampled(origin),
+    }
+}
+
+fn properties(
+    worlds: &Worlds,
+    evidence: &Evidence,
+    is_complete: bool,
+    finding: Option<&Finding>,
+) -> Vec<PropertyReport> {
+    let (origin, plan, mut all) = (worlds.origin(), worlds.plan(), Vec::new());
+    if !plan.goal.is_empty() {
+        return all;
+    }
+    let program = origin.config().code().map(|code| code.program());
+    let caveats = super::search_caveats(worlds, evidence);
+    let has_gap = |kind: &str| caveats.iter().any(|it| it.inconclusive && it.kind == kind);
+    let is_proof = is_complete && !has_gap("handlers") && !has_gap("clock");
+    let is_found =
+        |id: &str| matches!(finding, Some(Finding::Violation { property, .. }) if property == id);
+    let verdict = |is_violated: bool, is_checked: bool| match is_violated {
+        true => "violated",
+        false if is_proof && is_checked => "holds",
+        false => "undecided",
+    };
+    let of_function = |prefix: &str, function: &Handler, kind, verdict| PropertyReport {
+        name: format!("{prefix}{}", function.name),
+        kind,
+        text: function
+            .about
+            .as_deref()
+            .unwrap_or_default()
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" "),
+        line: function.line,
+        verdict,
+    };
+    let of_id = |id: &str, text: &str, kind, verdict| PropertyReport {
+        name: id.to_owned(),
+        kind,
+        text: text.to_owned(),
+        line: 0,
+        verdict,
+    };
+    for (place, invariant) in origin.sheet().invariants.iter().enumerate() {
+        let was_violated = worlds.ignored().iter().any(|it| usize::from(it.invariant) == place);
+        let verdict = verdict(was_violated || is_found(invariant.id), plan.properties.invariants);
+        all.push(match program.and_then(|program| program.invariants.get(place)) {
+            Some(function) => of_function("always_", function, "invariant", verdict),
+            None => of_id(invariant.id, invariant.text, "invariant", verdict),
+        });
+    }
+    for function in program.iter().flat_map(|program| &program.design().sometimes) {
+        let verdict = match evidence.reached.contains(&function.line) {
+            true => "reached",
+            false if is_complete && !evidence.has_large_draw => "unreached",
+            false => "undecided",
+        };
+        all.push(of_function("sometimes_", function, "reachability", verdict));
+    }
+    for (place, function) in program.iter().flat_map(|program| &program.goals).enumerate() {
+        let found = evidence.cycles.verdicts.get(place);
+        let is_late = finding.is_some() && evidence.outlook.late == Some(function.line);
+        let verdict =
+            verdict(is_late || found == Some(&Liveness::Violated), found == Some(&Liveness::Holds));
+        all.push(of_function("eventually_", function, "liveness", verdict));
+    }
+    for word in plan.properties.names().filter(|word| !["invariants", LIVENESS].contains(word)) {
+        let kind = if is_liveness(word) { "liveness" } else { "consistency" };
+        all.push(of_id(
+            word,
+            "",
+            kind,
+            verdict(is_found(word), !has_gap("no-evidence") && !has_gap("undecided")),
+        ));
+    }
+    all
+}
+
+fn assumptions(worlds: &Worlds) -> Vec<String> {
+    let (origin, budget) = (worlds.origin(), worlds.plan().budget);
+    let (config, design) = (origin.config(), origin.config().design());
+    let nodes = || (0..config.nodes).map(NodeId);
+    let mut all = vec![cluster_size(origin)];
+    let roles: Vec<String> =
+        nodes().filter_map(|it| Some(format!("{it} {}", config.role(it)?))).collect();
+    if !roles.is_empty() {
+        all.push(worded!("Roles: {0}.", roles.join(", ")));
+    }
+    if !budget.is_empty() {
+        all.push(worded!("A run has at most: {0}.", budget.to_string().replace(',', ", ")));
+    }
+    let may_crash = budget.of(Surprise::Crash) > 0;
+    let stable: Vec<String> =
+        nodes().filter(|it| !config.may_crash(*it)).map(|it| it.to_string()).collect();
+    if may_crash && !stable.is_empty() && !worlds.plan().is_narrowed(Surprise::Crash) {
+        all.push(worded!("These nodes never crash: {0}.", stable.join(", ")));
+    }
+    let (has_timers, loses) = (!origin.sheet().timers.is_empty(), config.crash_loses_messages());
+    let is_in_order = design.is_some_and(|it| it.has_ordered_timers);
+    let sentences = [
+        (!origin.keeps_order(), "Messages take any time, and arrive in any order."),
+        (origin.keeps_order(), "Messages take any time, and keep their order on an ordered link."),
+        (has_timers && !is_in_order, "Timers fire in any order, whatever their durations."),
+        (has_timers && is_in_order, "Timers fire as their durations allow, and no node pauses."),
+        (may_crash && config.restarts(), "A crashed node restarts from its disk."),
+        (may_crash && !config.restarts(), "A crashed node stays down."),
+        (may_crash && loses.is_none(), "A message may be lost while its receiver is down."),
+        (
+            may_crash && loses == Some(true),
+            "A crash loses the messages to the node, and may lose those from it.",
+        ),
+        (may_crash && loses == Some(false), "Messages wait for a crashed node."),
+        (design.is_some_and(|it| it.detects_failures), "The failure detector is perfect."),
+        (
+            !worlds.goals().is_empty(),
+            "Fairness: after the faults end, each message arrives, each timer fires, and each action that \
+            stays possible is taken.",
+        ),
+    ];
+    all.extend(sentences.into_iter().filter(|(is_so, _)| *is_so).map(|(_, text)| text.to_owned()));
+    all
+}
+
+/// In the order of [`crate::protocol::choice::Record::handler`], then sorted.
+fn handlers(program: &Program, evidence: &Evidence) -> Vec<HandlerReport> {
+    let mut named = vec![("on_start".to_owned(), program.start_line().unwrap_or(0))];
+    named.extend(program.messages.iter().map(|kind| (format!("on_{}", kind.name), kind.line)));
+    let (commands, actions) =
+        program.commands.split_at(program.commands.len() - program.design().actions);
+    let kinds = [
+        ("timeout_", &program.timers[..]),
+        ("client_", &program.operations),
+        ("command_", commands),
+        ("action_", actions),
+    ];
+    for (prefix, all) in kinds {
+        named.extend(all.iter().map(|it| (format!("{prefix}{}", it.name), it.line)));
+    }
+    let report = |(place, (name, line))| {
+        let count = |counts: &[u64]| counts.get(place).copied().unwrap_or(0);
+        let count = match count(&evidence.handlers) {
+            0 => count(&evidence.cycles.handlers),
+            count => count,
+        };
+        // The first start is no transition.
+        HandlerReport { name, line, count: count + u64::from(place == 0) }
+    };
+    let mut all: Vec<_> =
+        named.into_iter().enumerate().map(report).filter(|it| it.line > 0).collect();
+    stdx::compact_sort::by_number(&mut all, |handler| handler.line.into());
+    all
+}

@@ -1,0 +1,83 @@
+//! One way in which a move can go: a move whose handler makes choices has a branch for each combination of
+//! their outcomes.
+
+use super::evidence::Evidence;
+use super::moves::Move;
+use crate::model::command::OUTCOMES_MAX;
+use crate::model::ids::NodeId;
+use crate::protocol::TimerChange;
+use crate::protocol::choice::{Record, next_outcomes};
+use stdx::stable_hash::{hash_of, scramble};
+
+/// The outcomes of a move's choices, and what a search must know of its handler.
+#[derive(Clone, Default)]
+pub(in crate::explore) struct Branch {
+    pub outcomes: Box<[(NodeId, u16)]>,
+    hash: u64,
+    /// Equal for the branches of a move between which chance alone decides; zero without chance.
+    pub lottery: u64,
+    /// See [`Record::handler`].
+    pub handler: Option<u16>,
+    pub timers: Box<[(NodeId, TimerChange)]>,
+}
+
+impl Branch {
+    /// Of a handler, whose first `fixed` choices had their outcomes before the search began.
+    pub(super) fn new(record: Option<&Record>, fixed: usize) -> Self {
+        let Some(record) = record else { return Branch::default() };
+        let choices = record.choices.get(fixed..).unwrap_or_default();
+        let outcomes: Box<[_]> = choices.iter().map(|it| (it.node, it.outcome)).collect();
+        // A `choose` after a draw could answer it, so only the last draws count as chance.
+        let chosen = choices.iter().rposition(|it| !it.is_random).map_or(0, |last| last + 1);
+        Branch {
+            hash: hash_of(&outcomes),
+            lottery: if chosen < choices.len() { hash_of(&outcomes[..chosen]) } else { 0 },
+            outcomes,
+            handler: record.handler,
+            timers: record.timers.as_slice().into(),
+        }
+    }
+
+    /// The step that stands for this branch of a move, if the move has choices. [`Move`] is released and has
+    /// no place for outcomes, so it is the delivery of a hash that no message has.
+    pub(super) fn step(&self, step: &Move) -> Option<Move> {
+        (!self.outcomes.is_empty()).then(|| Move::Deliver(scramble(step.key() ^ self.hash)))
+    }
+}
+
+/// The branches of one move, in order. Each tells which choices there are, and so which branch is next.
+pub(super) struct Branches {
+    next: Option<Vec<(NodeId, u16)>>,
+    count: u16,
+}
+
+impl Branches {
+    pub fn new() -> Self {
+        Branches { next: Some(Vec::new()), count: 0 }
+    }
+
+    /// The outcomes to set for the next branch.
+    pub fn take(&mut self) -> Option<Vec<(NodeId, u16)>> {
+        self.next.take()
+    }
+
+    /// Takes the record of the branch that has just run.
+    pub fn ran(
+        &mut self,
+        record: Option<&Record>,
+        fixed: usize,
+        evidence: &mut Evidence,
+    ) -> Branch {
+        if let Some(record) = record {
+            evidence.add_record(record);
+            self.count += 1;
+            self.next = record.choices.get(fixed..).and_then(next_outcomes);
+            if self.count == OUTCOMES_MAX && self.next.take().is_some() {
+                let is_random = record.choices.iter().all(|choice| choice.is_random);
+                evidence.has_large_draw |= is_random;
+                evidence.has_large_choice |= !is_random;
+            }
+        }
+        Branch::new(record, fixed)
+    }
+}

@@ -1,0 +1,110 @@
+//! Timers that fire as their durations allow, while messages take any time: `timers="in-order"`.
+//!
+//! A zone holds all timings of the runs to a state, as bounds on the differences between the present and the
+//! due times (a difference bound matrix; Dill 1989). No absolute time is in it, so states repeat.
+
+use crate::model::ids::{NodeId, TimerId};
+
+type Timer = (NodeId, TimerId);
+
+/// The possible due times of running timers. One that is not in it may fire at any time.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Zone {
+    /// Sorted. Moment 0 is the present, and moment `i + 1` the due time of timer `i`.
+    timers: Vec<Timer>,
+    /// `bounds[i][j]` is the most by which moment `i` is later than moment `j`; always the tightest bound.
+    bounds: Vec<Vec<i64>>,
+}
+
+impl Zone {
+    pub fn new() -> Self {
+        Zone { timers: Vec::new(), bounds: vec![vec![0]] }
+    }
+
+    /// False if another timer must fire first.
+    pub fn can_fire(&self, timer: Timer) -> bool {
+        self.timers.binary_search(&timer).map_or(true, |place| self.bounds[0][place + 1] >= 0)
+    }
+
+    /// Moves the present to the due time of a timer that can fire, and removes it.
+    pub fn fire(&mut self, timer: Timer) {
+        let Ok(place) = self.timers.binary_search(&timer) else { return };
+        self.bounds[place + 1][0] = 0;
+        self.tighten();
+        self.remove(|other| other == timer);
+    }
+
+    pub fn remove(&mut self, is_removed: impl Fn(Timer) -> bool) {
+        while let Some(place) = self.timers.iter().position(|timer| is_removed(*timer)) {
+            self.timers.remove(place);
+            self.bounds.remove(place + 1);
+            self.bounds.iter_mut().for_each(|row| _ = row.remove(place + 1));
+        }
+    }
+
+    /// Starts a timer now, for a time within these milliseconds.
+    pub fn arm(&mut self, timer: Timer, least: i64, most: i64) {
+        self.remove(|other| other == timer);
+        let place = self.timers.partition_point(|other| *other < timer);
+        let mut own: Vec<i64> = self.bounds[0].iter().map(|bound| bound + most).collect();
+        own.insert(place + 1, 0);
+        self.bounds.iter_mut().for_each(|row| row.insert(place + 1, row[0] - least));
+        self.bounds.insert(place + 1, own);
+        self.timers.insert(place, timer);
+    }
+
+    /// Lets any time pass, up to the first due time.
+    pub fn elapse(&mut self) {
+        self.bounds[0].fill(0);
+        self.tighten();
+    }
+
+    /// Floyd and Warshall's shortest paths.
+    fn tighten(&mut self) {
+        let moments = 0..self.bounds.len();
+        for via in moments.clone() {
+            for from in moments.clone() {
+                for to in moments.clone() {
+                    let bound = self.bounds[from][via] + self.bounds[via][to];
+                    self.bounds[from][to] = self.bounds[from][to].min(bound);
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const A: Timer = (NodeId(0), TimerId(0));
+    const B: Timer = (NodeId(1), TimerId(0));
+
+    #[test]
+    fn a_later_timer_fires_first_only_if_it_can_be_as_short() {
+        for ((least, most), can_overtake) in
+            [((300, 300), false), ((200, 200), true), ((100, 100), true), ((150, 300), true)]
+        {
+            let mut zone = Zone::new();
+            zone.arm(A, 200, 200);
+            zone.elapse();
+            zone.arm(B, least, most);
+            zone.elapse();
+            assert_eq!(zone.can_fire(B), can_overtake);
+            assert!(zone.can_fire(A), "the second may have started late");
+        }
+    }
+
+    #[test]
+    fn periods_add_up() {
+        let (mut zone, mut long_may_fire) = (Zone::new(), Vec::new());
+        zone.arm(B, 350, 350);
+        while zone.can_fire(A) {
+            zone.fire(A);
+            zone.arm(A, 100, 100);
+            zone.elapse();
+            long_may_fire.push(zone.can_fire(B));
+        }
+        assert_eq!(long_may_fire, [false, false, false, true]);
+    }
+}

@@ -1,0 +1,54 @@
+//! What worlds and searches ask of source code beyond [`super::Protocol`]. It is a trait so that the
+//! interpreter stays in the WebAssembly module of user-defined protocols.
+
+use std::any::Any;
+use std::sync::Arc;
+
+use language::{Handler, Program};
+
+use super::cluster::ClusterState;
+use super::{Context, Opaque, Protocol};
+use crate::model::ids::NodeId;
+use crate::model::view::Field;
+
+/// The values of `ghost(…)`; `None` while they are the initial ones.
+pub(crate) type GhostVariables = Option<Arc<HashedValues>>;
+
+/// Values of source code with their hash.
+#[derive(Debug)]
+pub(crate) struct HashedValues {
+    pub values: Opaque,
+    pub hash: u64,
+}
+
+/// Source code that has been read.
+pub(crate) trait SourceCode: Send + Sync {
+    fn program(&self) -> &Program;
+    /// All that is wrong with other source code.
+    fn faults(&self, text: &str) -> Vec<super::Fault>;
+    /// The lines that a search can reach.
+    fn handler_lines(&self) -> Vec<u32>;
+    /// Whether a property is true, or why its function failed.
+    fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, String>;
+    /// Why a property is false, with the nodes to blame.
+    fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<String>;
+    /// A hash of all that properties can see of a node, or of the disk of a crashed one.
+    fn node_projection(&self, id: NodeId, state: &dyn Any) -> u64;
+    /// The same for a message.
+    fn message_projection(&self, from: NodeId, to: NodeId, message: &Opaque) -> u64;
+    /// The name and the magnitude (its numbers and lengths added up) of each field of a node, of a message
+    /// or of the ghost variables.
+    fn magnitudes(&self, state: &dyn Any) -> Vec<(String, u64)>;
+    fn ghost_fields(&self, variables: &GhostVariables) -> Vec<Field>;
+}
+
+impl<P: Protocol> Context<'_, P> {
+    pub(crate) fn ghost_variables(&mut self) -> &mut GhostVariables {
+        &mut self.effects.variables
+    }
+
+    /// Sends a message, to the node itself too.
+    pub(crate) fn send_to_any(&mut self, to: NodeId, message: P::Message) {
+        self.effects.sends.push((to, Arc::new(message)));
+    }
+}

@@ -1,0 +1,115 @@
+//! The answers of source code to worlds and searches.
+
+use std::any::Any;
+
+use language::{Graph, Handler, Object, Program, Value, Verdict};
+
+use super::check::Checked;
+use super::state::{Code, Disk, Message, Node};
+use crate::model::ids::NodeId;
+use crate::model::view::Field;
+use crate::protocol::cluster::ClusterState;
+use crate::protocol::source_code::{GhostVariables, SourceCode};
+use crate::protocol::{Cluster, Opaque, seen};
+use stdx::stable_hash::hash_of;
+
+impl Code {
+    /// The present values of the ghost variables, if there are any.
+    pub(super) fn ghost<'a>(&'a self, variables: &'a GhostVariables) -> Option<&'a Graph> {
+        variables.as_ref().map(|it| seen(&*it.values)).or(self.program.design().ghost.as_ref())
+    }
+}
+
+impl SourceCode for Code {
+    fn program(&self) -> &Program {
+        &self.program
+    }
+
+    fn faults(&self, text: &str) -> Vec<crate::protocol::Fault> {
+        super::faults(text)
+    }
+
+    fn handler_lines(&self) -> Vec<u32> {
+        self.program.handler_lines()
+    }
+
+    fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, String> {
+        let verdict = Checked::new(self, &Cluster::new(cluster), property).verdict();
+        verdict.map(|verdict| verdict == Verdict::Holds).map_err(|problem| problem.to_string())
+    }
+
+    fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<String> {
+        Checked::new(self, &Cluster::new(cluster), property).reason(true).map(|why| why.english())
+    }
+
+    fn node_projection(&self, id: NodeId, state: &dyn Any) -> u64 {
+        let program = &self.program;
+        match state.downcast_ref::<Node>() {
+            Some(node) => {
+                let failure = (node.failure.is_some(), node.is_failed_assert);
+                hash_of(&(id, program.node_projection(&node.state), failure, node.is_liar))
+            }
+            None => {
+                let node = program.node(id.0, seen::<Disk>(state).state.as_deref());
+                hash_of(&(id, program.node_projection(&node)))
+            }
+        }
+    }
+
+    fn message_projection(&self, from: NodeId, to: NodeId, message: &Opaque) -> u64 {
+        self.program.message_projection(from.0, to.0, &seen::<Message>(&**message).held)
+    }
+
+    fn magnitudes(&self, state: &dyn Any) -> Vec<(String, u64)> {
+        let program = &self.program;
+        let (graph, names): (&Graph, Vec<String>) = if let Some(node) = state.downcast_ref::<Node>()
+        {
+            (&node.state, program.fields.iter().map(|field| format!("my.{}", field.name)).collect())
+        } else if let Some(Message { held, .. }) = state.downcast_ref() {
+            let kind = &program.messages[usize::from(held.kind)];
+            (&held.fields, kind.fields.iter().map(|name| format!("{}.{name}", kind.name)).collect())
+        } else {
+            (
+                seen(state),
+                program.design().ghost_fields.iter().map(|name| format!("ghost.{name}")).collect(),
+            )
+        };
+        // A node's number comes before its fields.
+        let roots = &graph.roots[graph.roots.len() - names.len()..];
+        names.into_iter().zip(roots.iter().map(|root| magnitude(graph, root))).collect()
+    }
+
+    fn ghost_fields(&self, variables: &GhostVariables) -> Vec<Field> {
+        let Some(ghost) = self.ghost(variables) else { return Vec::new() };
+        let names = self.program.design().ghost_fields.iter().enumerate();
+        names.map(|(place, name)| Field::new(&**name, self.program.printed(ghost, place))).collect()
+    }
+}
+
+fn magnitude(graph: &Graph, root: &Value) -> u64 {
+    let (mut sum, mut waiting, mut is_seen) = (0_u64, vec![root], vec![false; graph.objects.len()]);
+    while let Some(value) = waiting.pop() {
+        sum = sum.saturating_add(match value {
+            Value::Int(number) => number.unsigned_abs(),
+            Value::Text(text) => text.len() as u64,
+            Value::Object(place) if !std::mem::replace(&mut is_seen[*place as usize], true) => {
+                let object = &*graph.objects[*place as usize];
+                match object {
+                    Object::List(all)
+                    | Object::Tuple(all)
+                    | Object::Set(all)
+                    | Object::Record(_, all) => {
+                        waiting.extend(all);
+                    }
+                    Object::Dict(all) => {
+                        waiting.extend(all.iter().flat_map(|(key, value)| [key, value]))
+                    }
+                    Object::Range(..) => {}
+                }
+                object.len() as u64
+            }
+            _ => 0,
+        });
+    }
+    sum
+}

@@ -1,0 +1,211 @@
+//! What a design declares of its cluster, and its choices, actions and properties in a world.
+
+use std::sync::Arc;
+
+use language::{Design, Handler};
+
+use super::{Config, Refusal, Status, World};
+use crate::model::action::ActionKind;
+use crate::model::command::{Command, OUTCOMES_MAX};
+use crate::model::ids::NodeId;
+use crate::model::view::Field;
+use crate::protocol::ChoiceMade;
+use crate::protocol::choice::{Record, next_outcomes};
+use crate::protocol::definition::Declarations;
+use crate::protocol::source_code::SourceCode;
+use stdx::meter::Meter;
+
+impl Config {
+    /// The declarations of the source code, if that defines the protocol.
+    pub fn design(&self) -> Option<&Design> {
+        Some(self.code()?.program().design())
+    }
+
+    /// True if source code uses anything that only a design has.
+    pub(crate) fn is_design(&self) -> bool {
+        self.design().is_some_and(|design| design.is_declared)
+    }
+
+    pub(crate) fn code(&self) -> Option<&dyn SourceCode> {
+        self.definition.as_ref()?.declarations.code.as_deref()
+    }
+
+    /// True if source code defines the protocol, and this is true of it.
+    pub(crate) fn declares(&self, is_so: impl FnOnce(&Declarations) -> bool) -> bool {
+        self.definition.as_ref().is_some_and(|definition| is_so(&definition.declarations))
+    }
+
+    /// The declared role of a node. In a larger cluster the last role repeats.
+    pub fn role(&self, node: NodeId) -> Option<&str> {
+        let roles = &self.design()?.roles;
+        roles.get(node.index()).or(roles.last()).map(|role| &**role)
+    }
+
+    /// True if searches and sweeps may crash a node. One beyond the declared roles is like the last.
+    pub fn may_crash(&self, node: NodeId) -> bool {
+        let Some(Design { may_crash: Some(nodes), roles, .. }) = self.design() else { return true };
+        nodes.contains(&node.0) || nodes.contains(&node.0.min((roles.len() as u16).wrapping_sub(1)))
+    }
+
+    /// True if a crashed node comes back.
+    pub fn restarts(&self) -> bool {
+        self.design().is_none_or(|design| !design.stays_down)
+    }
+
+    /// The value of `crash_loses_messages`, if it is declared.
+    pub(crate) fn crash_loses_messages(&self) -> Option<bool> {
+        self.design()?.crash_loses_messages
+    }
+
+    /// The status of a node as the messages to it meet it.
+    pub(super) fn receiving(&self, status: Status) -> Status {
+        let waits = status == Status::Down && self.crash_loses_messages() == Some(false);
+        if waits { Status::Paused } else { status }
+    }
+
+    /// The command or action at this place of the descriptor, about a node if it takes one.
+    pub fn command(&self, place: u8, argument: NodeId) -> Command {
+        let Some(program) = self.code().map(SourceCode::program) else {
+            return Command::About(place, argument);
+        };
+        match program.commands.get(usize::from(place)..) {
+            Some(rest) if rest.len() <= program.design().actions => Command::Action(place),
+            Some([handler, ..]) if handler.inputs.is_empty() => Command::Plain(place),
+            _ => Command::About(place, argument),
+        }
+    }
+}
+
+impl World {
+    /// The lines that the last action printed.
+    pub fn printed(&self) -> &[String] {
+        self.record().map_or(&[], |record| &record.printed)
+    }
+
+    /// The choices of the last action; before the first one, those of the start.
+    pub fn choices(&self) -> &[ChoiceMade] {
+        self.record().map_or(&[], |record| &record.choices)
+    }
+
+    pub(crate) fn record(&self) -> Option<&Record> {
+        self.record.as_deref()
+    }
+
+    /// The ghost variables of source code.
+    pub fn ghost_fields(&self) -> Vec<Field> {
+        self.config.code().map_or_else(Vec::new, |code| code.ghost_fields(&self.variables))
+    }
+
+    /// The name of each `sometimes_` function, and whether it is true now.
+    pub fn reached(&self) -> Vec<(String, bool)> {
+        let Some(code) = self.config.code() else { return Vec::new() };
+        let (_meter, members) = (Meter::start(super::bounds::ACTION_WORK_MAX), self.members());
+        let verdict = |property: &Handler| {
+            let is_true = code.is_true(property, self.cluster(&members, &[], &[]));
+            (format!("sometimes_{}", property.name), is_true == Ok(true))
+        };
+        code.program().design().sometimes.iter().map(verdict).collect()
+    }
+
+    /// Why a property of source code is false now.
+    pub(crate) fn reason_against(&self, property: &Handler) -> Option<String> {
+        self.config.code()?.reason(property, self.cluster(&self.members(), &[], &[]))
+    }
+
+    /// The actions of a design that would have an effect now, for some outcome of their choices.
+    pub fn possible_actions(&self) -> Vec<ActionKind> {
+        let (end, mut possible) = (self.sheet.commands.len(), Vec::new());
+        let first = end - self.config.design().map_or(0, |design| design.actions);
+        let mut work = 0;
+        for node in (0..self.config.nodes).map(NodeId) {
+            let actions = (first..end).map(|place| Command::Action(place as u8).at(node));
+            possible.extend(actions.filter(|kind| self.may_have_effect(node, kind, &mut work)));
+        }
+        possible
+    }
+
+    /// Once finding out has taken the work of a whole action, all further actions count as possible.
+    fn may_have_effect(&self, node: NodeId, kind: &ActionKind, work: &mut u64) -> bool {
+        let mut next = self.check(kind).ok().map(|()| Vec::new());
+        while let Some(outcomes) = next {
+            if *work > super::bounds::ACTION_WORK_MAX {
+                return true;
+            }
+            let mut world = self.clone().searched();
+            world.set_outcomes(&outcomes);
+            if world.apply(&kind.clone().at(0)).is_ok() && world.last.refused.is_none() {
+                return true;
+            }
+            *work += world.work() - self.work();
+            next = world.choices().get(self.outcomes_set(node)..).and_then(next_outcomes);
+        }
+        false
+    }
+
+    /// The world as a search holds it. Choices take their first outcome, and the invariants that read
+    /// messages are left to the search, which keeps those apart.
+    pub(crate) fn searched(mut self) -> Self {
+        self.is_searched = true;
+        self
+    }
+
+    /// The number of a node's next choices whose outcomes are set.
+    pub(crate) fn outcomes_set(&self, node: NodeId) -> usize {
+        self.nodes[node.index()].outcomes.len()
+    }
+
+    pub(crate) fn set_outcomes(&mut self, outcomes: &[(NodeId, u16)]) {
+        for (node, outcome) in outcomes {
+            let slot = Arc::make_mut(&mut self.nodes[node.index()]);
+            slot.outcomes.push(*outcome);
+            slot.touch();
+        }
+    }
+
+    /// The outcomes that actions have set for the choices of the last one.
+    pub(super) fn outcomes_taken(&self) -> Vec<(NodeId, u16)> {
+        let set = self.choices().iter().filter(|choice| !choice.is_drawn);
+        set.map(|choice| (choice.node, choice.outcome)).collect()
+    }
+
+    /// Starts a cluster anew in which nothing has happened, with these outcomes for its choices.
+    pub(crate) fn start_anew(&mut self, outcomes: &[(NodeId, u16)]) {
+        // It was made of this configuration before.
+        let Ok(mut new) = World::unstarted(self.sheet, self.machine, Arc::clone(&self.config))
+        else {
+            return;
+        };
+        (new.step, new.now_ms, new.cost, new.is_searched) =
+            (self.step, self.now_ms, self.cost, self.is_searched);
+        new.network.continue_ids(&self.network);
+        new.set_outcomes(outcomes);
+        new.start_all();
+        *self = new;
+    }
+
+    /// Checks a command of a node that exists.
+    pub(super) fn check_command(&self, node: NodeId, command: Command) -> Result<(), Refusal> {
+        let is_possible = match command {
+            Command::Loop => true,
+            Command::Choice(_) if self.outcomes_set(node) >= OUTCOMES_MAX.into() => {
+                return Err(Refusal::Bound("outcomes set ahead", OUTCOMES_MAX.into()));
+            }
+            Command::Choice(_) => true,
+            // Any other action would be a step without an outcome.
+            Command::InitialChoice(_) => {
+                self.step == self.outcomes_taken().len() as u64
+                    && self.choices().iter().any(|choice| choice.node == node && choice.is_drawn)
+            }
+            Command::About(place, _) | Command::Plain(place) | Command::Action(place) => {
+                self.must_be_up(node)?;
+                let fits = match command {
+                    Command::About(_, argument) => self.known_status(argument).map(|_| true)?,
+                    _ => !matches!(self.config.command(place, node), Command::About(..)),
+                };
+                let is_known = fits && usize::from(place) < self.sheet.commands.len();
+                return if is_known { Ok(()) } else { Err(Refusal::NoSuchName) };
+            }
+        };
+        super::refusal::changes_something(is_possible)
+    }
+}
