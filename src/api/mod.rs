@@ -18,6 +18,7 @@ mod run;
 mod search;
 mod sweep;
 
+pub use crate::explore::{HandlerReport, PropertyReport, SearchReport};
 pub use crate::model::caveat::Caveat;
 pub use error::{Error, ErrorKind};
 pub use history::{Verdict, check_history};

@@ -1,6 +1,6 @@
 //! Searching the runs that continue a run.
 
-use super::{Caveat, Counterexample, Error, ErrorKind, Run};
+use super::{Caveat, Counterexample, Error, ErrorKind, Run, SearchReport};
 use crate::explore::{self, Progress};
 
 /// A search that has not begun: see [`Run::explore`].
@@ -33,6 +33,7 @@ pub struct SearchResult {
     property: Option<String>,
     counterexample: Option<Counterexample>,
     caveats: Vec<Caveat>,
+    report: SearchReport,
 }
 
 impl Run {
@@ -99,6 +100,7 @@ impl Search<'_> {
             property: view.property,
             counterexample,
             caveats: search.caveats(),
+            report: search.report().ok_or_else(|| failed("the search has no report".to_owned()))?,
         })
     }
 }
@@ -114,12 +116,18 @@ impl SearchResult {
         self.end == SearchEnd::Exhausted && self.caveats.iter().all(|caveat| !caveat.inconclusive)
     }
 
+    /// The verdict on each property, the assumptions, and how much of the protocol ran.
+    pub fn report(&self) -> &SearchReport {
+        &self.report
+    }
+
     /// What the counterexample assumes; without one, what was not checked.
     pub fn caveats(&self) -> &[Caveat] {
         &self.caveats
     }
 
-    /// The run that was found. Its text ends with `expect` lines for what it shows.
+    /// The run that was found. Its text ends with `expect` lines for what it shows. If it is a fair
+    /// cycle, the steps after the line `loop` repeat for ever.
     pub fn counterexample(&self) -> Option<&Counterexample> {
         self.counterexample.as_ref()
     }
@@ -134,8 +142,8 @@ impl SearchResult {
         self.states
     }
 
-    /// True if the protocol makes random choices. The search followed one outcome of each, so
-    /// [`SearchEnd::Exhausted`] says nothing about the others.
+    /// True if the protocol makes random choices. [`SearchReport::is_sampled`] says if one had too many
+    /// outcomes to try them all.
     pub fn is_randomised(&self) -> bool {
         self.is_randomised
     }

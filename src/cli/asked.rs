@@ -1,6 +1,7 @@
 //! The arguments of `explore`, and the scenario and the request that they make.
 
 use std::path::Path;
+use std::time::Duration;
 
 use clap::Args;
 use consensus_playground::explore::{self, Hunt, Limits, Request, Strategy, Way, searchable};
@@ -13,7 +14,8 @@ use super::{BadInput, input};
 
 /// The exit codes of `explore`, printed below its options.
 pub(super) const ENDS: &str = "It ends with 0 if the search was complete and found nothing, 1 if it found \
-    a counterexample or the goal, 2 for bad input, and 3 if there is no verdict: a limit, Ctrl-C or a lost \
+    a counterexample or the goal, or a sometimes_ function is never true, \
+    2 for bad input, and 3 if there is no verdict: a limit, Ctrl-C or a lost \
     process stopped it early, or something declared was not checked. \
     An internal error is reported and ends it with 101.";
 
@@ -48,9 +50,14 @@ pub(super) struct ExploreArguments {
     #[arg(long, value_name = "SETTING=VALUE")]
     set: Vec<String>,
     /// The maximum number of events of each kind in a run, such as timers=3,crashes=1. The default for
-    /// source code has each kind that it has a handler for.
+    /// source code is its budget(…), or else has each kind that it has a handler for.
     #[arg(long)]
     budget: Option<String>,
+    /// Raise the budget step by step for this long, such as 60s or 5m, and report the largest one that was
+    /// exhausted. Kinds of event that the budget lacks stay out.
+    #[arg(long, value_name = "TIME", value_parser = super::explore::rising::duration,
+        conflicts_with_all = ["counterexample", "processes"])]
+    pub until: Option<Duration>,
     /// An event that may happen once. A client operation, such as "put x 1", replaces the default
     /// operations. A scenario action, such as "command n1 add-server n4", "crash n1 n2" or "timeout n1
     /// election", excludes all other actions of the same kind. It brings its budget, unless --budget names
@@ -144,6 +151,7 @@ impl ExploreArguments {
             ("without", !self.without.is_empty()),
             ("set", !self.set.is_empty()),
             ("budget", self.budget.is_some()),
+            ("until", self.until.is_some()),
             ("allow", !self.allow.is_empty()),
             ("silent", !self.silent.is_empty()),
             ("ask-leaders", self.ask_leaders),

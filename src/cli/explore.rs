@@ -1,40 +1,38 @@
 //! `explore`: every run of a scenario within budgets, the shortest first or in another order.
 
+mod print;
+pub(super) mod rising;
+
+use std::time::Instant;
+
 use consensus_playground::explore::spec::{Model, ModelSpace, PaxosModel, TwoPhaseCommitModel};
 use consensus_playground::explore::{
-    Counts, Evidence, Finding, Hints, Limits, Progress, Request, Search, Space, Story, Strategy,
-    Way, Worlds, begin, run_caveats, run_of, search_caveats, tell, worlds_after,
+    Budget, Counts, Evidence, Finding, Hints, Limits, Progress, Request, Search, SearchReport,
+    Space, Story, Strategy, Way, Worlds, begin, run_caveats, run_of, search_caveats, search_report,
+    tell, with_cycles, worlds_after,
 };
-use consensus_playground::scenario::{Scenario, Step, text};
+use consensus_playground::model::caveat::Caveat;
+use consensus_playground::scenario::{Scenario, Step, text, transcript};
 use serde_json::{Value, json};
 
 use super::asked::{Asked, ExploreArguments, asked};
 use super::memory::{self, MemoryLimit};
 use super::task::Task;
-use super::watch::{Interruption, Waited, wait_for};
+use super::watch::{Interruption, Waited, Watch};
 use super::{BadInput, Ending, caveats, say};
 
-/// The limit of a verdict on a protocol that makes random choices.
-pub(super) const RANDOMISED: &str = "only one outcome of each random choice was tried";
+/// The result of a search that `--until` ended.
+const TIME_REACHED: &str = "time reached";
 /// The result of a search that Ctrl-C ended.
 const STOPPED: &str = "stopped";
 /// The result of a search that used as much memory as it may.
 const MEMORY_REACHED: &str = "memory reached";
 /// The result of a search of which another process is gone.
 const PROCESS_LOST: &str = "process lost";
-/// The transitions that a search leaves out: their name in the result, and the same in words.
-const LEFT_OUT: [(&str, &str); 6] = [
-    ("dead", "deliveries of obsolete messages"),
-    ("idle", "steps without effect"),
-    ("equal", "equal steps"),
-    ("reordered", "other orders of the same"),
-    ("budget", "steps beyond the budget"),
-    ("depth", "steps beyond the depth"),
-];
 
 /// Explores.
 pub(super) fn explore(arguments: &ExploreArguments) -> Result<Outcome, BadInput> {
-    match arguments.what.as_str() {
+    let explored = match arguments.what.as_str() {
         "spec_two_phase_commit" => {
             arguments.fits(true, false)?;
             let managers = arguments.nodes.unwrap_or(3).into();
@@ -54,16 +52,39 @@ pub(super) fn explore(arguments: &ExploreArguments) -> Result<Outcome, BadInput>
         }
         _ => {
             arguments.fits(false, false)?;
-            explore_worlds(arguments)
+            let asked = asked(arguments)?;
+            arguments.note_what_is_gone();
+            match arguments.until {
+                Some(time) => rising::explore(arguments, &asked, time),
+                None => search_worlds(arguments, &asked, asked.request.plan.budget, None),
+            }
         }
+    }?;
+    let outcome = explored.outcome;
+    match arguments.json {
+        true => say!("{}", explored.value),
+        false => print::print(explored),
     }
+    Ok(outcome)
+}
+
+/// The result of one search.
+struct Explored {
+    outcome: Outcome,
+    /// What `--json` prints.
+    value: Value,
+    report: Option<SearchReport>,
+    /// The run that was found.
+    transcript: Vec<String>,
+    caveats: Vec<Caveat>,
 }
 
 /// The end of an exploration.
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Outcome {
     /// All was seen and all held.
     Exhausted,
-    /// Something was found.
+    /// Something was found, or a `sometimes_` function is never true.
     Found,
     /// A limit was reached before, or something declared was not checked.
     Limited,
@@ -88,16 +109,15 @@ fn run<S: Hints<State: Send> + 'static>(
     way: Way,
     limits: Limits,
     arguments: &ExploreArguments,
+    watch: &Watch,
 ) -> Result<Searched<S>, BadInput> {
-    let memory = MemoryLimit::new(arguments.memory_limit);
-    let counted = |counts: &Counts| if is_walk(way) { counts.generated } else { counts.distinct };
     match arguments.workers.parallel_option() {
         #[cfg(feature = "parallel")]
         Some(_) => {
             let identity = (env!("CARGO_PKG_VERSION"), &task.identity, limits.states, limits.depth);
             let layout = arguments.workers.layout(stdx::stable_hash::hash_of(&identity))?;
             let mut search = super::parallel::Parallel::start(task, limits, &layout)?;
-            let waited = wait_for(&mut |_| search.poll(), (limits.states, &counted), &memory);
+            let waited = watch.wait_for(&mut |_| search.poll());
             let (ended_by, evidence) = search.finish(waited.ended_by);
             return Ok((Box::new(search), Waited { ended_by, ..waited }, evidence));
         }
@@ -108,22 +128,31 @@ fn run<S: Hints<State: Send> + 'static>(
         None => {}
     }
     let mut search = begin((task.space)(), way, limits);
-    let mut advance =
-        |states| (search.advance(states) == Progress::Running).then(|| search.counts());
-    let waited = wait_for(&mut advance, (limits.states, &counted), &memory);
+    let waited = advance(&mut *search, watch);
     let evidence = (task.evidence)(search.space());
     Ok((search, waited, evidence))
 }
 
-/// True if states are counted as often as a walk goes through them.
-fn is_walk(way: Way) -> bool {
-    matches!(way.strategy, Strategy::Random | Strategy::Swarm)
+/// Advances a search on this thread for as long as it may go on.
+fn advance<S: Space>(search: &mut dyn Search<S>, watch: &Watch) -> Waited {
+    watch.wait_for(&mut |states| {
+        (search.advance(states) == Progress::Running).then(|| search.counts())
+    })
+}
+
+fn watch(arguments: &ExploreArguments, way: Way, deadline: Option<Instant>) -> Watch {
+    Watch {
+        states: arguments.limits().states,
+        is_walk: matches!(way.strategy, Strategy::Random | Strategy::Swarm),
+        memory: MemoryLimit::new(arguments.memory_limit),
+        deadline,
+    }
 }
 
 fn explore_model<M: Model + 'static>(
     arguments: &ExploreArguments,
     model: impl Fn() -> Result<M, String> + Send + Sync + 'static,
-) -> Result<Outcome, BadInput> {
+) -> Result<Explored, BadInput> {
     model()?;
     let way = arguments.way(Way::default())?;
     let ExploreArguments { what, nodes, ballots, values, .. } = arguments;
@@ -132,21 +161,46 @@ fn explore_model<M: Model + 'static>(
         evidence: |_| Evidence::default(),
         identity: format!("{what} {nodes:?} {ballots:?} {values:?}"),
     };
-    let (search, waited, _) = run(task, way, arguments.limits(), arguments)?;
+    let (search, waited, _) =
+        run(task, way, arguments.limits(), arguments, &watch(arguments, way, None))?;
     let actions = search.run().map(|(_, steps)| steps);
     let mut value = summary(&*search, search.finding(), &waited, arguments, way);
     value["actions"] = json!(actions);
-    print(arguments, &value, actions.as_deref().unwrap_or_default());
-    Ok(outcome(search.progress()))
+    let numbered = (1..).zip(actions.unwrap_or_default());
+    let transcript = numbered.map(|(number, line)| format!("{number:>3}  {line}")).collect();
+    let outcome = outcome(search.progress());
+    Ok(Explored { outcome, value, report: None, transcript, caveats: Vec::new() })
 }
 
-fn explore_worlds(arguments: &ExploreArguments) -> Result<Outcome, BadInput> {
-    let Asked { mut scenario, request, hunt } = asked(arguments)?;
-    arguments.note_what_is_gone();
-    let Request { plan, limits, way, .. } = request;
+/// As [`run`], and then searches for fair cycles, which one thread does.
+fn run_with_cycles(
+    task: Task<Worlds>,
+    way: Way,
+    limits: Limits,
+    arguments: &ExploreArguments,
+    watch: &Watch,
+) -> Result<Searched<Worlds>, BadInput> {
+    let (search, first, mut evidence) = run(task, way, limits, arguments, watch)?;
+    if search.progress() != Progress::Exhausted {
+        return Ok((search, first, evidence));
+    }
+    let mut search = with_cycles(search, limits);
+    let second = advance(&mut *search, watch);
+    evidence.add(search.space().liveness_evidence());
+    Ok((search, Waited { seconds: first.seconds + second.seconds, ..second }, evidence))
+}
+
+fn search_worlds(
+    arguments: &ExploreArguments,
+    Asked { scenario, request, hunt }: &Asked,
+    budget: Budget,
+    deadline: Option<Instant>,
+) -> Result<Explored, BadInput> {
+    let (mut scenario, Request { mut plan, limits, way, .. }) = (scenario.clone(), request.clone());
+    plan.budget = budget;
     // A found run is told within the budget that was searched.
     scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());
-    let (budget, properties) = (plan.budget, plan.properties);
+    let properties = plan.properties;
     worlds_after(&scenario, plan.clone())?;
     let (identity, origin) = (format!("{}{plan:?}", text::print(&scenario)), scenario.clone());
     let task = Task {
@@ -154,10 +208,13 @@ fn explore_worlds(arguments: &ExploreArguments) -> Result<Outcome, BadInput> {
         evidence: Worlds::evidence,
         identity,
     };
-    let (search, waited, evidence) = run(task, way, limits, arguments)?;
+    let (search, waited, evidence) =
+        run_with_cycles(task, way, limits, arguments, &watch(arguments, way, deadline))?;
     let (worlds, found) = (search.space(), run_of(&*search).map_err(BadInput)?);
-    let mut value =
-        summary(&*search, found.as_ref().map(|run| &run.finding), &waited, arguments, way);
+    let finding = found.as_ref().map(|run| &run.finding);
+    let mut value = summary(&*search, finding, &waited, arguments, way);
+    let report = search_report(worlds, &evidence, search.progress(), finding);
+    value["report"] = json!(report);
     let known = hunt.as_ref().map(|hunt| hunt.request()).unwrap_or_default();
     let mut looked_for = arguments.goals();
     looked_for.extend(known.lines().filter(|line| line.starts_with("goal ")).map(str::to_owned));
@@ -181,7 +238,11 @@ fn explore_worlds(arguments: &ExploreArguments) -> Result<Outcome, BadInput> {
         value["known"] = json!({ "found": hunt.found(), "length": hunt.length });
     }
     let story = found.as_ref().map(|run| tell(&scenario, run)).transpose()?;
+    let mut transcript = Vec::new();
     if let Some(told) = &story {
+        let first = scenario.steps.len();
+        transcript = transcript::excerpt(&told.scenario, first..first + told.lines.len())?;
+        value["transcript"] = json!(transcript);
         value["length"] = json!(told.lines.len());
         value["actions"] = json!(told.lines);
         value["afterwards"] = json!(afterwards(&scenario, told));
@@ -193,14 +254,12 @@ fn explore_worlds(arguments: &ExploreArguments) -> Result<Outcome, BadInput> {
         None => search_caveats(worlds, &evidence),
     };
     value["caveats"] = json!(caveats);
-    print(arguments, &value, story.as_ref().map_or(&[][..], |story| &story.lines));
-    if !arguments.json {
-        caveats::print(&caveats);
-    }
-    Ok(match outcome(search.progress()) {
+    let outcome = match outcome(search.progress()) {
+        _ if caveats::is_unreached(&report) => Outcome::Found,
         Outcome::Exhausted if caveats::is_inconclusive(&caveats) => Outcome::Limited,
         outcome => outcome,
-    })
+    };
+    Ok(Explored { outcome, value, report: Some(report), transcript, caveats })
 }
 
 /// The lines that follow a found run and show that liveness fails: the repairs, and the time that passes.
@@ -234,6 +293,7 @@ fn summary<S: Space>(
         "result": match waited.ended_by {
             Some(Interruption::CtrlC) => STOPPED,
             Some(Interruption::Memory) => MEMORY_REACHED,
+            Some(Interruption::Time) => TIME_REACHED,
             Some(Interruption::ProcessLost) => PROCESS_LOST,
             None => search.progress().word(),
         },
@@ -267,89 +327,4 @@ fn summary<S: Space>(
         value["memoryBytes"] = json!(memory::most_used());
     }
     value
-}
-
-fn print(arguments: &ExploreArguments, value: &Value, lines: &[String]) {
-    if arguments.json {
-        say!("{value}");
-        return;
-    }
-    say!(
-        "{}: {} distinct states, {} generated, depth {}, {:.2} s, {:.0} a second",
-        value["result"].as_str().unwrap_or_default(),
-        value["distinct"],
-        value["generated"],
-        value["depth"],
-        value["seconds"].as_f64().unwrap_or_default(),
-        value["rate"].as_f64().unwrap_or_default()
-    );
-    let words = |name: &str| value.get(name).and_then(Value::as_str);
-    if let (Some(budget), Some(looked_for)) = (words("budget"), value["lookedFor"].as_array()) {
-        let looked_for: Vec<&str> = looked_for.iter().filter_map(Value::as_str).collect();
-        let budget = if budget.is_empty() { "an empty budget" } else { budget };
-        say!("looked for: {}; within {budget}", looked_for.join(", "));
-    }
-    let left_out: Vec<String> = (LEFT_OUT.iter())
-        .filter_map(|(name, words)| {
-            Some((value["pruned"][name].as_u64().filter(|it| *it > 0)?, words))
-        })
-        .map(|(count, words)| format!("{count} {words}"))
-        .collect();
-    if !left_out.is_empty() {
-        say!("left out: {}", left_out.join(", "));
-    }
-    if value["randomised"] == true {
-        say!("{RANDOMISED}");
-    }
-    // Without a finding it is one of the caveats.
-    if let Some(broken) = value["alreadyViolated"].as_array().filter(|_| value["result"] == "found")
-    {
-        let broken: Vec<&str> = broken.iter().filter_map(Value::as_str).collect();
-        say!("already violated at the start, so ignored: {}", broken.join(", "));
-    }
-    let (limits, frontier) = (&value["limits"], &value["frontier"]);
-    let left = format!("partial: {frontier} states were yet to be expanded");
-    match words("result") {
-        Some("found" | "exhausted") => {}
-        Some(STOPPED) => say!("{left} when it was interrupted"),
-        Some(PROCESS_LOST) => say!("{left} when another process was lost"),
-        Some(MEMORY_REACHED) => {
-            let megabytes = limits["memory"].as_u64().unwrap_or_default() / 1_000_000;
-            say!("{left} when {megabytes} MB were in use (--memory-limit)")
-        }
-        Some("depth reached") => {
-            say!("partial: no run was followed beyond {} actions (--depth)", limits["actions"])
-        }
-        _ if matches!(words("search"), Some("random" | "swarm")) => {
-            say!("partial: the walks ended after {} states (--states)", limits["states"])
-        }
-        _ => say!("{left} when {} were reached (--states)", limits["states"]),
-    }
-    let collisions = value["expectedCollisions"].as_f64().unwrap_or_default();
-    say!("states expected to be missed because two share a fingerprint: {collisions}");
-    if let Some(known) = value.get("known") {
-        let found = known["found"].as_str().unwrap_or_default();
-        say!("known: {found} after {} actions", known["length"]);
-    }
-    if let Some(histories) = value.get("histories") {
-        let (judged, open) = (&histories["judged"], &histories["open"]);
-        say!("histories checked: {judged}, of which undecided: {open}");
-    }
-    if let Some(bytes) = memory::most_used() {
-        let each = value["tableBytesPerState"].as_f64().unwrap_or_default();
-        say!("memory: {} MB at most; {each:.0} bytes for each visited state", bytes / 1_000_000);
-    }
-    if let Some(violated) = value.get("violated") {
-        let text = |name: &str| violated[name].as_str().unwrap_or_default().to_owned();
-        say!("violated {}: {}", text("property"), text("why"));
-    }
-    for (number, line) in (1..).zip(lines) {
-        say!("{number:>3}  {line}");
-    }
-    for line in value["afterwards"].as_array().into_iter().flatten().filter_map(Value::as_str) {
-        say!("then {line}");
-    }
-    if let Some(link) = words("link") {
-        say!("replay: consensus-playground run --link '{link}'");
-    }
 }

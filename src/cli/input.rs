@@ -8,7 +8,7 @@ use consensus_playground::scenario::presets::{self, Preset};
 use consensus_playground::scenario::{Scenario, program, text};
 use stdx::text_file;
 
-use super::{BadInput, names};
+use super::{BadInput, names, terminal};
 
 /// Reads a scenario from a file, or from standard input where the file is `-`. A name that no file has may be
 /// that of a shipped scenario.
@@ -27,7 +27,14 @@ pub(super) fn scenario_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), B
         true => program::read(&source).map(|scenario| (scenario, Vec::new())),
         false => text::parse_with_lines(&source),
     };
-    read.map_err(|error| BadInput(format!("{}: {error}", file.display())))
+    read.map_err(|first| {
+        let errors = program::all_errors(&source, first);
+        let mut lines = errors.iter().map(|error| format!("{}: {error}", file.display()));
+        // Bad input is one line, so all but the last are printed here.
+        let last = lines.next_back().unwrap_or_default();
+        lines.for_each(|line| terminal::complain(&format!("error: {line}")));
+        BadInput(last)
+    })
 }
 
 /// True if a file holds a protocol's text alone.

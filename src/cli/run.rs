@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
+use consensus_playground::experiments::actions;
 use consensus_playground::history::from_run;
 use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{Scenario, Step, text, transcript};
+use consensus_playground::scenario::{Scenario, text, transcript};
 use consensus_playground::timeline::{BranchId, Moment, Timeline};
 use consistency::history_files;
 use serde_json::json;
@@ -104,9 +105,8 @@ fn played_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), BadInput> {
 }
 
 /// The scenario of a protocol's text alone, in which the protocol runs.
-pub(super) fn for_a_while(mut scenario: Scenario) -> Scenario {
-    scenario.steps.push(Step::Run(PLAY_MS));
-    scenario
+pub(super) fn for_a_while(scenario: Scenario) -> Scenario {
+    actions::played_for(scenario, PLAY_MS)
 }
 
 /// Writes what the clients of a scenario's run saw.

@@ -6,7 +6,7 @@
 
 use std::io::{IsTerminal, Write, stderr};
 use std::process::exit;
-use std::sync::Arc;
+use std::sync::Once;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -42,43 +42,55 @@ pub(super) enum Interruption {
     Memory,
     /// Another process of the same search is gone.
     ProcessLost,
+    Time,
 }
 
-/// Searches to the end, or until Ctrl-C, or until there is too little memory to go on. At most so many states
-/// are looked at, and `counted` says how many have been. `advance` goes on for about so many states, and
-/// returns the counts while there is more to do.
-pub(super) fn wait_for(
-    advance: &mut dyn FnMut(u64) -> Option<Counts>,
-    (most, counted): (u64, &dyn Fn(&Counts) -> u64),
-    memory: &MemoryLimit,
-) -> Waited {
-    let (mut told, interrupted) = (Told::new(), listen());
-    let mut states = 64;
-    let ended_by = loop {
-        let begun = Instant::now();
-        let Some(counts) = advance(states) else { break None };
-        if interrupted.load(Ordering::Relaxed) {
-            break Some(Interruption::CtrlC);
-        }
-        if memory.is_reached() {
-            break Some(Interruption::Memory);
-        }
-        states = if begun.elapsed() < SLICE { states * 2 } else { states / 2 };
-        states = states.clamp(1, SLICE_STATES_MAX);
-        told.tell(|seconds| {
-            let seen = counted(&counts);
-            let rate = seen as f64 / seconds;
-            let megabytes = |bytes: Option<u64>| bytes.map(|bytes| bytes / 1_000_000);
-            let used = match (megabytes(memory::most_used()), megabytes(memory.bytes())) {
-                (Some(used), Some(most)) => format!(", {used} of {most} MB"),
-                _ => String::new(),
-            };
-            let depth = counts.depth;
-            format!("{seen} of at most {most} states, depth {depth}, {rate:.0} a second{used}")
-        });
-    };
-    told.wipe();
-    Waited { seconds: told.seconds(), ended_by, memory_most: memory.bytes() }
+/// The limits of a search that is waited for.
+pub(super) struct Watch {
+    /// The most states.
+    pub states: u64,
+    /// True if states are counted as often as a walk goes through them.
+    pub is_walk: bool,
+    pub memory: MemoryLimit,
+    pub deadline: Option<Instant>,
+}
+
+impl Watch {
+    /// Searches to the end, or until an interruption. `advance` goes on for about so many states, and returns
+    /// the counts while there is more to do.
+    pub fn wait_for(&self, advance: &mut dyn FnMut(u64) -> Option<Counts>) -> Waited {
+        let Watch { states: most, is_walk, memory, deadline } = self;
+        let (mut told, interrupted) = (Told::new(), listen());
+        let mut states = 64;
+        let ended_by = loop {
+            let begun = Instant::now();
+            let Some(counts) = advance(states) else { break None };
+            if interrupted.load(Ordering::Relaxed) {
+                break Some(Interruption::CtrlC);
+            }
+            if memory.is_reached() {
+                break Some(Interruption::Memory);
+            }
+            if deadline.is_some_and(|deadline| Instant::now() >= deadline) {
+                break Some(Interruption::Time);
+            }
+            states = if begun.elapsed() < SLICE { states * 2 } else { states / 2 };
+            states = states.clamp(1, SLICE_STATES_MAX);
+            told.tell(|seconds| {
+                let seen = if *is_walk { counts.generated } else { counts.distinct };
+                let rate = seen as f64 / seconds;
+                let megabytes = |bytes: Option<u64>| bytes.map(|bytes| bytes / 1_000_000);
+                let used = match (megabytes(memory::most_used()), megabytes(memory.bytes())) {
+                    (Some(used), Some(most)) => format!(", {used} of {most} MB"),
+                    _ => String::new(),
+                };
+                let depth = counts.depth;
+                format!("{seen} of at most {most} states, depth {depth}, {rate:.0} a second{used}")
+            });
+        };
+        told.wipe();
+        Waited { seconds: told.seconds(), ended_by, memory_most: memory.bytes() }
+    }
 }
 
 /// Tells how far something is, once a second, where somebody looks.
@@ -115,19 +127,20 @@ impl Told {
     }
 }
 
-/// Hears of Ctrl-C, on a thread of its own.
-pub(super) fn listen() -> Arc<AtomicBool> {
-    let interrupted = Arc::new(AtomicBool::new(false));
-    let heard = Arc::clone(&interrupted);
-    thread::spawn(move || {
+/// Hears of Ctrl-C, on one thread for all who ask.
+pub(super) fn listen() -> &'static AtomicBool {
+    static HEARD: AtomicBool = AtomicBool::new(false);
+    static STARTED: Once = Once::new();
+    let hear = || {
         let Ok(runtime) = Builder::new_current_thread().enable_io().build() else { return };
         runtime.block_on(async {
             while ctrl_c().await.is_ok() {
-                if heard.swap(true, Ordering::Relaxed) {
+                if HEARD.swap(true, Ordering::Relaxed) {
                     exit(INTERRUPTED);
                 }
             }
         });
-    });
-    interrupted
+    };
+    STARTED.call_once(|| drop(thread::spawn(hear)));
+    &HEARD
 }

@@ -32,7 +32,7 @@ pub fn hint_request(start: &str, solution: &str, goals: &str) -> Result<String, 
                 lines.push(format!("offer {operation}"));
                 Some(Surprise::Operation)
             }
-            kind @ ActionKind::Command { .. } => {
+            kind if surprise_of(kind) == Some(Surprise::Command) => {
                 lines.push(format!("offer {}", solved.world().describe(kind)));
                 Some(Surprise::Command)
             }

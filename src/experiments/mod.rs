@@ -1,6 +1,7 @@
 //! Whole runs made to learn one thing: whether random faults break a protocol, what a partition costs, and
 //! how slow and stale reads are.
 
+pub mod actions;
 pub mod partition_cost;
 pub mod survey;
 pub mod sweep;

@@ -3,9 +3,11 @@
 //! people do (`plain.rs`). What clients saw of each must be what the protocol promises them. Whatever goes
 //! wrong is replayed by the link of its run.
 
+mod design;
 mod numbers;
 mod plain;
 
+use super::actions::{PERIOD_MS, run_until};
 use crate::history::promise::{is_telling, judge_promise};
 use crate::model::action::ActionKind;
 use crate::model::caveat::Caveat;
@@ -68,6 +70,7 @@ pub struct Sweep<'a> {
     scenario: &'a Scenario,
     without: &'a [RuleId],
     coverage: Coverage,
+    reached: design::Reached,
     /// True if a judged history had a result that other operations could have made wrong.
     has_telling_history: bool,
     /// Why a history was not judged.
@@ -83,6 +86,7 @@ impl<'a> Sweep<'a> {
             scenario,
             without,
             coverage,
+            reached: design::Reached::default(),
             has_telling_history: false,
             unjudged: None,
             has_run: false,
@@ -107,6 +111,7 @@ impl<'a> Sweep<'a> {
         let mut off = RuleSet::default();
         self.without.iter().for_each(|rule| off.insert(*rule));
         let mut caveats = self.coverage.caveats(self.scenario.sheet(), config, off);
+        caveats.extend(design::caveats(config, &self.reached));
         let promises = config.source().is_some_and(|source| source.promised().is_some());
         if promises && !self.has_telling_history {
             let text =
@@ -149,6 +154,7 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
             .or_else(|| plain::read_in_the_end(&mut timeline))
             .or_else(|| broken_promise(&timeline, &mut run));
         sweep.coverage.add(timeline.world().coverage());
+        sweep.reached.add(&timeline);
         sweep.has_telling_history |= run.judged > judged_before && is_telling(timeline.world());
         let records = timeline.world().history().records();
         run.answered += records.iter().filter(|record| record.completion.is_some()).count();
@@ -226,7 +232,11 @@ fn setting_out(mut scenario: Scenario, without: &[RuleId], chaos: &mut Chaos) ->
             config.settings[place] = chaos.below(words.len() as u64) as u32;
         }
     }
-    numbers::vary(entry, sheet, config);
+    design::restrict(config);
+    // The settings of a design are assumptions, like its cluster.
+    if config.design().is_none_or(|design| !design.is_declared) {
+        numbers::vary(entry, sheet, config);
+    }
     for rule in without {
         config.rules.remove(*rule);
     }
@@ -241,16 +251,18 @@ fn violation(timeline: &Timeline) -> Option<String> {
 
 /// Clients ask and faults happen, until something breaks or the time is over.
 fn faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String> {
-    let mut now_ms = 0;
+    // Some seeds act slowly, or a design with few actions would be done before the first fault.
+    let (mut now_ms, period_ms) = (0, PERIOD_MS << (chaos.seed % 6));
     while now_ms < FAULTS_MS {
         now_ms += 1 + chaos.below(2 * BEAT_MS);
-        timeline.run_until(now_ms);
+        run_until(timeline, now_ms, period_ms);
         if let Some(found) = violation(timeline) {
             return Some(found);
         }
         let kind = random_event(timeline.world(), chaos);
         // An action that is impossible at the moment is simply not done.
-        if timeline.world().check(&kind).is_ok() && !timeline.world().overrules(&kind) {
+        let world = timeline.world();
+        if world.check(&kind).is_ok() && !world.overrules(&kind) && design::allows(world, &kind) {
             let _ = timeline.act_now(kind);
         }
         if let Some(found) = violation(timeline) {
@@ -282,7 +294,7 @@ fn random_event(world: &World, chaos: &mut Chaos) -> ActionKind {
         14 => ActionKind::SetClockRate { node, rate_permille: 950 + chaos.below(101) as u32 },
         15 => {
             let command = chaos.below(world.sheet().commands.len() as u64) as u8;
-            ActionKind::Command { node, command, argument: other }
+            world.config().command(command, other).at(node)
         }
         _ => {
             let client = ClientId(chaos.below(world.config().clients.into()) as u8);
@@ -366,7 +378,7 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
             }
         }
         now_ms += BEAT_MS;
-        timeline.run_until(now_ms);
+        run_until(timeline, now_ms, PERIOD_MS);
         if let Some(found) = violation(timeline) {
             return Some(found);
         }

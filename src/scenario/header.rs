@@ -2,7 +2,7 @@
 
 use super::bounds::ACTIONS_MAX;
 use super::line_reader::{Line, Parsed, language_of, rule, words};
-use super::{Pace, Scenario, TextError};
+use super::{Pace, Scenario, TextError, default_network};
 use crate::model::budget::{self, Budget, Surprise};
 use crate::model::ids::{CLIENTS_MAX, Endpoint, NodeId, RuleSet};
 use crate::protocol::Sheet;
@@ -51,7 +51,7 @@ pub(super) fn header<'a>(
         }
         "open-at" => scenario.open_at = line.number("a number of actions", 0, ACTIONS_MAX)?,
         "budget" => scenario.budget = Some(budget(line)?),
-        "network" => config.network = conditions(line, LinkConditions::default())?,
+        "network" => config.network = conditions(line, default_network(config))?,
         "link" => {
             let (Some(Endpoint::Node(from)), Some(Endpoint::Node(to))) = line.link()? else {
                 return line.error("expected a link between two nodes, such as n1->n2");

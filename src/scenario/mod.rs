@@ -222,16 +222,24 @@ impl Scenario {
             Some(definition) => definition.sheet(),
             None => REGISTRY[usize::from(protocol)].sheet(),
         };
+        let mut config = Config { definition, ..default_config(sheet) };
+        config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
+        config.network = default_network(&config);
         Scenario {
             protocol,
             title: Words::new(),
             about: Words::new(),
-            config: Config { definition, ..default_config(sheet) },
+            config,
             pace: Pace::ByTime,
             budget: None,
             open_at: 0,
             steps: Vec::new(),
         }
+    }
+
+    /// Its configuration before any header line, which texts and links leave out.
+    fn defaults(&self) -> Config {
+        Scenario::of(self.protocol, self.config.definition.clone()).config
     }
 
     /// The entry that makes its worlds.
@@ -252,8 +260,7 @@ impl Scenario {
         }
     }
 
-    /// True if the protocol makes random choices. A search follows one outcome of each, so its verdict says
-    /// nothing about the others.
+    /// True if the protocol makes random choices. The report of a search says if it tried all outcomes.
     pub fn is_randomised(&self) -> bool {
         self.entry().is_randomised(&self.config)
     }
@@ -281,6 +288,12 @@ pub fn default_config(sheet: &Sheet) -> Config {
         disks: SortedMap::new(),
         definition: None,
     }
+}
+
+/// The network of a scenario without a `network` line.
+fn default_network(config: &Config) -> LinkConditions {
+    let ordered = config.design().is_some_and(|design| design.is_ordered);
+    LinkConditions { ordered, ..LinkConditions::default() }
 }
 
 /// Something wrong with a scenario's text: where, and what was expected.

@@ -14,7 +14,7 @@ use crate::model::operation::Operation;
 use crate::protocol::Sheet;
 use crate::protocols;
 use crate::world::bounds::{CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
-use crate::world::{Status, kind_of_name};
+use crate::world::{Config, Status, kind_of_name};
 use consistency::{MODELS, Model};
 use stdx::text_file;
 use stdx::{phrase, worded};
@@ -107,7 +107,7 @@ fn parse_of(
             continue;
         }
         let before = scenario.steps.len();
-        if !step(&mut line, keyword, &mut scenario.steps, sheet)? {
+        if !step(&mut line, keyword, &mut scenario.steps, sheet, &scenario.config)? {
             return line.error(match (is_header, is_header_word(keyword)) {
                 (true, _) => {
                     worded!(
@@ -175,7 +175,7 @@ fn registered_protocol(line: &mut Line<'_>, program: Option<Program>) -> Parsed<
 pub(crate) fn parse_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> {
     let (mut line, mut steps) = (Line::new(1, text), Vec::new());
     let keyword = line.word("a step")?;
-    if !step(&mut line, keyword, &mut steps, scenario.sheet())? {
+    if !step(&mut line, keyword, &mut steps, scenario.sheet(), &scenario.config)? {
         return line.error(worded!("“{0}” is no step; expected {1}", keyword, STEPS));
     }
     line.end()?;
@@ -207,7 +207,13 @@ fn is_header_word(word: &str) -> bool {
 }
 
 /// Reads a step, which may unfold to several; false where the keyword is none.
-fn step(line: &mut Line<'_>, keyword: &str, steps: &mut Vec<Step>, sheet: &Sheet) -> Parsed<bool> {
+fn step(
+    line: &mut Line<'_>,
+    keyword: &str,
+    steps: &mut Vec<Step>,
+    sheet: &Sheet,
+    config: &Config,
+) -> Parsed<bool> {
     if let Some((_, language)) = language_of(keyword, "note") {
         steps.push(Step::Note(language, words(line)?));
         return Ok(true);
@@ -224,7 +230,7 @@ fn step(line: &mut Line<'_>, keyword: &str, steps: &mut Vec<Step>, sheet: &Sheet
                 Some("at") => line.error_here("expected one time a line"),
                 Some(keyword) => {
                     line.word("a step")?;
-                    self::step(line, keyword, steps, sheet)
+                    self::step(line, keyword, steps, sheet, config)
                 }
             };
         }
@@ -244,15 +250,21 @@ fn step(line: &mut Line<'_>, keyword: &str, steps: &mut Vec<Step>, sheet: &Sheet
             let by_ms = line.number("milliseconds", 1, span)? as u32;
             Step::Message(MessageVerb::Delay(by_ms), selector)
         }
-        "forge" => return act(line, "lie", steps, sheet),
-        _ => return act(line, keyword, steps, sheet),
+        "forge" => return act(line, "lie", steps, sheet, config),
+        _ => return act(line, keyword, steps, sheet, config),
     };
     steps.push(step);
     Ok(true)
 }
 
 /// Reads a step that is an action; false where the keyword is none.
-fn act(line: &mut Line<'_>, keyword: &str, steps: &mut Vec<Step>, sheet: &Sheet) -> Parsed<bool> {
+fn act(
+    line: &mut Line<'_>,
+    keyword: &str,
+    steps: &mut Vec<Step>,
+    sheet: &Sheet,
+    config: &Config,
+) -> Parsed<bool> {
     let kind = match keyword {
         "cut" | "heal" => {
             if keyword == "heal" && line.peek().is_none() {
@@ -316,7 +328,7 @@ fn act(line: &mut Line<'_>, keyword: &str, steps: &mut Vec<Step>, sheet: &Sheet)
         "invoke" => invocation(line, sheet)?,
         "command" | "action" | "choose" => {
             let node = line.node()?;
-            command(line, keyword, sheet)?.at(node)
+            command(line, keyword, sheet, config)?.at(node)
         }
         "loop" => Command::Loop.at(NodeId(0)),
         _ => {
@@ -359,7 +371,7 @@ fn inputs(line: &mut Line<'_>, sheet: &Sheet, form: &ActionForm) -> Parsed<Input
 }
 
 /// What follows the node of `command`, `action` or `choose`.
-fn command(line: &mut Line<'_>, keyword: &str, sheet: &Sheet) -> Parsed<Command> {
+fn command(line: &mut Line<'_>, keyword: &str, sheet: &Sheet, config: &Config) -> Parsed<Command> {
     if keyword == "choose" {
         let outcome = line.number("the index of an option", 0, (OUTCOMES_MAX - 1).into())? as u16;
         return match line.accept("at") {
@@ -368,17 +380,19 @@ fn command(line: &mut Line<'_>, keyword: &str, sheet: &Sheet) -> Parsed<Command>
             true => line.unexpected("start"),
         };
     }
-    let names: Vec<&str> = sheet.commands.iter().map(|command| command.name).collect();
+    let declared = |place: u8| config.command(place, NodeId(0));
+    let fits = |place: &u8| matches!(declared(*place), Command::Action(_)) == (keyword == "action");
+    let places = (0..sheet.commands.len() as u8).filter(fits);
+    let names: Vec<&str> = places.map(|place| sheet.commands[usize::from(place)].name).collect();
     if names.is_empty() {
-        return line.error(format!("{} has no commands for operators", sheet.title));
+        return line.error(format!("{} has no {keyword}s", sheet.title));
     }
     let names = names.join(" or ");
-    let Some(place) = sheet.command(line.word(&names)?) else { return line.unexpected(&names) };
-    Ok(match (keyword, line.peek()) {
-        ("action", _) => Command::Action(place),
-        (_, None) => Command::Plain(place),
-        _ => Command::About(place, line.node()?),
-    })
+    match sheet.command(line.word(&names)?).filter(fits).map(declared) {
+        Some(Command::About(place, _)) => Ok(Command::About(place, line.node()?)),
+        Some(command) => Ok(command),
+        None => line.unexpected(&names),
+    }
 }
 
 /// `A put x 5 to n1`: the node is optional.

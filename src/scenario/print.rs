@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use super::expect::{Expectation, status_word};
 use super::program;
-use super::{MessageVerb, Pace, Scenario, Selector, Step, default_config};
+use super::{MessageVerb, Pace, Scenario, Selector, Step};
 use crate::model::ids::{Endpoint, NodeSet, RuleSet};
 use crate::protocol::Sheet;
 use crate::world::describe::action_line;
@@ -27,7 +27,7 @@ pub fn print(scenario: &Scenario) -> String {
 }
 
 fn header(scenario: &Scenario, sheet: &Sheet) -> Vec<String> {
-    let (config, default) = (&scenario.config, default_config(sheet));
+    let (config, default) = (&scenario.config, scenario.defaults());
     let mut lines = vec![format!("protocol {}", sheet.id)];
     let mut line = |text: String| lines.push(text);
     for (language, words) in &scenario.title {

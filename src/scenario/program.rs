@@ -63,15 +63,26 @@ impl Program {
         TextError { line: self.keyword, column: 1, message }
     }
 
-    fn read(self, entry: &Entry) -> Parsed<Option<Definition>> {
+    /// An error at its place in the text before it was tidied.
+    fn placed(&self, Fault { line, column, message }: Fault) -> TextError {
         let (lines, blanks) = self.before;
-        let at = |Fault { line, column, message }| TextError {
-            line: self.keyword + lines + line,
-            column: column + blanks,
-            message,
-        };
-        entry.define(Source::Text(&self.source, self.version)).transpose().map_err(at)
+        TextError { line: self.keyword + lines + line, column: column + blanks, message }
     }
+
+    fn read(self, entry: &Entry) -> Parsed<Option<Definition>> {
+        let read = entry.define(Source::Text(&self.source, self.version));
+        read.transpose().map_err(|fault| self.placed(fault))
+    }
+}
+
+/// All errors of a text, given the first. The text is source code, or a scenario that may end with some.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn all_errors(text: &str, first: TextError) -> Vec<TextError> {
+    let text = text_file::plain(text);
+    let program = split(&text).1.unwrap_or_else(|| Program::tidied(&text, 1, 0));
+    let faults = protocols::written::faults(&program.source).into_iter();
+    let errors: Vec<TextError> = faults.map(|fault| program.placed(fault)).collect();
+    if errors.contains(&first) { errors } else { vec![first] }
 }
 
 /// The protocol's text that a scenario brings, names behind its protocol, or leaves to be the usual one;

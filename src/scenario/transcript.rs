@@ -1,15 +1,20 @@
 //! A run in words: each action with what it did, each note, each expectation. What the command line
 //! prints, what golden tests compare, and the same natively and in WebAssembly.
 
+mod source;
+
 use std::borrow::Cow;
+use std::ops::Range;
 
 use super::run::{self, Driver, StepError};
 use super::{Language, Scenario, Step, expect, text};
 use crate::model::action::Action;
-use crate::model::ids::NodeId;
+use crate::model::command::Command;
+use crate::model::ids::{Endpoint, NodeId};
 use crate::world::Refusal;
 use crate::world::World;
 use crate::world::bounds::ACTION_WORK_MAX;
+use source::Fields;
 use stdx::meter::Meter;
 use stdx::one_line;
 use stdx::sorted_map::SortedMap;
@@ -40,44 +45,120 @@ struct Writer {
     violations: usize,
     /// The size of the lines of all actions.
     bytes: u64,
+    /// Set where changed fields are printed instead of summaries.
+    fields: Option<Fields>,
+    /// The number of lines about the start, which a choice at the start replaces.
+    start_lines: usize,
+    /// The index of the line of `loop`, and the number of actions up to it.
+    cycle: Option<(usize, u64)>,
+    /// The false `eventually_` function that was last printed.
+    awaited: Option<String>,
 }
 
 /// The most bytes of a transcript: a node can print far more than it holds.
 const BYTES_MAX: u64 = 500_000_000;
 
 impl Writer {
-    fn new(sim: World) -> Self {
-        let summaries = (0..sim.config().nodes).map(|node| sim.summary(NodeId(node))).collect();
-        Writer { sim, lines: Vec::new(), summaries, violations: 0, bytes: 0 }
+    fn new(sim: World, shows_fields: bool) -> Self {
+        let mut writer = Writer {
+            fields: shows_fields.then(|| Fields::new(&sim)),
+            sim,
+            lines: Vec::new(),
+            summaries: Vec::new(),
+            violations: 0,
+            bytes: 0,
+            start_lines: 0,
+            cycle: None,
+            awaited: None,
+        };
+        writer.start();
+        writer
     }
 
-    fn node_changes(&mut self) {
+    /// Writes what the nodes did when they started.
+    fn start(&mut self) {
+        let later = self.lines.split_off(std::mem::take(&mut self.start_lines));
+        let nodes: Vec<NodeId> = (0..self.sim.config().nodes).map(NodeId).collect();
+        self.summaries = nodes.iter().map(|node| self.sim.summary(*node)).collect();
+        self.lines.clear();
+        self.violations = 0;
+        self.output();
+        if self.fields.is_some() {
+            self.fields = Some(Fields::new(&self.sim));
+            self.lines.insert(0, format!("{:17}start", ""));
+            self.node_changes(&nodes);
+            self.messages(|sender| format!("{sender} "));
+            self.effects();
+        }
+        self.start_lines = self.lines.len();
+        self.lines.extend(later);
+    }
+
+    /// What the handler chose and printed. Numbers that the seed drew are left out.
+    fn output(&mut self) {
+        for choice in self.sim.choices().iter().filter(|it| !(it.is_random && it.is_drawn)) {
+            self.lines.push(format!("{:17}chooses {}", "", choice.value));
+        }
+        self.lines.extend(self.sim.printed().iter().map(|text| format!("{:17}prints {text}", "")));
+    }
+
+    fn node_changes(&mut self, nodes: &[NodeId]) {
+        if let Some(fields) = &mut self.fields {
+            let changes = fields.changes(&self.sim, nodes);
+            return self.lines.extend(changes.iter().map(|line| format!("{:17}{line}", "")));
+        }
+        for node in nodes {
+            let summary = self.sim.summary(*node);
+            if self.summaries[node.index()] != summary {
+                self.lines.push(format!("{:17}{summary}", ""));
+                self.summaries[node.index()] = summary;
+            }
+        }
+    }
+
+    /// Within a loop, says where an `eventually_` function is false.
+    fn liveness(&mut self) {
+        let awaited = self.cycle.and_then(|_| self.sim.awaited());
+        match (&self.awaited, &awaited) {
+            (None, Some(why)) => self.lines.push(format!("{:17}FALSE from here: {why}", "")),
+            (Some(_), None) => self.lines.push(format!("{:17}true from here", "")),
+            _ => {}
+        }
+        self.awaited = awaited;
+    }
+
+    fn finish(mut self) -> (World, Vec<String>) {
+        if let Some((line, _)) = self.cycle.filter(|(_, step)| *step == self.sim.step()) {
+            "\n-- dead end: nothing changes any more".clone_into(&mut self.lines[line]);
+        }
+        (self.sim, self.lines)
+    }
+
+    /// The messages that were sent, each after what `sender` makes of its origin.
+    fn messages(&mut self, sender: fn(Endpoint) -> String) {
         let sim = &self.sim;
-        let Some(node) = sim.last().touched else { return };
-        let summary = sim.summary(node);
-        if self.summaries[node.index()] != summary {
-            self.lines.push(format!("{:17}{summary}", ""));
-            self.summaries[node.index()] = summary;
+        // One line for messages that differ only in their receiver.
+        let mut sent: Vec<(String, Vec<String>)> = Vec::new();
+        for id in &sim.last().sent {
+            let (Some(info), Some(label)) = (sim.message(*id), sim.message_label(*id)) else {
+                continue;
+            };
+            let payload = self.fields.as_ref().and_then(|_| source::payload(sim, *id));
+            let words = format!("{}sends {}", sender(info.from), payload.unwrap_or(label.short));
+            let receiver = source::with_role(sim, info.to);
+            match sent.iter_mut().find(|(known, _)| *known == words) {
+                Some((_, receivers)) => receivers.push(receiver),
+                None => sent.push((words, vec![receiver])),
+            }
+        }
+        for (words, receivers) in sent {
+            self.lines.push(format!("{:17}{words} to {}", "", receivers.join(" ")));
         }
     }
 
     fn effects(&mut self) {
         let sim = &self.sim;
         let (last, sheet) = (sim.last(), sim.sheet());
-        // One line for messages that differ only in their receiver.
-        let mut sent: Vec<(String, Vec<String>)> = Vec::new();
-        for id in &last.sent {
-            let (Some(info), Some(label)) = (sim.message(*id), sim.message_label(*id)) else {
-                continue;
-            };
-            match sent.iter_mut().find(|(short, _)| *short == label.short) {
-                Some((_, receivers)) => receivers.push(info.to.to_string()),
-                None => sent.push((label.short, vec![info.to.to_string()])),
-            }
-        }
-        for (short, receivers) in sent {
-            self.lines.push(format!("{:17}sends {short} to {}", "", receivers.join(" ")));
-        }
         let names = |set: crate::model::ids::RuleSet| -> Vec<&str> {
             set.iter().map(|rule| sheet.rules[usize::from(rule.0)].id).collect()
         };
@@ -108,13 +189,31 @@ impl Driver for Writer {
             return Err(Refusal::Bound("bytes in a transcript", BYTES_MAX));
         }
         let _meter = Meter::start(ACTION_WORK_MAX);
-        let (text, first) = (self.sim.describe(&action.kind), self.lines.len());
+        let text = match self.fields {
+            Some(_) => source::heading(&self.sim, &action.kind),
+            None => self.sim.describe(&action.kind),
+        };
         self.sim.apply(action)?;
-        let (step, now_ms) = (self.sim.step(), self.sim.now_ms());
-        self.lines.push(format!("{step:>5} {now_ms:>6} ms  {text}"));
-        self.node_changes();
-        self.effects();
-        self.bytes += self.lines[first..].iter().map(|line| line.len() as u64).sum::<u64>();
+        let (step, now_ms, first) = (self.sim.step(), self.sim.now_ms(), self.lines.len());
+        match Command::of(&action.kind) {
+            // The step that makes the choice shows it.
+            Some(Command::Choice(_)) => {}
+            Some(Command::InitialChoice(_)) => self.start(),
+            Some(Command::Loop) => {
+                self.cycle = Some((first, step));
+                self.lines.push("\n-- loop: these steps repeat for ever".to_owned());
+            }
+            _ => {
+                self.lines.push(format!("{step:>5} {now_ms:>6} ms  {text}"));
+                self.output();
+                let touched = self.sim.last().touched;
+                self.node_changes(touched.as_slice());
+                self.messages(|_| String::new());
+                self.effects();
+            }
+        }
+        self.liveness();
+        self.bytes += self.lines.iter().skip(first).map(|line| line.len() as u64).sum::<u64>();
         Ok(())
     }
 }
@@ -137,8 +236,8 @@ pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) 
         }
     };
     let sheet = scenario.sheet();
-    let mut writer = Writer::new(sim);
-    writer.lines.push(format!("# {} · {}", sheet.title, scenario.name()));
+    let is_design = scenario.config.design().is_some_and(|design| design.is_declared);
+    let mut writer = Writer::new(sim, is_design);
     let mut impossible: Option<(usize, StepError)> = None;
     for (place, step) in scenario.steps.iter().enumerate() {
         match step {
@@ -166,7 +265,8 @@ pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) 
             }
         }
     }
-    let Writer { sim, mut lines, .. } = writer;
+    let (sim, mut lines) = writer.finish();
+    lines.insert(0, format!("# {} · {}", sheet.title, scenario.name()));
     let end = impossible.as_ref().map(|(place, _)| (*place, report.failures.len()));
     if let Some((place, error)) = impossible {
         let words = text::print_step(sheet, &scenario.steps[place]);
@@ -183,16 +283,43 @@ pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) 
         sim.now_ms(),
         sim.fingerprint()
     ));
-    // Reasons, values and labels are a user's text, which must not pass for a line of the transcript. Notes
-    // and the last line begin with an empty line of ours.
+    report.lines = escaped(lines);
+    (report, end)
+}
+
+/// The transcript of some steps of a scenario, such as those that a search has added. It has all changed
+/// fields of source code, and no notes or expectations.
+///
+/// # Errors
+/// Why the steps cannot be carried out.
+pub fn excerpt(scenario: &Scenario, steps: Range<usize>) -> Result<Vec<String>, String> {
+    let mut sim = scenario.entry().world(scenario.config.clone()).map_err(|it| it.to_string())?;
+    let play = |driver: &mut dyn Driver, steps: Range<usize>| {
+        let mut steps = scenario.steps.iter().take(steps.end).skip(steps.start);
+        steps
+            .try_for_each(|step| run::step(driver, scenario.pace, step))
+            .map_err(|it| it.to_string())
+    };
+    play(&mut sim, 0..steps.start)?;
+    let mut writer = Writer::new(sim, scenario.config.source().is_some());
+    if writer.sim.step() > 0 {
+        writer.lines.drain(..std::mem::take(&mut writer.start_lines));
+        writer.violations = writer.sim.violations().len();
+    }
+    play(&mut writer, steps)?;
+    Ok(escaped(writer.finish().1))
+}
+
+/// Reasons, values and labels are a user's text, which must not pass for a line of the transcript. Notes and
+/// the last line begin with an empty line of ours.
+fn escaped(mut lines: Vec<String>) -> Vec<String> {
     for line in &mut lines {
         let start = usize::from(line.starts_with('\n'));
         if let Cow::Owned(shown) = one_line::shown(&line[start..]) {
             line.replace_range(start.., &shown);
         }
     }
-    report.lines = lines;
-    (report, end)
+    lines
 }
 
 /// An invariant that is false at the end must be expected to be; silence means that all hold.

@@ -9,6 +9,7 @@ mod explore;
 mod glossary;
 mod histories;
 mod input;
+mod known_designs;
 mod nodes;
 #[cfg(feature = "parallel")]
 mod parallel;

@@ -19,4 +19,5 @@ mod ring;
 #[path = "../common/sample.rs"]
 mod sample;
 mod slices;
+mod spin;
 mod symmetry;

@@ -6,6 +6,7 @@ mod bounds;
 mod common;
 mod course;
 mod course_aids;
+mod designs;
 mod errors;
 mod expectations;
 mod faults;

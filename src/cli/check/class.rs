@@ -6,9 +6,8 @@ use std::time::{Duration, Instant};
 use consensus_playground::course::assignment::{self, Assignment, Refusal};
 use serde_json::json;
 
-use super::grading::{EMPTY_GAPS, Graded, Outcome, Verdict};
+use super::grading::{EMPTY_GAPS, Graded, Outcome, SAMPLED, Verdict};
 use super::{CheckArguments, DOCUMENT_BYTES_MAX, TIME_LIMIT, claims, ending, is_source, source_in};
-use crate::cli::explore::RANDOMISED;
 use crate::cli::{BadInput, Ending, input, say, terminal};
 
 /// An answer gets so many times the time of the teacher's solution, and at least the second.
@@ -185,14 +184,14 @@ fn tell(
         }
         return;
     }
-    let (outcomes, is_randomised) = match graded {
-        Graded::Searched(task) => (task.requirements.clone(), task.is_randomised),
+    let (outcomes, is_sampled) = match graded {
+        Graded::Searched(task) => (task.requirements.clone(), task.is_sampled),
         Graded::Refused(outcome) => {
             (task.requirements.iter().map(|one| (one.name(), outcome.clone())).collect(), false)
         }
     };
     for (requirement, Outcome { verdict, reason, .. }) in &outcomes {
-        let reason = if reason.is_empty() && is_randomised { RANDOMISED } else { reason };
+        let reason = if reason.is_empty() && is_sampled { SAMPLED } else { reason };
         let (task, verdict) = (&task.checksum, verdict.word());
         if arguments.csv {
             let rest = [name, task, requirement, verdict, reason].map(cell).join(",");

@@ -13,12 +13,12 @@ use consensus_playground::scenario::TextError;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use crate::cli::explore::RANDOMISED;
 use crate::cli::memory::MemoryLimit;
 use crate::cli::{BadInput, Ending, child, say};
 
 /// The name of the requirement that a teacher's text has beside those of its task.
 pub(super) const EMPTY_GAPS: &str = "with empty gaps";
+pub(super) const SAMPLED: &str = "only one outcome of a large random choice was tried";
 const NO_MEMORY: &str = "the search ran out of memory";
 /// The stack of a search: as large as that of a main thread.
 const STACK_BYTES: usize = 8 << 20;
@@ -66,7 +66,8 @@ pub(super) enum Graded {
 #[derive(Serialize, Deserialize)]
 pub(super) struct Task {
     pub checksum: String,
-    pub is_randomised: bool,
+    /// True if a search met a random choice with too many outcomes to try.
+    pub is_sampled: bool,
     /// Its requirements by name. One is undecided until its search has ended.
     pub requirements: Vec<(String, Outcome)>,
 }
@@ -77,6 +78,7 @@ enum Message {
     Task(Task),
     Grade(usize, Verdict, String),
     Unreadable(u32, String),
+    Sampled,
     NoMemory,
 }
 
@@ -120,13 +122,13 @@ impl Graded {
 
     /// It in words, each with its line: that it passed, or each requirement that it did not.
     pub fn messages(&self) -> Vec<(u32, String, Verdict)> {
-        let Task { checksum, is_randomised, requirements } = match self {
+        let Task { checksum, is_sampled, requirements } = match self {
             Graded::Refused(Outcome { line, verdict, reason }) => {
                 return vec![((*line).max(1), reason.clone(), *verdict)];
             }
             Graded::Searched(task) => task,
         };
-        let limit = if *is_randomised { format!(" ({RANDOMISED})") } else { String::new() };
+        let limit = if *is_sampled { format!(" ({SAMPLED})") } else { String::new() };
         if self.verdict() == Verdict::Passed {
             return vec![(1, format!("task {checksum} passed{limit}"), Verdict::Passed)];
         }
@@ -179,6 +181,7 @@ fn in_child(request: &str, limit: Duration) -> std::io::Result<Graded> {
                 graded = Graded::Refused(Outcome { line, verdict: Verdict::Unreadable, reason });
                 break String::new();
             }
+            (Ok(Message::Sampled), Graded::Searched(task)) => task.is_sampled = true,
             (Ok(Message::NoMemory), _) => break NO_MEMORY.to_owned(),
             (Err(RecvTimeoutError::Timeout), _) => break time_is_over(limit),
             _ => break "the search broke off; it may have run out of memory".to_owned(),
@@ -235,12 +238,17 @@ fn search(source: &str, tries_empty_gaps: bool) -> Result<(), TextError> {
     let open = |line| Outcome { line, verdict: Verdict::Undecided, reason: String::new() };
     send(&Message::Task(Task {
         checksum: task.checksum.clone(),
-        is_randomised: task.is_randomised,
+        is_sampled: false,
         requirements: names.map(|(name, line)| (name, open(line))).collect(),
     }));
     let grade = |index: usize| {
         let grade = match task.requirements.get(index) {
-            Some(requirement) => assignment::grade_with_doubt(&task, requirement).map(Some),
+            Some(requirement) => assignment::search(&task, requirement).map(|search| {
+                if search.report().is_some_and(|report| report.is_sampled) {
+                    send(&Message::Sampled);
+                }
+                Some(Grade::of(&*search, requirement.is_goal))
+            }),
             None => Ok(assignment::grade_handout(&task).map(|grade| (grade, None))),
         };
         let (verdict, reason) = match grade {

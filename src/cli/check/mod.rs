@@ -151,9 +151,13 @@ impl Report<'_> {
     fn document(&mut self, file: &Path, text: &str) {
         if is_source(file, text) {
             self.shown += 1;
-            return match assignment::is_task(text) {
-                true => self.task(text, None),
-                false => self.program(text),
+            let is_task = assignment::is_task(text);
+            return match program::read(text) {
+                Err(first) if !is_task || assignment::outline(text).is_ok() => {
+                    self.complain(errors(text, first, 0))
+                }
+                Ok(scenario) if !is_task => self.program(&scenario),
+                _ => self.task(text, None),
             };
         }
         let found = claims(file, text);
@@ -173,15 +177,8 @@ impl Report<'_> {
     }
 
     /// Checks source code that is no task.
-    fn program(&mut self, text: &str) {
-        let scenario = match program::read(text) {
-            Ok(scenario) => scenario,
-            Err(TextError { line, column, message }) => {
-                let message = format!("column {column}: {message}");
-                return self.record(line as usize, &message, Verdict::Unreadable);
-            }
-        };
-        for (message, verdict) in source::check(&scenario, self.time_limit()) {
+    fn program(&mut self, scenario: &Scenario) {
+        for (message, verdict) in source::check(scenario, self.time_limit()) {
             self.record(1, &message, verdict);
         }
     }
@@ -272,6 +269,16 @@ fn chapter(text: &str) -> (usize, Vec<Complaint>) {
     }
 }
 
+/// All errors of a text that follows so many lines of its document.
+fn errors(text: &str, first: TextError, before: usize) -> Vec<Complaint> {
+    let complaint = |TextError { line, column, message }| Complaint {
+        line: before + line as usize,
+        message: format!("column {column}: {message}"),
+        is_bad: true,
+    };
+    program::all_errors(text, first).into_iter().map(complaint).collect()
+}
+
 fn complaints(line: usize, claim: &Claim) -> Vec<Complaint> {
     let bad = |line: usize, message: String| vec![Complaint { line, message, is_bad: true }];
     match claim {
@@ -280,10 +287,7 @@ fn complaints(line: usize, claim: &Claim) -> Vec<Complaint> {
                 true => line + line_of(source, failure),
                 false => line,
             }),
-            Err(error) if *is_block => {
-                let place = line + error.line as usize;
-                bad(place, format!("column {}: {}", error.column, error.message))
-            }
+            Err(first) if *is_block => errors(source, first, line),
             Err(error) => bad(line, error.to_string()),
         },
         Claim::Preset(id) => match presets::find(id) {

@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use consensus_playground::experiments::sweep::Sweep;
-use consensus_playground::explore::{self, Progress};
+use consensus_playground::explore::{self, Exploration, Progress};
 use consensus_playground::model::caveat::Caveat;
 use consensus_playground::model::ids::RuleSet;
 use consensus_playground::protocol::Definition;
@@ -19,6 +19,8 @@ const SEEDS: u64 = 20;
 const SEARCH: &str = "only\nproperty invariants\nstates 200\nbudget timers=0";
 /// What a design gets that does nothing by itself.
 const STIMULUS: &str = ",commands=1,operations=1";
+/// The most states in the search of a design.
+const DESIGN_STATES: u32 = 100_000;
 
 type Finding = (String, Verdict);
 
@@ -39,10 +41,58 @@ pub(in crate::cli) fn properties(scenario: &Scenario, time_limit: Duration) -> V
         false => Ok(()),
     };
     let checked = match config.definition.as_ref().and_then(Definition::promised) {
+        _ if config.design().is_some_and(|design| design.is_declared) => design(scenario, &in_time),
         Some(_) => sweep(scenario, &in_time),
         None => without_faults(scenario, &in_time),
     };
     checked.unwrap_or_else(|finding| vec![finding])
+}
+
+/// A search that has ended without a counterexample.
+fn search(
+    scenario: &Scenario,
+    request: &str,
+    in_time: &dyn Fn() -> Result<(), Finding>,
+) -> Result<Box<dyn Exploration>, Finding> {
+    let mut search = explore::open(scenario, request).map_err(|why| (why, Verdict::Unreadable))?;
+    while search.advance(1) == Progress::Running {
+        in_time()?;
+    }
+    let view = search.view();
+    let Some(why) = view.why else { return Ok(search) };
+    let property = view.property.unwrap_or_default();
+    Err((format!("violated {property}: {why} (`explore` prints the run)"), Verdict::Failed))
+}
+
+/// A design states its assumptions, so it gets the search of `explore`, with fewer states.
+fn design(
+    scenario: &Scenario,
+    in_time: &dyn Fn() -> Result<(), Finding>,
+) -> Result<Vec<Finding>, Finding> {
+    let mut scenario = scenario.clone();
+    explore::add_second_client(&mut scenario);
+    let search = search(&scenario, &format!("states {DESIGN_STATES}"), in_time)?;
+    let (view, limits) = (search.view(), search.caveats());
+    if view.progress != Progress::Exhausted.word() {
+        let why = match limits.iter().find(|caveat| caveat.kind == "unbounded") {
+            Some(caveat) => caveats::line(caveat),
+            None => format!(
+                "no verdict: Nothing failed in {} states. `explore` searches on.",
+                view.distinct
+            ),
+        };
+        return Err((why, Verdict::Undecided));
+    }
+    if let Some(unreached) = limits.iter().find(|caveat| caveat.kind == caveats::UNREACHED)
+        && search.report().is_some_and(|report| caveats::is_unreached(&report))
+    {
+        return Err((unreached.text.clone(), Verdict::Failed));
+    }
+    let method = format!(
+        "note: All {} states within the budget were searched. `explore` prints the report.",
+        view.distinct
+    );
+    Ok(with_limits(method, &limits))
 }
 
 fn sweep(
@@ -79,16 +129,7 @@ fn without_faults(
         let stimulus = if is_idle { STIMULUS } else { "" };
         let liveness = if has_liveness { "\nproperty liveness" } else { "" };
         let request = [SEARCH, stimulus, liveness].concat();
-        let mut search = explore::open(scenario, &request).map_err(unreadable)?;
-        while search.advance(1) == Progress::Running {
-            in_time()?;
-        }
-        let view = search.view();
-        if let Some(why) = view.why {
-            let property = view.property.unwrap_or_default();
-            let why = format!("violated {property}: {why} (`explore` prints the run)");
-            return Err((why, Verdict::Failed));
-        }
+        let search = search(scenario, &request, in_time)?;
         if is_idle {
             limits.retain(|caveat| !is_of_handlers(caveat));
             limits.extend(search.caveats().into_iter().filter(is_of_handlers));
@@ -105,7 +146,10 @@ fn without_faults(
 
 /// The method of a check that found nothing, and its limits.
 fn passed(method: &str, limits: &[Caveat]) -> Vec<Finding> {
-    let method = format!("note: {method} `explore` tries every run within a budget.");
+    with_limits(format!("note: {method} `explore` tries every run within a budget."), limits)
+}
+
+fn with_limits(method: String, limits: &[Caveat]) -> Vec<Finding> {
     let finding = |caveat: &Caveat| {
         (
             caveats::line(caveat),

@@ -16,10 +16,12 @@ const CHANGING: [&str; 11] = [
 ];
 const COPYING: [&str; 3] = ["copy", "split", "union"];
 
-/// The assignments of a gap, and its calls of methods that change their object.
+/// The assignments and deletions of a gap, and its calls of methods that change their object.
 pub struct Gap {
     /// The line of each, and its left side or its object, without strings, indices and arguments.
     targets: Vec<(u32, String)>,
+    /// Each word outside comments, with its line. Those in strings count, since an f-string holds code.
+    words: Vec<(u32, Vec<u8>)>,
 }
 
 fn is_of_name(byte: u8) -> bool {
@@ -41,8 +43,15 @@ impl Gap {
         // For each open bracket that holds an index or arguments, the code before it.
         let mut brackets: Vec<Option<Vec<u8>>> = Vec::new();
         let (mut statement, mut targets, mut is_in_name) = (Vec::new(), Vec::new(), false);
+        let mut words = Vec::new();
         while let Some(byte) = rest.first() {
             let mut length = 1;
+            if !is_in_name && is_of_name(*byte) {
+                words.push((
+                    line,
+                    rest.iter().copied().take_while(|byte| is_of_name(*byte)).collect(),
+                ));
+            }
             match (quote, byte) {
                 (_, b'\\') => length = 2,
                 (Some(open), _) if rest.starts_with(open) => (length, quote) = (open.len(), None),
@@ -58,7 +67,16 @@ impl Gap {
                     brackets.push(is_suffix.then(|| std::mem::take(&mut statement)));
                 }
                 (None, b')' | b']' | b'}') => statement = brackets.pop()?.unwrap_or(statement),
-                (None, b'\n' | b':') if brackets.is_empty() => statement.clear(),
+                // An annotation follows the target of an assignment.
+                (None, b':') if brackets.is_empty() && statement.starts_with(b"my.") => {
+                    statement.push(b':')
+                }
+                (None, b'\n' | b':') if brackets.is_empty() => {
+                    if statement.starts_with(b"del ") {
+                        targets.push((line, String::from_utf8_lossy(&statement).into_owned()));
+                    }
+                    statement.clear();
+                }
                 (None, b'=' | b'!' | b'<' | b'>') if is_comparison(rest, &statement) => length = 2,
                 (None, b'=') if brackets.is_empty() => {
                     targets.push((line, String::from_utf8_lossy(&statement).into_owned()));
@@ -80,7 +98,12 @@ impl Gap {
             line += taken.iter().filter(|byte| **byte == b'\n').count() as u32;
             rest = after;
         }
-        (quote.is_none() && brackets.is_empty()).then_some(Gap { targets })
+        (quote.is_none() && brackets.is_empty()).then_some(Gap { targets, words })
+    }
+
+    /// The first line that has a name.
+    pub fn line_with(&self, name: &str) -> Option<u32> {
+        self.words.iter().find(|(_, word)| word == name.as_bytes()).map(|(line, _)| *line)
     }
 
     /// The first line that changes a field, or an item of it.
@@ -91,7 +114,8 @@ impl Gap {
 
 /// True if a bracket after this code holds an index or arguments.
 fn ends_with_name(code: &[u8]) -> bool {
-    const KEYWORDS: [&str; 9] = ["", "and", "elif", "else", "if", "in", "not", "or", "return"];
+    const KEYWORDS: [&str; 10] =
+        ["", "and", "del", "elif", "else", "if", "in", "not", "or", "return"];
     let word = code.rsplit(|byte| !is_of_name(*byte)).next().unwrap_or_default();
     KEYWORDS.iter().all(|keyword| keyword.as_bytes() != word)
 }

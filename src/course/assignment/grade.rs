@@ -17,7 +17,9 @@ pub enum Grade {
 impl Grade {
     /// Why finding nothing would be no pass. A misnamed property is a requirement that nothing checks.
     fn missing_evidence(search: &dyn Exploration) -> Option<String> {
-        let is_reason = |kind| ["misnamed", "no-evidence", "undecided"].contains(&kind);
+        // Each search leaves the other requirements out, and those decide whether enough happens.
+        let is_reason =
+            |kind| !["unchecked", "directives", "handlers", "no-invariant"].contains(&kind);
         search
             .caveats()
             .into_iter()
@@ -27,10 +29,18 @@ impl Grade {
 
     /// The grade that a finished search gives to a goal, or to a property that must always hold.
     /// If a complete search leaves it undecided, also why.
-    pub(crate) fn of(search: &dyn Exploration, is_goal: bool) -> (Self, Option<String>) {
+    pub fn of(search: &dyn Exploration, is_goal: bool) -> (Self, Option<String>) {
         let view = search.view();
         let is_found = view.progress == Progress::Found.word();
         let is_exhausted = view.progress == Progress::Exhausted.word();
+        let unreached = search.caveats().into_iter().find(|caveat| caveat.kind == "unreached");
+        if let Some(caveat) = unreached.filter(|_| is_exhausted)
+            && search
+                .report()
+                .is_some_and(|it| it.properties.iter().any(|it| it.verdict == "unreached"))
+        {
+            return (Grade::Failed(caveat.text), None);
+        }
         let doubt = (is_exhausted && !is_goal).then(|| Self::missing_evidence(search)).flatten();
         let grade = match is_goal {
             true if is_found => Grade::Met,

@@ -1,9 +1,9 @@
 //! The `#:` lines of a task: its directives, and the gaps between `solution` or `answer` and `end`.
 
-use super::Refusal;
 use super::gap::{self, Gap};
-use crate::scenario::TextError;
+use super::{Refusal, assumptions};
 use crate::scenario::line_reader::Parsed;
+use crate::scenario::{TextError, program};
 use stdx::stable_hash::hash_of;
 use stdx::{text_file, worded};
 
@@ -129,6 +129,7 @@ impl<'a> Markup<'a> {
             return Err(Refusal::Changed(TextError { line, column: 1, message }));
         }
         markup.check_readonly(given, &gaps)?;
+        check_assumptions(given, source, &gaps).map_err(Refusal::Forbidden)?;
         Ok(Markup { outline: given.to_owned(), checksum, ..markup })
     }
 
@@ -178,6 +179,24 @@ impl<'a> Markup<'a> {
 
     pub fn all(&self, keywords: &[&str]) -> impl Iterator<Item = &Directive<'a>> {
         self.directives.iter().filter(|line| keywords.contains(&line.keyword))
+    }
+}
+
+/// Refuses an answer that changes what the searches try, or the history that properties read.
+fn check_assumptions(given: &str, source: &str, gaps: &[Gap]) -> Parsed<()> {
+    let (Ok(given), Ok(answer)) = (program::read(given), program::read(source)) else {
+        // The mistake is reported when the task or its handout is read.
+        return Ok(());
+    };
+    let has_ghost = given.config.design().is_some_and(|design| design.ghost.is_some());
+    let name = assumptions::changed(&given, &answer);
+    let line = |name: &str| gaps.iter().find_map(|gap| gap.line_with(name));
+    match name.as_deref().or((has_ghost && line("ghost").is_some()).then_some("ghost")) {
+        Some(name) => error(
+            line(name).unwrap_or(1),
+            worded!("only the lines outside the gaps may use “{0}”", name),
+        ),
+        None => Ok(()),
     }
 }
 

@@ -3,6 +3,7 @@
 //! All of it stands in comments that begin with `#:` (docs/tasks.md). So a task is still Python, and links,
 //! files and saved work carry it like any other text. No verdict is stored: each reader searches again.
 
+mod assumptions;
 mod gap;
 mod grade;
 mod markup;
@@ -14,7 +15,7 @@ pub use grade::Grade;
 pub use markup::difference;
 pub use markup::is_task;
 #[cfg(not(target_arch = "wasm32"))]
-pub use review::{grade, grade_handout, grade_with_doubt, review};
+pub use review::{grade, grade_handout, grade_with_doubt, review, search};
 
 use serde::Serialize;
 
@@ -45,7 +46,7 @@ pub struct Assignment {
     pub scenario: String,
     /// The number of its nodes.
     pub nodes: u16,
-    /// True if the text makes random choices, of which the searches try one outcome each.
+    /// True if the text makes random choices. The report of a search says if it tried all outcomes.
     pub is_randomised: bool,
     /// The budget of each search, by kind of surprise.
     pub budget: Vec<(&'static str, u8)>,
@@ -77,7 +78,7 @@ impl Requirement {
     }
 }
 
-/// Why a text is refused before any of its code runs.
+/// Why a text is refused before any of its handlers runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Refusal {
@@ -85,7 +86,7 @@ pub enum Refusal {
     Unreadable(TextError),
     /// It was changed outside its gaps.
     Changed(TextError),
-    /// A gap changes a field that the task declares `readonly`.
+    /// A gap changes a field that the task declares `readonly`, its ghost state or its assumptions.
     Forbidden(TextError),
 }
 

@@ -3,7 +3,7 @@
 use super::markup::error;
 use super::{Assignment, Grade, Requirement, read};
 use crate::course::Complaint;
-use crate::explore;
+use crate::explore::{self, Exploration};
 use crate::scenario::{TextError, text};
 
 /// Decides one requirement.
@@ -22,10 +22,21 @@ pub fn grade_with_doubt(
     task: &Assignment,
     requirement: &Requirement,
 ) -> Result<(Grade, Option<String>), TextError> {
+    Ok(Grade::of(&*search(task, requirement)?, requirement.is_goal))
+}
+
+/// The finished search for a requirement.
+///
+/// # Errors
+/// As [`grade`].
+pub fn search(
+    task: &Assignment,
+    requirement: &Requirement,
+) -> Result<Box<dyn Exploration>, TextError> {
     let mut search = explore::open(&text::parse(&task.scenario)?, &task.request(requirement))
         .or_else(|why| error(requirement.line, why))?;
     search.advance(u64::MAX);
-    Ok(Grade::of(&*search, requirement.is_goal))
+    Ok(search)
 }
 
 /// The grade of a teacher's text for what it asks of students: it is met if empty gaps fail. `None` for a

@@ -2,7 +2,7 @@
 //! ([`crate::world::workload`]), messages are slow, and who is not answered soon asks the next
 //! node. In the end every client reads what was written.
 
-use super::{Chaos, violation};
+use super::{Chaos, PERIOD_MS, run_until, violation};
 use crate::model::action::ActionKind;
 use crate::model::ids::{ClientId, NodeId};
 use crate::model::operation::{GET, Operation, Text};
@@ -41,7 +41,7 @@ pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String>
     let mut now_ms = 0;
     while now_ms < WORK_MS {
         now_ms += 1 + chaos.below(2 * REST_MS / u64::from(clients.max(1)));
-        timeline.run_until(now_ms);
+        run_until(timeline, now_ms, PERIOD_MS);
         let client = ClientId(chaos.below(clients.into()) as u8);
         let count = &mut called[client.index()];
         let operation = workload.operation(seed, client, *count, clients);
@@ -64,7 +64,7 @@ pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String>
 pub(super) fn read_in_the_end(timeline: &mut Timeline) -> Option<String> {
     let is_late = !timeline.world().promises().implies(Model::Linearizable);
     for quiet_ms in if is_late { [QUIET_MS, QUIET_MS / 4].as_slice() } else { &[0] } {
-        timeline.run_until(timeline.world().now_ms() + quiet_ms);
+        run_until(timeline, timeline.world().now_ms() + quiet_ms, PERIOD_MS);
         read_all(timeline, is_late);
     }
     violation(timeline)
@@ -124,7 +124,7 @@ fn read_all(timeline: &mut Timeline, is_quick: bool) {
         while now_ms < end_ms && !(0..clients).map(ClientId).all(|client| is_idle(timeline, client))
         {
             now_ms += REST_MS;
-            timeline.run_until(now_ms);
+            run_until(timeline, now_ms, PERIOD_MS);
         }
     }
 }

@@ -37,7 +37,7 @@ use crate::model::ids::{NODES_MAX, RuleId, RuleSet};
 use crate::protocol::{Definition, Sheet, Source};
 use crate::protocols::REGISTRY;
 use crate::scenario::bounds::{ACTIONS_MAX, TEXT_BYTES_MAX, WORDS_BYTES_MAX};
-use crate::scenario::{Language, Pace, Scenario, Words, default_config};
+use crate::scenario::{Language, Pace, Scenario, Words};
 use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::workload::WORKLOADS;
 use crate::world::{ClientConditions, ClockConditions, LinkConditions, WorkloadConditions};
@@ -70,7 +70,7 @@ const ITEMS_MAX: usize = 10_000;
 
 pub(super) fn write(link: &Link) -> Vec<u8> {
     let Link { scenario, recorded } = link;
-    let (config, default) = (&scenario.config, &default_config(scenario.sheet()));
+    let (config, default) = (&scenario.config, &scenario.defaults());
     // Rules are stored as those that are off: one that a protocol gets later is on in old links.
     let off: Vec<RuleId> =
         default.rules.iter().filter(|rule| !config.rules.contains(*rule)).collect();

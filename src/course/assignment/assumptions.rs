@@ -1,0 +1,36 @@
+//! An answer must leave a task's assumptions and requirements as they are.
+
+use crate::scenario::Scenario;
+
+/// The first declaration that an answer changes. Both texts are compared as they are read, since an answer
+/// could also switch one off by giving its name another meaning.
+pub(super) fn changed(outline: &Scenario, answer: &Scenario) -> Option<String> {
+    let (given, found) = (outline.config.design()?, answer.config.design()?);
+    let [one, other] = [given, found].map(|it| {
+        let faults = (&it.may_crash, it.stays_down, it.crash_loses_messages);
+        let budget = it
+            .budget
+            .as_ref()
+            .map(|kinds| kinds.iter().map(|(kind, number, _)| (kind, number)).collect::<Vec<_>>());
+        ((it.nodes, it.is_ordered, it.has_ordered_timers, faults), budget)
+    });
+    let differences = [
+        ("cluster", one.0 != other.0),
+        ("budget", one.1 != other.1),
+        ("ghost", given.ghost_fields != found.ghost_fields),
+        ("is_up", given.detects_failures != found.detects_failures),
+        ("now", given.reads_clock != found.reads_clock),
+        ("choose", given.has_choices && !found.has_choices),
+    ];
+    let kept = functions(answer);
+    let lost = functions(outline).into_iter().find(|name| !kept.contains(name));
+    differences.iter().find(|(_, differs)| *differs).map(|(name, _)| (*name).to_owned()).or(lost)
+}
+
+/// The names of the actions and the `sometimes_` functions.
+fn functions(scenario: &Scenario) -> Vec<String> {
+    let Some(design) = scenario.config.design() else { return Vec::new() };
+    let actions = scenario.sheet().commands.iter().rev().take(design.actions);
+    let actions = actions.map(|action| format!("action_{}", action.name.replace('-', "_")));
+    actions.chain(design.sometimes.iter().map(|it| format!("sometimes_{}", it.name))).collect()
+}

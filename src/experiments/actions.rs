@@ -1,0 +1,57 @@
+//! Seeded runs of a design. Its `action_` functions never happen by themselves, so these runs take them.
+
+use crate::model::action::ActionKind;
+use crate::scenario::{Scenario, Step};
+use crate::timeline::Timeline;
+use crate::world::{Config, Schedule};
+use stdx::stable_hash::{Purpose, draw};
+
+/// The usual time between two actions, in milliseconds: about the delay of a message.
+pub(super) const PERIOD_MS: u64 = 20;
+
+fn has_actions(config: &Config) -> bool {
+    config.design().is_some_and(|design| design.actions > 0)
+}
+
+/// A scenario without steps, continued for so many milliseconds.
+pub fn played_for(mut scenario: Scenario, span_ms: u32) -> Scenario {
+    if has_actions(&scenario.config)
+        && let Ok(mut timeline) = Timeline::open(scenario.clone())
+    {
+        run_until(&mut timeline, span_ms.into(), PERIOD_MS);
+        scenario.steps = timeline.export(timeline.cursor()).steps;
+        scenario.steps.push(Step::At(span_ms.into()));
+    } else {
+        scenario.steps.push(Step::Run(span_ms));
+    }
+    scenario
+}
+
+/// Runs all that is due until a time, and once a period an action. All possible ones are equally likely, so
+/// one that stays possible is taken.
+pub(super) fn run_until(timeline: &mut Timeline, until_ms: u64, period_ms: u64) {
+    let config = timeline.world().config();
+    let (seed, has_actions) = (config.seed, has_actions(config));
+    let reads_clock = config.design().is_some_and(|design| design.reads_clock);
+    let mut now_ms = timeline.world().now_ms();
+    while has_actions && timeline.world().violations().is_empty() {
+        now_ms = (now_ms + 1).next_multiple_of(period_ms);
+        if now_ms > until_ms {
+            break;
+        }
+        timeline.run_until(now_ms);
+        // An action may wait for the clock, which stands still where nothing happens.
+        if reads_clock && timeline.act(&ActionKind::Wait.at(now_ms)).is_err() {
+            break;
+        }
+        let mut possible = timeline.world().possible_actions();
+        if !possible.is_empty() {
+            let pick = draw(seed, Purpose::Schedule, [now_ms, 1, 0]) % possible.len() as u64;
+            // Only a bound of the run refuses it.
+            let _ = timeline.act(&possible.swap_remove(pick as usize).at(now_ms));
+        } else if !reads_clock && timeline.world().next_action(Schedule::ByTime).is_none() {
+            break;
+        }
+    }
+    timeline.run_until(until_ms);
+}

@@ -1,0 +1,103 @@
+//! A sweep of a design: it keeps to the declared assumptions, and says which properties it cannot decide.
+
+use crate::model::action::ActionKind;
+use crate::model::budget::Surprise;
+use crate::model::caveat::Caveat;
+use crate::model::ids::NodeId;
+use crate::timeline::{BranchId, Timeline};
+use crate::world::{Config, Status, World};
+
+/// The declared budget for a kind of event; `None` without `budget(…)`.
+fn budget(config: &Config, kind: Surprise) -> Option<i64> {
+    let mut declared = config.design()?.budget.as_ref()?.iter();
+    let found = declared.find(|(word, ..)| Surprise::of_word(word) == Some(kind));
+    Some(found.map_or(0, |(_, number, _)| *number))
+}
+
+/// Takes back what a seed has chosen against the declarations.
+pub(super) fn restrict(config: &mut Config) {
+    config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
+    if budget(config, Surprise::Drop) == Some(0) {
+        config.network.loss_permille = 0;
+    }
+    if budget(config, Surprise::Duplicate) == Some(0) {
+        config.network.duplicate_permille = 0;
+    }
+}
+
+/// False for a fault that the design assumes not to happen.
+pub(super) fn allows(world: &World, kind: &ActionKind) -> bool {
+    let config = world.config();
+    let Some(design) = config.design() else { return true };
+    let has = |kind| budget(config, kind) != Some(0);
+    match kind {
+        ActionKind::Crash(node) if config.restarts() => {
+            config.may_crash(*node) && has(Surprise::Crash)
+        }
+        // Crashes without restarts would soon leave no node.
+        ActionKind::Crash(node) => {
+            let down = (0..config.nodes).filter(|node| world.status(NodeId(*node)) == Status::Down);
+            config.may_crash(*node)
+                && (down.count() as i64) < budget(config, Surprise::Crash).unwrap_or(1)
+        }
+        ActionKind::Restart(_) => config.restarts(),
+        ActionKind::Pause(_) => !design.has_ordered_timers,
+        ActionKind::SetClockRate { .. } => !design.has_ordered_timers && has(Surprise::Jump),
+        ActionKind::Partition(_) | ActionKind::Cut { .. } => {
+            has(Surprise::Cut) || has(Surprise::Drop)
+        }
+        ActionKind::HoldDisk(_) => has(Surprise::Hold),
+        ActionKind::Corrupt(_) => has(Surprise::Liar),
+        _ => true,
+    }
+}
+
+/// Each `sometimes_` function, and whether it has been true in some state.
+#[derive(Default)]
+pub(super) struct Reached(Vec<(String, bool)>);
+
+impl Reached {
+    /// Adds the states of a run.
+    pub fn add(&mut self, timeline: &Timeline) {
+        if self.0.is_empty() {
+            self.0 = timeline.world().reached();
+        }
+        let mut world = None;
+        for index in 0.. {
+            if self.unreached().next().is_none() {
+                break;
+            }
+            let world = world.get_or_insert_with(|| timeline.world_at(BranchId(0), 0));
+            self.0.iter_mut().zip(world.reached()).for_each(|((_, ever), (_, now))| *ever |= now);
+            if timeline.action(BranchId(0), index).is_none_or(|action| world.apply(action).is_err())
+            {
+                break;
+            }
+        }
+    }
+
+    fn unreached(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().filter(|(_, ever)| !ever).map(|(name, _)| name.as_str())
+    }
+}
+
+/// The properties that random runs have left open.
+pub(super) fn caveats(config: &Config, reached: &Reached) -> Vec<Caveat> {
+    let names = config.source().into_iter().flat_map(|source| source.names());
+    let functions = names.filter(|name| name.kind == "function").map(|name| name.text.as_str());
+    let lasting: Vec<&str> =
+        functions.filter(|name| name.starts_with("eventually_always_")).collect();
+    let gap = |kind, what: &str, names: Vec<&str>| {
+        let text = format!("{what}: {}. `explore` decides that.", names.join(", "));
+        (!names.is_empty()).then(|| Caveat::gap(kind, text))
+    };
+    let gaps = [
+        gap(
+            "unreached",
+            "These were true in no run, but may be in another",
+            reached.unreached().collect(),
+        ),
+        gap("unchecked", "A sweep does not check that these stay true", lasting),
+    ];
+    gaps.into_iter().flatten().collect()
+}
