@@ -65,6 +65,7 @@ pub(crate) fn split(source: &str) -> Vec<(Token, Spot)> {
         indents: vec![0],
         brackets: 0,
         formats: 0,
+        is_misindented: false,
     };
     splitter.all();
     splitter.found
@@ -77,6 +78,7 @@ struct Splitter<'a> {
     indents: Vec<u32>,
     brackets: u32,
     formats: u32,
+    is_misindented: bool,
 }
 
 impl<'a> Splitter<'a> {
@@ -110,7 +112,21 @@ impl<'a> Splitter<'a> {
     /// True before a line that cannot be inside brackets, so that an unclosed one hides little.
     fn begins_statement(&self) -> bool {
         let line = self.rest.trim_start_matches(' ');
-        ["def ", "return ", "elif ", "while ", "assert "].iter().any(|word| line.starts_with(word))
+        // No name can follow a value, unless it is one of these words.
+        let name =
+            line.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or("");
+        let joins = |word: &str| {
+            ["and", "else", "for", "if", "in", "is", "lambda", "not", "or"].contains(&word)
+        };
+        let is_after_value = match self.found.last() {
+            Some((Token::Name(word), _)) => !joins(word),
+            last => matches!(last, Some((Token::Int(_) | Token::Mark(")" | "]" | "}"), _))),
+        };
+        let is_outdented = self.indents.last() >= Some(&((self.rest.len() - line.len()) as u32));
+        (is_after_value && is_outdented && !name.is_empty() && !joins(name))
+            || ["def ", "return ", "elif ", "while ", "assert "]
+                .iter()
+                .any(|word| line.starts_with(word))
     }
 
     fn word(&mut self, next: char) -> Checked<()> {
@@ -247,12 +263,8 @@ impl<'a> Splitter<'a> {
                 continue;
             }
             let spot = self.spot;
-            let bad =
-                |text: &str| (Token::Bad(Box::new(Problem { spot, text: text.into() })), spot);
             if self.rest.starts_with('\t') {
-                return self
-                    .found
-                    .push(bad("expected blanks at the beginning of a line, found a tab"));
+                return self.misindented("expected blanks at the beginning of a line, found a tab");
             }
             if blanks > self.indents.last().copied().unwrap_or(0) {
                 self.indents.push(blanks);
@@ -263,12 +275,18 @@ impl<'a> Splitter<'a> {
                 self.found.push((Token::Dedent, spot));
             }
             if self.indents.last() != Some(&blanks) {
-                self.found.push(bad(
+                self.misindented(
                     "this line begins between two others: give it the indentation of one above",
-                ));
+                );
             }
             return;
         }
+    }
+
+    /// Only the first such line is reported: those after it mostly follow its example.
+    fn misindented(&mut self, text: &str) {
+        let text = if std::mem::replace(&mut self.is_misindented, true) { "" } else { text }.into();
+        self.found.push((Token::Bad(Box::new(Problem { spot: self.spot, text })), self.spot));
     }
 
     fn number(&mut self, spot: Spot) -> Checked<i64> {

@@ -90,6 +90,29 @@ fn what_takes_few_steps_and_much_work_ends() {
 }
 
 #[test]
+fn loops_formats_and_constants_have_bounds() {
+    for (body, words) in [
+        ("while True: pass", "100000 steps"),
+        ("while True: print('a' * 9000)", "100000 steps"),
+        ("a = [1]\n while True: a[:0] = [*a]", "100000 steps"),
+        ("a = [1]\n a.extend(b for b in a)", "100000 steps"),
+        ("a = 'a'\n while True: a = f'{a}{a}'", "at most 10000 bytes"),
+        ("a = 'a' * 9000\n a.replace('a', a)", "at most 10000 bytes"),
+        ("2 ** 9000000000", "64 bits"),
+        ("1 << 63", "64 bits"),
+        ("ghost.a = list(range(20000))", "more than 10000 values"),
+        ("a = A[0]\n a += [1]", "cannot change"),
+    ] {
+        assert_fails(started(&format!("A = [[]]\nghost(a=0)\ndef on_start():\n {body}")), words);
+    }
+    for link in ["1 ** ", "~", "f'{", "(a := ", "min(a, key=lambda a: ", "[*"] {
+        assert_fails(value(&format!("{}1", link.repeat(2000))), "things in one another");
+    }
+    let chain: String = (0..2000).map(|at| format!("A{at} = A{}\n", at + 1)).collect();
+    assert_fails(started(&format!("{chain}A2000 = 0")), "too many calls");
+}
+
+#[test]
 fn deep_values_are_kept_and_not_compared() {
     let deep =
         "def on_start():\n a = []\n b = []\n for i in range(9000):\n  a = [a]\n  b = [b]\n my.x = ";

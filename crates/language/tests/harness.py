@@ -2,6 +2,7 @@
 
 import json
 import sys
+from collections import namedtuple
 
 
 def ranked(value):
@@ -56,8 +57,12 @@ def run(source):
     def declare(**fields):
         my.__dict__.update(fields)
 
-    names = {"my": my, "me": 0, "disk": declare, "memory": declare}
+    names = {"my": my, "me": 0, "disk": declare, "memory": declare, "print": lambda *values, sep=" ": None}
     exec(compile(source, "program", "exec"), names)
+    for name, handler in list(names.items()):
+        if name.startswith("on_"):
+            fields = handler.__code__.co_varnames[1 : handler.__code__.co_argcount]
+            names[name[3:]] = namedtuple(name[3:], fields, defaults=handler.__defaults__)
     sys.settrace(counter(10_000))
     try:
         names["client_run"]((0, 1, 1, 0))

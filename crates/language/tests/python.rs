@@ -143,6 +143,21 @@ const BODIES: &[&str] = &[
     "my.out = '%d' % 'a'",
     "my.out = sorted([1, 'a'])",
     "my.out = len(3)",
+    "assert 1 > 2",
+    "a = 1\ndel a\nmy.out = a",
+    "del {}[1]",
+    "del (1,)[0]",
+    "a, b, *c = [1]",
+    "[1, 2, 3][::2] = [1]",
+    "my.out = [1][::0]",
+    "my.out = 1 << -1",
+    "my.out = next(x for x in [])",
+    "my.out = f'{None:3}'",
+    "my.out = f'{1:s}'",
+    "my.out = {**[1]}",
+    "my.out = twice(*[1, 2])",
+    "my.out = max(1, *[])",
+    "my.out = sum(['a'], '')",
 ];
 
 fn compare(sources: &[String]) -> (usize, usize) {
@@ -174,6 +189,39 @@ fn what_it_does_python_does() {
     assert!(values > 30 && errors > 15, "{values} values, {errors} errors");
 }
 
+const OUTSIDE: &str = "from typing import Optional
+LOW, HIGH = 0, 1
+LIMIT: int = 10
+RED, GREEN, BLUE = range(3)
+PEERS = [1, 2]
+NAMES = ('a', 'b')
+WEIGHTS = {name: len(name) for name in NAMES}
+QUORUM = {1, 2}
+def scaled(x: int, by: Optional[int] = LIMIT, plus=0) -> int: return x * by + plus
+def on_Vote(sender, term, granted=True): pass
+";
+const SETUP: &str = "n = 3\nxs = [3, 1, 2]\ns = {1, 2, 4}\nd = {'a': 1, 'b': 2}\npairs = [(1, 'b'), (2, 'c'), (2, 'a')]";
+
+#[test]
+fn everyday_constructs_work_as_in_python_or_name_an_alternative() {
+    let (mut sources, mut refusals) = (Vec::new(), 0);
+    for line in
+        include_str!("everyday.txt").lines().filter(|it| !it.is_empty() && !it.starts_with('#'))
+    {
+        let (code, alternative) = line.split_once(" ⇒ ").unwrap_or((line, ""));
+        let (statements, value) = code.rsplit_once('⏎').unwrap_or(("", code));
+        let body = format!("{SETUP}\n{}\nmy.out = [{value}]", statements.replace('⏎', "\n"));
+        let source = format!("{OUTSIDE}{}", program(&body));
+        match &Program::problems(&source)[..] {
+            [] if alternative.is_empty() => sources.push(source),
+            [only] if !alternative.is_empty() && only.text.contains(alternative) => refusals += 1,
+            problems => panic!("{line}: {problems:?}"),
+        }
+    }
+    assert_eq!(compare(&sources), (sources.len(), 0));
+    println!("{} constructs work, {refusals} are refused", sources.len());
+}
+
 /// A generator of programs, by a seed.
 struct Maker {
     seed: u64,
@@ -203,7 +251,10 @@ impl Maker {
         let (one, other) = (self.number(depth - 1), self.number(depth - 1));
         match self.below(9) {
             0..4 => {
-                format!("({one} {} {other})", self.one(&["+", "-", "*", "//", "%", "&", "|", "^"]))
+                format!(
+                    "({one} {} {other})",
+                    self.one(&["+", "-", "*", "//", "%", "&", "|", "^", ">>"])
+                )
             }
             4 => format!("len({})", self.list(depth - 1)),
             5 => format!("({one} if {} else {other})", self.truth(depth - 1)),
@@ -243,7 +294,14 @@ impl Maker {
                 .to_owned();
         }
         let list = self.list(depth - 1);
-        match self.below(7) {
+        match self.below(10) {
+            7 => format!("{list}[{}]", self.slice()),
+            8 => format!(
+                "sorted({list}, key=lambda i: {}, reverse={})",
+                self.number(1),
+                self.truth(0)
+            ),
+            9 => format!("[*{list}, max(y, key=abs, default=j)]"),
             0 => format!("({list} + {})", self.list(depth - 1)),
             1 => format!("{list}[{}:{}]", self.number(0), self.number(0)),
             2 => format!("[{} for i in {list} if {}]", self.number(1), self.truth(0)),
@@ -254,9 +312,16 @@ impl Maker {
         }
     }
 
+    fn slice(&mut self) -> String {
+        [(); 3].map(|()| if self.below(2) == 0 { String::new() } else { self.number(0) }).join(":")
+    }
+
     fn statement(&mut self, indent: usize, lines: &mut Vec<String>) {
         let number = self.number(2);
-        let text = match self.below(15) {
+        let text = match self.below(18) {
+            15 => format!("del x[{}]", self.slice()),
+            16 => format!("y[{}] = {}", self.slice(), self.list(1)),
+            17 => format!("i, *y = {}", self.list(1)),
             0 => format!("i = {number}"),
             1 => format!("j {}= {number}", self.one(&["+", "-", "*", "//", "%", "|"])),
             2 => format!("{} = {}", self.one(&["x", "y"]), self.list(2)),

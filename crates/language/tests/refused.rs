@@ -66,6 +66,19 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
         ("show(table = 3)", 1, "in quotation marks"),
         ("show(need = 2)", 1, "expected one of: tally"),
         ("show(table = \"f\")\ndef f(a, b):\n    pass", 1, "“def f():” or “def f(nodes):”"),
+        ("A = B\nB = A", 1, "defined by itself"),
+        ("clustre(nodes=2)", 1, "did you mean “cluster”"),
+        ("cluster(orderd=True)", 1, "did you mean “ordered”"),
+        ("cluster(nodes=0)", 1, "1 … 1000"),
+        ("cluster(timers=1)", 1, "in-order"),
+        ("cluster(nodes=['a'], may_crash=[1])", 1, "0 … 0, \"a\""),
+        ("budget(drops=1)\nbudget(drops=2)", 2, "already"),
+        ("A = now()", 1, "only handlers and properties"),
+        ("def f(now): now()", 1, "rename"),
+        ("def f(a): f(1, a=2)", 1, "twice"),
+        ("def on_M(sender, term): M(trem=1)", 1, "did you mean “term”"),
+        ("def f(): assert (1, 'a')", 1, "always true"),
+        ("def f(): ghost.a = 1", 1, "“ghost(…)”"),
         ("disk(a = [1)\n", 1, "expected"),
         ("if True:\n    pass", 1, "def"),
     ] {
@@ -73,6 +86,29 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
         assert_eq!(problem.spot.line, line, "{source}: {problem}");
         assert!(problem.text.contains(says), "{source}: {problem}");
     }
+}
+
+#[test]
+fn all_errors_are_found_at_once_and_none_follows_from_another() {
+    for source in [
+        "disk(a=X) #!\nmemory(b=Y) #!\ndef f():\n if c: #!\n  my.d = 1 #!\n e = 1 / 2 #!\n return e",
+        "disk(a=1.5, #!\n b=2)\nshow(role='b')\ndef f():\n my.a = my.b\n my.c = 1 #!",
+        "def on_M(sender, a) #!\n b = 'c #!\ndef f():\n M(1)\n N() #!\ndef obsolete_M(a): pass",
+        "def on_vote(sender): pass #!\ndef timeout_t(a): #!\n Vote()\n set_timer('t', 1)",
+        "A = 1 // 0 #!\nB = A\ndisk(a=B)\ncluster(nodes=B, may_crash=['a'])\nbudget(drops='1') #!",
+        "def f():\n if 1 = 2: #!\n  a = 1\n elif a:\n  pass\n else:\n  a ? 1 #!\n return a",
+        "def f():\n print(1 #!\ndef g():\n f(1) #!",
+        "def f():\n print(1 #!\n a = 2\n a = b #!\n if a:\n  pass",
+        "def f():\n print(f'{1') #!\n print(f'{1:.2f}') #!\n print('\\d') #!\n print(f'{a}') #!",
+        "def f():\n\ta = 1 #!\n\treturn a\ndef g():\n b #!",
+        "class A: #!\n def f(self): pass\ndef g():\n A()\n for a in: #!\n  break",
+    ] {
+        let marked = (1..).zip(source.lines()).filter(|it| it.1.ends_with("#!")).map(|it| it.0);
+        let problems = Program::problems(source);
+        assert!(problems.iter().map(|it| it.spot.line).eq(marked), "{source}\n{problems:#?}");
+        assert_eq!(problems[0], refused(source));
+    }
+    assert_eq!(Program::problems(&"?\n".repeat(999)).len(), 50);
 }
 
 /// Runs the first operation, if the text has one.

@@ -166,6 +166,10 @@ impl Parser<'_> {
                 };
             }
         }
+        if self.is_before(":=") {
+            self.next += 1;
+            return self.unexpected("“=”");
+        }
         let first = self.several()?;
         if self.annotation(":")? && *self.peek() != Token::Mark("=") {
             return self.target(first).map(|_| Statement::Pass);

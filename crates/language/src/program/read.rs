@@ -194,6 +194,10 @@ impl Program {
             known.mentions.builtins |= builtins;
             computed.push(Some(Computed { function: function.clone(), usual: None, may_vary }));
         }
+        // A statement has one problem at most, so each value is also read by itself.
+        for (_, value) in reading.fields.iter().chain(&reading.ghost) {
+            resolve(&mut Function::of(value.clone()), &mut known);
+        }
         let mut initialisers = [&mut reading.fields, &mut reading.ghost]
             .map(|all| Function::of(Expression::Tuple(all.drain(..).map(|it| it.1).collect())));
         let declared = reading.cluster.iter_mut().chain(&mut reading.budget).map(|it| &mut it.1);

@@ -7,7 +7,14 @@ use language::{Effect, Event, Program, Surroundings, Value};
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
-const PROGRAMS: [&str; 7] = [
+const PROGRAMS: [&str; 9] = [
+    "A, B = 0, [1]\ncluster(nodes=2, may_crash=[0])\nghost(x=[1])\ndisk(x=B, y=2)\n\
+     def action_a():\n    a, *y = choose([[1, 2]])\n    ghost.x[0:1:1] = [a ** 2]\n    \
+     assert 0 < a <= 7, f'{a!r:>3} {y}'\ndef always_a(everyone, before):\n    \
+     return max(everyone, key=lambda a: a.y).up\n",
+    "def f(a: int, y=1):\n    while (a := a - 1) > 0:\n        print(a, {1}.union([y]))\n\
+     def on_start():\n    x = [*'ab'[1::2], next((a for a in [1]), 0)]\n    del x[0::2]\n    \
+     f(y='a'.replace('a', 'b'), a=3)\n",
     include_str!("../../examples/lock.py"),
     "disk(x = [1, 2], y = {})\ndef on_start():\n    for a in range(3):\n        \
      my.x.append(my.x[-1:] * a)\n        my.y[a] = my.x\n    send(1, M(my.y))\n\
@@ -78,6 +85,7 @@ fn run(program: &Program) -> u64 {
             }
         }
     }
+    program.node_projection(&node);
     let lies = program.lies(1, &[&node], around(&mut i64::max)).unwrap_or_default();
     for (_, message) in lies.iter().take(DELIVERIES_MAX) {
         let event = Event::Message { from: 1, message };
