@@ -138,7 +138,7 @@ pub struct Environment<'a> {
     pub now_ms: i64,
     /// The nodes that have crashed.
     pub down: &'a [u16],
-    /// Picks one of so many options, of which there is at least one. Without it, [`Surroundings::random`] does.
+    /// Picks one of so many options, at least one. Without it, [`Surroundings::random`] does.
     pub choose: Option<&'a mut dyn FnMut(usize) -> usize>,
     /// Asks for [`Step::lines`].
     pub traces_lines: bool,

@@ -427,6 +427,10 @@ impl Expression {
         }
     }
 
+    pub fn is_name(&self, word: &str) -> bool {
+        matches!(self, Expression::Name(name) if *name.text == *word)
+    }
+
     pub fn is_star(&self) -> bool {
         matches!(self, Expression::Star(..))
     }

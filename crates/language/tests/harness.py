@@ -2,6 +2,7 @@
 
 import json
 import sys
+import warnings
 from collections import namedtuple
 
 
@@ -25,6 +26,8 @@ def printed(value):
         return "(" + ", ".join(map(printed, value)) + (",)" if len(value) == 1 else ")")
     if isinstance(value, dict):
         return "{" + ", ".join(printed(key) + ": " + printed(one) for key, one in value.items()) + "}"
+    if isinstance(value, int) and value.bit_length() > 64:
+        return "a large number"
     return repr(value)
 
 
@@ -73,5 +76,6 @@ def run(source):
     return printed(my.out)
 
 
+warnings.simplefilter("ignore", SyntaxWarning)
 for line in sys.stdin:
     print(json.dumps(run(json.loads(line))), flush=True)

@@ -200,7 +200,8 @@ QUORUM = {1, 2}
 def scaled(x: int, by: Optional[int] = LIMIT, plus=0) -> int: return x * by + plus
 def on_Vote(sender, term, granted=True): pass
 ";
-const SETUP: &str = "n = 3\nxs = [3, 1, 2]\ns = {1, 2, 4}\nd = {'a': 1, 'b': 2}\npairs = [(1, 'b'), (2, 'c'), (2, 'a')]";
+const SETUP: &str = "n = 3\nxs = [3, 1, 2]\ns = {1, 2, 4}\nd = {'a': 1, 'b': 2}\n\
+    pairs = [(1, 'b'), (2, 'c'), (2, 'a')]";
 
 #[test]
 fn everyday_constructs_work_as_in_python_or_name_an_alternative() {
@@ -343,7 +344,11 @@ impl Maker {
                     0 => format!("if {}:", self.truth(2)),
                     _ => {
                         self.loops += 1;
-                        format!("for i in {}:", self.one(&["range(3)", "list(x)", "y", "s", "d"]))
+                        // Python leaves open what a loop sees of a set that its body changes.
+                        format!(
+                            "for i in {}:",
+                            self.one(&["range(3)", "list(x)", "y", "sorted(s)", "d"])
+                        )
                     }
                 };
                 lines.push("    ".repeat(indent) + &head);

@@ -232,9 +232,7 @@ impl Parser<'_> {
                 Expression::Name(name) => Ok(Target::Rest(name)),
                 _ => problem(spot, "expected a name"),
             },
-            Expression::Field(of, field) if matches!(&*of, Expression::Name(name) if *name.text == *"ghost") => {
-                Ok(Target::Ghost(field))
-            }
+            Expression::Field(of, field) if of.is_name("ghost") => Ok(Target::Ghost(field)),
             Expression::Field(_, field) => {
                 problem(field.spot, "a node changes its own fields only, which are those of “my”")
             }

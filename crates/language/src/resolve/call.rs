@@ -202,6 +202,7 @@ impl Scope<'_, '_> {
         }
         self.known.mentions.builtins |= 1 << builtin as u8;
         self.known.mentions.is_extended |= builtin.is_extension()
+            || matches!((builtin, &arguments[..]), (Send, [Expression::Me, _]))
             || (matches!(builtin, Sum | Enumerate | Zip) && arguments.len() > least);
         if !matches!(builtin, SetTimer | StopTimer | Rule) {
             return Ok(Callee::Builtin(builtin));

@@ -25,9 +25,7 @@ impl Scope<'_, '_> {
 
     /// True for the name `ghost`, unless the source uses it for something else.
     pub(super) fn is_ghost(&self, of: &Expression) -> bool {
-        matches!(of, Expression::Name(name) if *name.text == *"ghost")
-            && self.local("ghost").is_none()
-            && self.constant("ghost").is_none()
+        of.is_name("ghost") && self.local("ghost").is_none() && self.constant("ghost").is_none()
     }
 
     pub(super) fn ghost(&mut self, field: &mut Field) -> Checked<()> {

@@ -70,7 +70,8 @@ impl Run<'_> {
         }
     }
 
-    /// Each use gets objects of its own, so that no two fields share them. They cannot change, so that nobody can tell.
+    /// Each use gets objects of its own, so that no two fields share them. They are frozen, because
+    /// Python would show a change to all uses.
     fn computed(&mut self, place: usize, computed: &Computed, spot: Spot) -> Checked<Value> {
         let first = self.heap.end();
         let Surroundings { nodes, settings, .. } = self.surroundings;

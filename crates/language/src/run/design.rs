@@ -9,7 +9,8 @@ use crate::program::NODE;
 use crate::tree::{Expression, Field, Statement};
 use crate::value::{Graph, Object, Value};
 
-pub(crate) const GHOST_IS_HIDDEN: &str = "only properties, “assert” and statements that write “ghost” can read it: keep what a node needs in “my”";
+pub(crate) const GHOST_IS_HIDDEN: &str = "only properties, “assert” and statements that write “ghost” \
+    can read it: keep what a node needs in “my”";
 /// The most options of a choice that are named.
 const OPTIONS_MAX: usize = 64;
 
