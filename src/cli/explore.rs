@@ -103,14 +103,26 @@ impl From<Outcome> for Ending {
 /// A search that has ended, how it ended, and its evidence.
 type Searched<S> = (Box<dyn Search<S>>, Waited, Evidence);
 
-/// Searches to the end, to a limit, or until Ctrl-C.
+/// Wraps a search in one that goes on where it ends.
+type Extend<S> = fn(Box<dyn Search<S>>, Limits) -> Box<dyn Search<S>>;
+
+/// Searches to the end, to a limit, or until Ctrl-C. What `extend` adds runs on this thread, and `added` is
+/// the evidence of that.
+#[cfg_attr(not(feature = "parallel"), expect(unused_variables))]
 fn run<S: Hints<State: Send> + 'static>(
     task: Task<S>,
+    (extend, added): (Extend<S>, fn(&S) -> Evidence),
     way: Way,
-    limits: Limits,
     arguments: &ExploreArguments,
-    watch: &Watch,
+    deadline: Option<Instant>,
 ) -> Result<Searched<S>, BadInput> {
+    let limits = arguments.limits();
+    let watch = &Watch {
+        states: limits.states,
+        is_walk: matches!(way.strategy, Strategy::Random | Strategy::Swarm),
+        memory: MemoryLimit::new(arguments.memory_limit),
+        deadline,
+    };
     match arguments.workers.parallel_option() {
         #[cfg(feature = "parallel")]
         Some(_) => {
@@ -118,8 +130,18 @@ fn run<S: Hints<State: Send> + 'static>(
             let layout = arguments.workers.layout(stdx::stable_hash::hash_of(&identity))?;
             let mut search = super::parallel::Parallel::start(task, limits, &layout)?;
             let waited = watch.wait_for(&mut |_| search.poll());
-            let (ended_by, evidence) = search.finish(waited.ended_by);
-            return Ok((Box::new(search), Waited { ended_by, ..waited }, evidence));
+            let (ended_by, mut evidence) = search.finish(waited.ended_by);
+            if ended_by.is_some() {
+                return Ok((Box::new(search), Waited { ended_by, ..waited }, evidence));
+            }
+            let mut search = extend(Box::new(search), limits);
+            let rest = advance(&mut *search, watch);
+            evidence.add(added(search.space()));
+            return Ok((
+                search,
+                Waited { seconds: waited.seconds + rest.seconds, ..rest },
+                evidence,
+            ));
         }
         #[cfg(not(feature = "parallel"))]
         Some(option) => {
@@ -127,7 +149,7 @@ fn run<S: Hints<State: Send> + 'static>(
         }
         None => {}
     }
-    let mut search = begin((task.space)(), way, limits);
+    let mut search = extend(begin((task.space)(), way, limits), limits);
     let waited = advance(&mut *search, watch);
     let evidence = (task.evidence)(search.space());
     Ok((search, waited, evidence))
@@ -138,15 +160,6 @@ fn advance<S: Space>(search: &mut dyn Search<S>, watch: &Watch) -> Waited {
     watch.wait_for(&mut |states| {
         (search.advance(states) == Progress::Running).then(|| search.counts())
     })
-}
-
-fn watch(arguments: &ExploreArguments, way: Way, deadline: Option<Instant>) -> Watch {
-    Watch {
-        states: arguments.limits().states,
-        is_walk: matches!(way.strategy, Strategy::Random | Strategy::Swarm),
-        memory: MemoryLimit::new(arguments.memory_limit),
-        deadline,
-    }
 }
 
 fn explore_model<M: Model + 'static>(
@@ -162,7 +175,7 @@ fn explore_model<M: Model + 'static>(
         identity: format!("{what} {nodes:?} {ballots:?} {values:?}"),
     };
     let (search, waited, _) =
-        run(task, way, arguments.limits(), arguments, &watch(arguments, way, None))?;
+        run(task, (|search, _| search, |_| Evidence::default()), way, arguments, None)?;
     let actions = search.run().map(|(_, steps)| steps);
     let mut value = summary(&*search, search.finding(), &waited, arguments, way);
     value["actions"] = json!(actions);
@@ -172,31 +185,13 @@ fn explore_model<M: Model + 'static>(
     Ok(Explored { outcome, value, report: None, transcript, caveats: Vec::new() })
 }
 
-/// As [`run`], and then searches for fair cycles, which one thread does.
-fn run_with_cycles(
-    task: Task<Worlds>,
-    way: Way,
-    limits: Limits,
-    arguments: &ExploreArguments,
-    watch: &Watch,
-) -> Result<Searched<Worlds>, BadInput> {
-    let (search, first, mut evidence) = run(task, way, limits, arguments, watch)?;
-    if search.progress() != Progress::Exhausted {
-        return Ok((search, first, evidence));
-    }
-    let mut search = with_cycles(search, limits);
-    let second = advance(&mut *search, watch);
-    evidence.add(search.space().liveness_evidence());
-    Ok((search, Waited { seconds: first.seconds + second.seconds, ..second }, evidence))
-}
-
 fn search_worlds(
     arguments: &ExploreArguments,
     Asked { scenario, request, hunt }: &Asked,
     budget: Budget,
     deadline: Option<Instant>,
 ) -> Result<Explored, BadInput> {
-    let (mut scenario, Request { mut plan, limits, way, .. }) = (scenario.clone(), request.clone());
+    let (mut scenario, Request { mut plan, way, .. }) = (scenario.clone(), request.clone());
     plan.budget = budget;
     // A found run is told within the budget that was searched.
     scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());
@@ -209,7 +204,7 @@ fn search_worlds(
         identity,
     };
     let (search, waited, evidence) =
-        run_with_cycles(task, way, limits, arguments, &watch(arguments, way, deadline))?;
+        run(task, (with_cycles, Worlds::liveness_evidence), way, arguments, deadline)?;
     let (worlds, found) = (search.space(), run_of(&*search).map_err(BadInput)?);
     let finding = found.as_ref().map(|run| &run.finding);
     let mut value = summary(&*search, finding, &waited, arguments, way);

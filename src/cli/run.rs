@@ -4,8 +4,10 @@ use std::path::Path;
 
 use consensus_playground::experiments::actions;
 use consensus_playground::history::from_run;
+use consensus_playground::model::command::Command;
+use consensus_playground::model::ids::NodeId;
 use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{Scenario, text, transcript};
+use consensus_playground::scenario::{Scenario, Step, text, transcript};
 use consensus_playground::timeline::{BranchId, Moment, Timeline};
 use consistency::history_files;
 use serde_json::json;
@@ -79,6 +81,9 @@ pub(super) fn run(
         }
         match report.failures.len() {
             0 if !undecided.is_empty() => say!("= no verdict"),
+            0 if scenario.steps.contains(&Step::Act(Command::Loop.at(NodeId(0)))) => {
+                say!("= replayed as expected; `explore` decides liveness")
+            }
             0 => say!("= all held: {} expectations", report.expectations),
             _ => {
                 for failure in &report.failures {

@@ -141,6 +141,7 @@ pub(super) fn listen() -> &'static AtomicBool {
             }
         });
     };
-    STARTED.call_once(|| drop(thread::spawn(hear)));
+    // Without memory for a thread, Ctrl-C ends the program as anywhere.
+    STARTED.call_once(|| drop(thread::Builder::new().spawn(hear)));
     &HEARD
 }

@@ -33,7 +33,7 @@ pub(super) fn run_until(timeline: &mut Timeline, until_ms: u64, period_ms: u64) 
     let config = timeline.world().config();
     let (seed, has_actions) = (config.seed, has_actions(config));
     let reads_clock = config.design().is_some_and(|design| design.reads_clock);
-    let mut now_ms = timeline.world().now_ms();
+    let mut now_ms = timeline.moment_ms();
     while has_actions && timeline.world().violations().is_empty() {
         now_ms = (now_ms + 1).next_multiple_of(period_ms);
         if now_ms > until_ms {
@@ -41,14 +41,14 @@ pub(super) fn run_until(timeline: &mut Timeline, until_ms: u64, period_ms: u64) 
         }
         timeline.run_until(now_ms);
         // An action may wait for the clock, which stands still where nothing happens.
-        if reads_clock && timeline.act(&ActionKind::Wait.at(now_ms)).is_err() {
-            break;
+        if reads_clock {
+            let _ = timeline.act(&ActionKind::Wait.at(timeline.moment_ms()));
         }
         let mut possible = timeline.world().possible_actions();
         if !possible.is_empty() {
             let pick = draw(seed, Purpose::Schedule, [now_ms, 1, 0]) % possible.len() as u64;
             // Only a bound of the run refuses it.
-            let _ = timeline.act(&possible.swap_remove(pick as usize).at(now_ms));
+            let _ = timeline.act_now(possible.swap_remove(pick as usize));
         } else if !reads_clock && timeline.world().next_action(Schedule::ByTime).is_none() {
             break;
         }

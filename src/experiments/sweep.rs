@@ -222,7 +222,7 @@ fn setting_out(mut scenario: Scenario, without: &[RuleId], chaos: &mut Chaos) ->
     config.seed = chaos.seed;
     let (low, high) = sheet.nodes_range;
     config.nodes = [3, 4, 5][chaos.below(3) as usize].clamp(low, high);
-    config.clients = 3;
+    config.clients = if config.clients == 0 { 0 } else { 3 };
     config.network.delay_min_ms = 1 + chaos.below(10) as u32;
     config.network.delay_max_ms = config.network.delay_min_ms + chaos.below(40) as u32;
     config.network.loss_permille = chaos.below(100) as u32;

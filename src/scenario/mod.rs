@@ -224,6 +224,10 @@ impl Scenario {
         };
         let mut config = Config { definition, ..default_config(sheet) };
         config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
+        // Links rely on the defaults, so only declarations that no released source has may change them.
+        let is_declared =
+            config.design().is_some_and(|it| it.nodes.is_some() || it.budget.is_some());
+        config.clients = u8::from(!is_declared || !sheet.operations.is_empty());
         config.network = default_network(&config);
         Scenario {
             protocol,

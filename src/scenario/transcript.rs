@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use super::run::{self, Driver, StepError};
 use super::{Language, Scenario, Step, expect, text};
-use crate::model::action::Action;
+use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
 use crate::model::ids::{Endpoint, NodeId};
 use crate::world::Refusal;
@@ -195,6 +195,8 @@ impl Driver for Writer {
         };
         self.sim.apply(action)?;
         let (step, now_ms, first) = (self.sim.step(), self.sim.now_ms(), self.lines.len());
+        let ignores_time =
+            self.sim.config().design().is_some_and(|it| it.is_declared && !it.reads_clock);
         match Command::of(&action.kind) {
             // The step that makes the choice shows it.
             Some(Command::Choice(_)) => {}
@@ -203,6 +205,7 @@ impl Driver for Writer {
                 self.cycle = Some((first, step));
                 self.lines.push("\n-- loop: these steps repeat for ever".to_owned());
             }
+            None if action.kind == ActionKind::Wait && ignores_time => {}
             _ => {
                 self.lines.push(format!("{step:>5} {now_ms:>6} ms  {text}"));
                 self.output();

@@ -288,11 +288,10 @@ fn a_run_of_a_task_says_that_its_goal_was_not_checked() {
 
 #[test]
 fn a_result_states_the_limits_of_the_method() {
-    let cycle = design(0, "duelling", "--without one-proposer --budget timers=0");
-    assert!(caveat(&cycle, "liveness").contains("Cycles"));
-    assert!(
-        caveat(&design(0, "flapping", "--budget timers=6"), "liveness").contains("at one moment")
-    );
+    let cycle = design(1, "duelling", "--without one-proposer --budget timers=0");
+    assert!(cycle["scenario"].as_str().unwrap().contains("\nloop\n"));
+    // True again and again is enough for `eventually_`.
+    design(0, "flapping", "--budget timers=6");
     let alarm = design(1, "outbox", "--nodes 2 --budget commands=1,timers=1,crashes=1");
     assert!(caveat(&alarm, "crashed").ends_with(": n1."));
     let late = design(1, "s3_lease", "--budget commands=2,timers=2");

@@ -276,8 +276,8 @@ fn a_reduction_that_is_gone_is_accepted_and_changes_nothing() {
 
 #[test]
 fn a_verdict_on_random_choices_names_its_limit() {
-    const LIMIT: &str = "only one outcome of each random choice was tried";
-    for (value, is_randomised) in [("random(8, 8)", true), ("len(\"random()\")", false)] {
+    const LIMIT: &str = "too large to try every outcome";
+    for (value, is_sampled) in [("min(8, random(8, 9999))", true), ("random(1, 8)", false)] {
         let text = format!(
             "#: task Roll.\n#: nodes 1\n#: reach n1 x 8\nmemory(x = 0)\n\
              def on_start():\n    #: solution\n    my.x = {value}\n    #: end\n\
@@ -287,7 +287,7 @@ fn a_verdict_on_random_choices_names_its_limit() {
         // Only `check` grades a task's goal.
         for (command, status) in [("explore", 3), ("check", 0)] {
             let output = ends(status, &[command, file.path()], None);
-            assert_eq!(output.contains(LIMIT), is_randomised, "{output}");
+            assert_eq!(output.contains(LIMIT), is_sampled, "{output}");
         }
     }
     for (protocol, is_randomised) in [("gossip", true), ("raft", false)] {

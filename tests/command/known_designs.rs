@@ -211,7 +211,7 @@ fn a_task_grades_every_kind_of_property_under_the_teachers_assumptions() {
         (RIGHT, "serve(job)", "served twice"),
         (RIGHT, "my.asked = False", "asked"),
         (RIGHT, "if job == 1 and not my.served: serve(job)", "always liveness"),
-        (RIGHT, "my.done = not my.done\n    send(me, Job(job))", "always liveness"),
+        (RIGHT, "my.done = not my.done\n    send(me, Job(job))", "The loop can repeat"),
         (RIGHT, "ghost.jobs = 1", "may use “ghost”"),
         (RIGHT, "my.done = is_up(0)", "may use “is_up”"),
         (RIGHT, "del my.served[:]", "but not change it"),

@@ -97,6 +97,18 @@ fn agree(search: &str, code: i32, fields: &[&str]) -> Vec<Value> {
 }
 
 #[test]
+fn workers_agree_on_designs() {
+    let design = |name: &str, options: &str| {
+        format!("src/protocols/written/texts/designs/{name}.py {options}")
+    };
+    let fields = ["distinct", "generated", "depth", "report", "caveats"];
+    agree(&design("termination", "--nodes 4 --depth 8"), 3, &fields);
+    agree(&design("kip101", "--depth 11"), 3, &fields);
+    ends(1, &arguments(&design("duelling", "--without one-proposer -w 2")), None);
+    ends(0, &arguments(&design("duelling", "-w 2")), None);
+}
+
+#[test]
 fn workers_count_what_one_thread_counts() {
     let counts = ["distinct", "generated", "depth", "frontier", "pruned", "histories"];
     agree("spec_two_phase_commit --nodes 6", 0, &counts);

@@ -18,7 +18,7 @@ def on_Pay(sender, amount):
 def command_flush():
     my.cart = []
 def command_greet(node):
-    pass
+    my.price = 1
 "#;
 const STEPS: &str = "choose n1 1 at start\nloop\nchoose n1 1\naction n1 buy\ndeliver n1->n1 Pay\n\
                      command n1 flush\ncommand n2 greet n1\n";
@@ -85,6 +85,7 @@ fn a_transcript_has_roles_choices_changes_and_output() {
         "6      0 ms  command n1 flush  [shop]",
         "n1 (shop): cart ['rice'] → []",
         "7      0 ms  command n2 greet n1  [bank]",
+        "n2 (bank): price 0 → 1",
     ];
     assert_eq!(lines[1..lines.len() - 1], expected);
 }

@@ -18,7 +18,7 @@ use crate::cli::{BadInput, Ending, child, say};
 
 /// The name of the requirement that a teacher's text has beside those of its task.
 pub(super) const EMPTY_GAPS: &str = "with empty gaps";
-pub(super) const SAMPLED: &str = "only one outcome of a large random choice was tried";
+pub(super) const SAMPLED: &str = "a random range was too large to try every outcome";
 const NO_MEMORY: &str = "the search ran out of memory";
 /// The stack of a search: as large as that of a main thread.
 const STACK_BYTES: usize = 8 << 20;

@@ -83,11 +83,10 @@ impl Reached {
 
 /// The properties that random runs have left open.
 pub(super) fn caveats(config: &Config, reached: &Reached) -> Vec<Caveat> {
-    let names = config.source().into_iter().flat_map(|source| source.names());
-    let functions = names.filter(|name| name.kind == "function").map(|name| name.text.as_str());
-    let lasting: Vec<&str> =
-        functions.filter(|name| name.starts_with("eventually_always_")).collect();
-    let gap = |kind, what: &str, names: Vec<&str>| {
+    let goals = config.code().into_iter().flat_map(|code| &code.program().goals);
+    let lasting = goals.filter(|goal| goal.name.starts_with("always_"));
+    let lasting = lasting.map(|goal| format!("eventually_{}", goal.name)).collect();
+    let gap = |kind, what: &str, names: Vec<String>| {
         let text = format!("{what}: {}. `explore` decides that.", names.join(", "));
         (!names.is_empty()).then(|| Caveat::gap(kind, text))
     };
@@ -95,7 +94,7 @@ pub(super) fn caveats(config: &Config, reached: &Reached) -> Vec<Caveat> {
         gap(
             "unreached",
             "These were true in no run, but may be in another",
-            reached.unreached().collect(),
+            reached.unreached().map(str::to_owned).collect(),
         ),
         gap("unchecked", "A sweep does not check that these stay true", lasting),
     ];
