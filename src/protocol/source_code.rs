@@ -11,7 +11,7 @@ use super::{Context, Opaque, Protocol};
 use crate::model::ids::NodeId;
 use crate::model::view::Field;
 
-/// The values of `ghost(…)`; `None` while they are the initial ones.
+/// The values of `ghost(…)`, if the source code has any.
 pub(crate) type GhostVariables = Option<Arc<HashedValues>>;
 
 /// Values of source code with their hash.

@@ -67,7 +67,10 @@ impl World {
                 let input = self.expire(*node, *timer);
                 self.run(*node, input);
             }
-            ActionKind::Crash(node) => self.crash(*node),
+            ActionKind::Crash(node) => {
+                self.power_off(*node);
+                self.observe(*node, &[], &[]);
+            }
             ActionKind::Restart(node) => self.start(*node),
             ActionKind::Pause(node) => self.set_status(*node, Status::Paused),
             ActionKind::Resume(node) => self.set_status(*node, Status::Up),
@@ -362,7 +365,8 @@ impl World {
         self.expect_timers(id);
     }
 
-    fn crash(&mut self, id: NodeId) {
+    /// A crash, before the checkers look.
+    pub(super) fn power_off(&mut self, id: NodeId) {
         self.cover_crash(id);
         let rules = self.rules_of(id);
         let slot = Arc::make_mut(&mut self.nodes[id.index()]);
@@ -377,7 +381,6 @@ impl World {
             self.network.lose_those_of(Endpoint::Node(id));
         }
         self.set_status(id, Status::Down);
-        self.observe(id, &[], &[]);
     }
 
     /// Boots a crashed node: whatever is not on the disk is gone.

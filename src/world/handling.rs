@@ -49,13 +49,10 @@ impl World {
     /// Starts the nodes of a new world. The checkers look once all run: a half-started cluster is no state
     /// of the run, and an invariant such as “the coins add up” is false in it.
     pub(super) fn start_all(&mut self) {
-        let (machine, mut started) = (self.machine, Vec::new());
+        let mut started = Vec::new();
         for id in (0..self.config.nodes).map(NodeId) {
-            let (disk, mut effects) = (self.power_on(id), Effects::default());
-            let boot = |surroundings: Surroundings<'_>, node: &mut Option<Opaque>| {
-                *node = Some(machine.boot(surroundings, disk));
-            };
-            self.run_handler(id, boot, &mut effects);
+            let mut effects = Effects::default();
+            self.boot(id, &mut effects);
             started.push((id, effects));
         }
         for (id, mut effects) in started {
@@ -63,6 +60,16 @@ impl World {
             self.dispatch(id, &mut effects);
         }
         self.observe_messages();
+    }
+
+    /// Starts a node from its disk. What it asked for beside timers is left in `effects`.
+    pub(super) fn boot(&mut self, id: NodeId, effects: &mut Effects) {
+        let (machine, disk) = (self.machine, self.power_on(id));
+        self.run_handler(
+            id,
+            |surroundings, node| *node = Some(machine.boot(surroundings, disk)),
+            effects,
+        );
     }
 
     /// Calls a node's handler and sets its timers. What else it asked for is left in `effects`.

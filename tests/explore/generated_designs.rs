@@ -75,7 +75,8 @@ fn count_plainly(source: &str) -> Option<u64> {
         world.for_each_message(&mut |message| {
             let may_lose = source.contains("messages")
                 && world.check(&ActionKind::Deliver(message.id)).is_err();
-            kinds.push(if may_lose { ActionKind::Drop } else { ActionKind::Deliver }(message.id)); });
+            kinds.push(if may_lose { ActionKind::Drop } else { ActionKind::Deliver }(message.id));
+        });
         kinds.extend([0, 1].map(NodeId).map(if has_crashed {
             ActionKind::Restart
         } else {

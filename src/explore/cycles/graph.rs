@@ -18,7 +18,7 @@ pub(super) const NOWHERE: u32 = u32::MAX - 1;
 pub(super) struct Edge {
     pub to: u32,
     pub event: u32,
-    /// The place of its transition among those of the vertex.
+    /// The name of its transition, which may serve several events.
     pub transition: u32,
     /// The edges of a vertex that are outcomes of one draw stand together and share this; else it is zero.
     pub lottery: u32,

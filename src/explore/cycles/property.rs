@@ -43,7 +43,8 @@ pub(super) struct PropertySearch {
     waiting: VecDeque<(u64, usize, Situation)>,
     vertices: FingerprintTable<u32>,
     fingerprints: Vec<u64>,
-    events: FingerprintTable<u32>,
+    /// A small number for the key of each event and step.
+    numbers: FingerprintTable<u32>,
     graph: Graph,
     examined_at: usize,
     growing: Option<String>,
@@ -64,7 +65,7 @@ impl PropertySearch {
             waiting: VecDeque::new(),
             vertices: FingerprintTable::default(),
             fingerprints: Vec::new(),
-            events: FingerprintTable::default(),
+            numbers: FingerprintTable::default(),
             graph: Graph::default(),
             examined_at: RUN_STEPS,
             growing: None,
@@ -159,13 +160,21 @@ impl PropertySearch {
         vertex
     }
 
+    fn number(&mut self, key: u64) -> u32 {
+        self.numbers.get(key).copied().unwrap_or_else(|| {
+            let number = self.numbers.len() as u32;
+            self.numbers.insert(key, number);
+            number
+        })
+    }
+
     fn expand(&mut self, worlds: &Worlds, state: &Situation, parent: (u64, usize)) {
         let (mut targets, mut edges) = (Vec::new(), Vec::new());
-        let transitions = worlds.transitions(state, &mut |_, fingerprint, make| {
-            targets.push(self.vertex(worlds, fingerprint, parent, make));
+        let transitions = worlds.transitions(state, &mut |step, fingerprint, make| {
+            targets.push((self.number(step.key()), self.vertex(worlds, fingerprint, parent, make)));
             true
         });
-        let (mut targets, mut last, mut lotteries) = ((0..).zip(targets), None, 0);
+        let (mut targets, mut last, mut lotteries) = (targets.into_iter(), None, 0);
         for it in &transitions {
             let (transition, to) =
                 it.is_taken.then(|| targets.next()).flatten().unwrap_or((0, NOWHERE));
@@ -180,13 +189,7 @@ impl PropertySearch {
                     .then_some(event)
             });
             for event in std::iter::once(it.event).chain(reset) {
-                self.events.insert(event, self.events.len() as u32);
-                edges.extend(self.events.get(event).map(|&event| Edge {
-                    to,
-                    event,
-                    transition,
-                    lottery,
-                }));
+                edges.push(Edge { to, event: self.number(event), transition, lottery });
             }
         }
         let is_true = match edges.is_empty() {
@@ -227,10 +230,10 @@ impl PropertySearch {
         }
         steps.push(loop_mark());
         for transition in transitions {
-            let (mut places, step);
-            places = 0..;
-            (step, _, state) =
-                worlds.successor(&state, &mut |_, _| places.next() == Some(*transition))?;
+            let step;
+            (step, _, state) = worlds.successor(&state, &mut |step, _| {
+                self.numbers.get(step.key()) == Some(transition)
+            })?;
             steps.push(step);
         }
         let is_dead_end = transitions.is_empty();

@@ -7,15 +7,24 @@ use stdx::fingerprint_table::FingerprintTable;
 /// The tables grow one at a time, so that growing never needs the memory of two whole ones.
 const SHARDS: usize = 64;
 
+/// Most states that are reached again were reached a moment ago. So many fit into a cache of the processor.
+const RECENT: usize = 1 << 13;
+
 /// A set of fingerprints, each with its parent.
 pub struct Visited {
     shards: Vec<FingerprintTable<u64>>,
+    recent: Box<[u64]>,
     count: u64,
 }
 
 impl Default for Visited {
     fn default() -> Self {
-        Visited { shards: (0..SHARDS).map(|_| FingerprintTable::default()).collect(), count: 0 }
+        Visited {
+            shards: (0..SHARDS).map(|_| FingerprintTable::default()).collect(),
+            // No fingerprint belongs into a slot with its complement.
+            recent: (0..RECENT as u64).map(|slot| !slot).collect(),
+            count: 0,
+        }
     }
 }
 
@@ -37,6 +46,11 @@ impl Visited {
 
     /// Adds a fingerprint; false if it was there.
     pub fn insert(&mut self, fingerprint: u64, parent: u64) -> bool {
+        if std::mem::replace(&mut self.recent[fingerprint as usize % RECENT], fingerprint)
+            == fingerprint
+        {
+            return false;
+        }
         let is_new = self.shards[shard_of(fingerprint)].insert(fingerprint, parent);
         self.count += u64::from(is_new);
         is_new

@@ -25,13 +25,16 @@ use super::enabled::EnabledMoves;
 use super::evidence::Evidence;
 use super::lies::claims;
 use super::moves::Move;
+use super::reactions::Reactions;
 use super::symmetry::SymmetryHashes;
 use super::symmetry::{Flying, Renamings, Sums};
 use crate::explore::request::Plan;
 use crate::explore::search::Finding;
 use crate::model::action::ActionKind;
 use crate::model::ids::{Endpoint, NodeId, RuleSet};
-use crate::world::{Envelope, GhostState, Remainder, RenamedParts, SplitWorld, Stimulus, World};
+use crate::world::{
+    Envelope, GhostState, HandlerResult, Remainder, RenamedParts, SplitWorld, World,
+};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::hash_of;
 
@@ -50,6 +53,8 @@ pub(super) struct BaseState {
 pub(super) struct BaseStates {
     pub renamings: Renamings,
     table: Mutex<Table>,
+    /// Locked once for the expansion of a state.
+    pub reactions: Mutex<Reactions>,
     /// The step since when what clients saw is part of a base state, where it is.
     history_since: Option<u64>,
     /// Gathered where handlers run, which is far less often than their results are used.
@@ -65,13 +70,6 @@ struct Table {
     messages: FingerprintTable<Arc<Flying>>,
     /// Irrelevant messages of receivers, by the hashes of the receivers.
     lost: FingerprintTable<Arc<LostMessages>>,
-    /// The results of handlers, one for each branch, by all that decides them.
-    reactions: FingerprintTable<Arc<[Arc<Reaction>]>>,
-    /// The ghost state after these, by all that decides it, for protocols that hash all of what checkers
-    /// remember; `None` where they look at other nodes, too, or find something false.
-    views: FingerprintTable<Option<GhostState>>,
-    /// Ghost states by their hash, for the same protocols.
-    checked: FingerprintTable<GhostState>,
     /// The results of clients' moves, by the address of the rest of the world and the move.
     errands: FingerprintTable<Arc<Errand>>,
     /// The enabled moves besides messages and calls, by all that decides them.
@@ -90,7 +88,13 @@ pub(super) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl BaseStates {
     /// None yet, of worlds that are alike so; what clients saw since a step is part of them, or not.
     pub fn new(renamings: Renamings, history_since: Option<u64>) -> Self {
-        BaseStates { renamings, table: Mutex::default(), history_since, evidence: Mutex::default() }
+        BaseStates {
+            renamings,
+            table: Mutex::default(),
+            reactions: Mutex::default(),
+            history_since,
+            evidence: Mutex::default(),
+        }
     }
 
     /// The base state of a world, and the messages in flight that are not lost.
@@ -121,7 +125,7 @@ impl BaseStates {
     }
 
     /// Messages with their parts.
-    fn known(&self, messages: Vec<Arc<Envelope>>) -> Arc<[Arc<Flying>]> {
+    pub fn known(&self, messages: Vec<Arc<Envelope>>) -> Arc<[Arc<Flying>]> {
         let table = &mut *locked(&self.table);
         let known = messages.into_iter().map(|envelope| {
             let make = || Arc::new(self.renamings.flying(Arc::clone(&envelope)));
@@ -130,8 +134,24 @@ impl BaseStates {
         known.collect()
     }
 
+    /// The change of a base state's sums by a handler's result.
+    pub fn node_change(&self, base: &BaseState, handled: &HandlerResult) -> SymmetryHashes {
+        self.renamings.node_change(&base.split, handled, &mut locked(&self.table).renamed)
+    }
+
+    /// The base state of these sums after a node's handler.
+    pub fn after_reaction(
+        &self,
+        before: &BaseState,
+        sums: &[u64],
+        reaction: &Reaction,
+        checked: &GhostState,
+    ) -> Arc<BaseState> {
+        locked(&self.table).base(sums, || before.split.adopted(&reaction.handled, checked))
+    }
+
     /// The irrelevant messages of a receiver, by its hash.
-    fn lost_at(&self, hash: u64) -> Arc<LostMessages> {
+    pub fn lost_at(&self, hash: u64) -> Arc<LostMessages> {
         Arc::clone(locked(&self.table).lost.get_or_make(hash, Arc::default))
     }
 
@@ -143,16 +163,13 @@ impl BaseStates {
         step: &Move,
         message: Option<&Envelope>,
         plan: &Plan,
+        known: &mut Reactions,
         effects: &mut Vec<Effect>,
     ) -> Vec<Arc<BaseState>> {
         let (mut made, mut branches) = (Vec::new(), Branches::new());
-        let stimulus = match step {
-            Move::Act(kind) => Stimulus::of(kind, &base.split),
-            _ => message.map(Stimulus::Message),
-        };
-        if let Some(reactions) = stimulus.and_then(|it| self.reactions(base, step, it, plan)) {
+        if let Some(reactions) = known.of(self, base, (step, message), plan) {
             for reaction in &*reactions {
-                if let Some(checked) = self.observed(base, reaction) {
+                if let Some(checked) = known.observed(base, reaction) {
                     effects.push(self.at_node(base, Arc::clone(reaction), checked, plan));
                 } else if let Some((effect, after, _)) = self.carry_out(
                     base,
@@ -194,15 +211,14 @@ impl BaseStates {
         checked: GhostState,
         plan: &Plan,
     ) -> Effect {
-        let mut sums = Sums::ZERO;
-        sums.add(&base.sums);
-        sums.add(&reaction.change);
+        let mut after = base.sums.clone();
+        after.add(&reaction.change);
         if !base.split.remembers(&checked) {
             let table = &mut *locked(&self.table);
-            sums.add(&self.renamings.checked_change(&base.split, &checked, &mut table.renamed));
+            after.add(&self.renamings.checked_change(&base.split, &checked, &mut table.renamed));
         }
         Effect {
-            after: SymmetryHashes::from(&sums.0[..base.sums.len()]),
+            after,
             base: Weak::new(),
             // What is lost at a node stays lost, so its earlier state may judge a message to itself.
             kept: without_lost(&reaction.sent, &base.split, plan),
@@ -238,8 +254,7 @@ impl BaseStates {
         let sums = &effect.after;
         let made = || match &effect.made {
             Made::AtNode(reaction, checked) => {
-                let after = || before.split.adopted(&reaction.handled, checked);
-                Some(locked(&self.table).base(sums, after))
+                Some(self.after_reaction(before, sums, reaction, checked))
             }
             Made::AtClient(errand) => {
                 let after = || before.split.with_rest(&errand.rest);
@@ -303,73 +318,12 @@ impl BaseStates {
         Some((effect, after, rest))
     }
 
-    /// The ghost state after a handler; `None` where something false is found.
-    fn observed(&self, base: &BaseState, reaction: &Reaction) -> Option<GhostState> {
-        let Some(key) = base.split.observing_key(&reaction.handled) else {
-            return base.split.observed(&reaction.handled).0;
-        };
-        let known = locked(&self.table).views.get(key).cloned();
-        if let Some(Some(checked)) = known {
-            return Some(checked);
-        }
-        let (checked, read_other_node) = base.split.observed(&reaction.handled);
-        let table = &mut *locked(&self.table);
-        // Many transitions yield the same ghost state, so it is interned.
-        let checked = checked
-            .map(|checked| table.checked.get_or_make(checked.hash(), || checked.clone()).clone());
-        if known.is_none() {
-            let view = checked.clone().filter(|_| !read_other_node);
-            table.views.get_or_make(key, || view);
-        }
-        checked
-    }
-
-    /// True if a message would leave its node as it is, and silent.
-    pub fn is_ignored(&self, base: &BaseState, message: &Envelope, plan: &Plan) -> bool {
-        let reactions =
-            self.reactions(base, &Move::Deliver(message.hash), Stimulus::Message(message), plan);
-        reactions.is_some_and(|all| all.iter().all(|reaction| reaction.is_idle))
-    }
-
-    /// The results of a handler, computed once. An action has none where it has no effect.
-    fn reactions(
-        &self,
-        base: &BaseState,
-        step: &Move,
-        stimulus: Stimulus<'_>,
-        plan: &Plan,
-    ) -> Option<Arc<[Arc<Reaction>]>> {
-        let key = base.split.handling_key(stimulus)?;
-        if let Some(known) = locked(&self.table).reactions.get(key) {
-            return Some(Arc::clone(known));
-        }
-        let (mut all, mut branches) = (Vec::new(), Branches::new());
-        while let Some(outcomes) = branches.take() {
-            let (mut handled, sent) = base.split.handled(key, stimulus, &outcomes)?;
-            let sent = self.known(sent);
-            let lost = plan.loses_any().then(|| self.lost_at(base.split.hash_after(&handled)));
-            let change =
-                self.renamings.node_change(&base.split, &handled, &mut locked(&self.table).renamed);
-            let is_idle = sent.is_empty() && change[0] == 0 && !handled.writes_ghost;
-            let (evidence, fixed) =
-                (&mut *locked(&self.evidence), base.split.outcomes_set(handled.node));
-            let branch = branches.ran(handled.record.take().as_deref(), fixed, evidence);
-            if is_idle && branch.timers.is_empty() && step.is_action() {
-                evidence.coverage.miss(handled.coverage.missed());
-                continue;
-            }
-            evidence.coverage.add(handled.coverage);
-            evidence.offers |= step.offers(plan);
-            all.push(Arc::new(Reaction { handled, branch, is_idle, sent, change, lost }));
-        }
-        Some(Arc::clone(locked(&self.table).reactions.get_or_make(key, || all.into())))
-    }
-
     /// The enabled moves besides messages and calls.
     fn enabled(&self, base: &BaseState, plan: &Plan) -> Arc<EnabledMoves> {
         let has_lies = base.split.config().has_lies();
         let claims = if has_lies { claims(&base.split.whole()) } else { Ok(Vec::new()) };
-        let key = hash_of(&(EnabledMoves::key(&base.split, plan), &claims));
+        let key =
+            EnabledMoves::key(&base.split, plan) ^ if has_lies { hash_of(&claims) } else { 0 };
         if let Some(enabled) = locked(&self.table).enabled.get(key) {
             return Arc::clone(enabled);
         }
@@ -391,11 +345,10 @@ fn is_of_client(step: &Move, message: Option<&Envelope>, plan: &Plan) -> bool {
 
 /// The effect of the same client's move in another base state that shares the rest.
 fn at_client(base: &BaseState, errand: Arc<Errand>, plan: &Plan) -> Effect {
-    let mut sums = Sums::ZERO;
-    sums.add(&base.sums);
-    sums.add(&errand.change);
+    let mut after = base.sums.clone();
+    after.add(&errand.change);
     Effect {
-        after: SymmetryHashes::from(&sums.0[..base.sums.len()]),
+        after,
         base: Weak::new(),
         kept: without_lost(&errand.outcome.sent, &base.split, plan),
         made: Made::AtClient(errand),

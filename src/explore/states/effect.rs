@@ -81,48 +81,52 @@ pub(super) struct Reaction {
 #[derive(Default)]
 pub(super) struct LostMessages(Mutex<Vec<(u64, bool)>>);
 
-impl Effect {
-    /// The messages sent, without those that are lost already.
-    pub fn sent(&self) -> &[Arc<Flying>] {
-        self.kept.as_deref().unwrap_or(self.all_sent())
-    }
-
-    /// The number of messages sent that are lost already.
-    pub fn lost(&self) -> u64 {
-        (self.all_sent().len() - self.sent().len()) as u64
-    }
-
-    pub fn branch(&self) -> &Branch {
-        match &self.made {
-            Made::AtNode(reaction, _) => &reaction.branch,
-            Made::AtClient(errand) => &errand.outcome.branch,
-            Made::Whole(outcome) => &outcome.branch,
-        }
-    }
-
-    fn all_sent(&self) -> &[Arc<Flying>] {
-        match &self.made {
-            Made::AtNode(reaction, _) => &reaction.sent,
-            Made::AtClient(errand) => &errand.outcome.sent,
-            Made::Whole(outcome) => &outcome.sent,
-        }
-    }
-
+/// What a branch of a move does, borrowed from wherever it is cached.
+pub(super) struct Consequence<'a> {
+    /// The sums of the base state after it.
+    pub sums: &'a [u64],
+    pub branch: &'a Branch,
+    /// The messages sent, without those that are lost already, and the number of these.
+    pub sent: &'a [Arc<Flying>],
+    pub lost: usize,
     /// The endpoint that changed, with its cache of messages that are now irrelevant.
-    pub fn touched(&self) -> Option<(Endpoint, &LostMessages)> {
-        let outcome = match &self.made {
-            Made::AtNode(reaction, _) => {
-                let node = Endpoint::Node(reaction.handled.node);
-                return reaction.lost.as_deref().map(|lost| (node, lost));
-            }
-            Made::AtClient(errand) => &errand.outcome,
-            Made::Whole(outcome) => outcome,
+    pub touched: Option<(Endpoint, &'a LostMessages)>,
+}
+
+impl Reaction {
+    pub fn consequence<'a>(&'a self, sums: &'a [u64]) -> Consequence<'a> {
+        let touched = self.lost.as_deref().map(|lost| (Endpoint::Node(self.handled.node), lost));
+        Consequence { sums, branch: &self.branch, sent: &self.sent, lost: 0, touched }
+    }
+}
+
+impl Outcome {
+    fn consequence<'a>(&'a self, sums: &'a [u64]) -> Consequence<'a> {
+        let touched = self.touched.as_ref().map(|(touched, lost)| (*touched, &**lost));
+        Consequence { sums, branch: &self.branch, sent: &self.sent, lost: 0, touched }
+    }
+}
+
+impl Effect {
+    pub fn consequence(&self) -> Consequence<'_> {
+        let all = match &self.made {
+            Made::AtNode(reaction, _) => reaction.consequence(&self.after),
+            Made::AtClient(errand) => errand.outcome.consequence(&self.after),
+            Made::Whole(outcome) => outcome.consequence(&self.after),
         };
-        outcome.touched.as_ref().map(|(touched, lost)| (*touched, &**lost))
+        let sent = self.kept.as_deref().unwrap_or(all.sent);
+        Consequence { sent, lost: all.sent.len() - sent.len(), ..all }
     }
 }
 
 impl Memory {
+    /// Reads what an expansion is about to read. These loads do not wait for each other, so the processor
+    /// fetches them from memory together; later each would wait alone.
+    pub fn prefetch(&self) {
+        let first = self.keys.first().map_or(0, |(key, _)| *key);
+        std::hint::black_box(self.effects.iter().fold(first, |sum, effect| sum ^ effect.after[0]));
+    }
+
     /// The places of what a move made of the base state.
     pub fn places(&self, key: u64) -> Option<Range<usize>> {
         let place = self.keys.iter().position(|(known, _)| *known == key)?;

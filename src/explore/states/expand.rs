@@ -5,10 +5,11 @@ use std::sync::Arc;
 use super::annex::Annex;
 use super::base_state::{BaseState, locked};
 use super::branch::Branch;
-use super::effect::{LostMessages, Memory};
+use super::effect::{Consequence, LostMessages, Memory};
 use super::enabled::EnabledMoves;
 use super::lies::Lie;
 use super::moves::Move;
+use super::reactions::Reactions;
 use super::symmetry::{Flying, Sums};
 use super::worlds::{Situation, Worlds};
 use crate::explore::request::Plan;
@@ -37,13 +38,19 @@ pub(super) struct Expansion<'a> {
     network: Sums,
     /// The parts of what may still happen.
     rest: Sums,
-    /// The cached effects of moves on its base state.
-    memory: &'a mut Memory,
+
     visit: Visit<'a, Worlds>,
     pruned: Pruned,
     goes_on: bool,
     /// Where they are asked for.
     transitions: Option<&'a mut Vec<Transition>>,
+}
+
+/// The caches that an expansion holds.
+pub(super) struct Caches<'a> {
+    /// That of its base state.
+    pub memory: &'a mut Memory,
+    pub reactions: &'a mut Reactions,
 }
 
 /// A move in a state: about which message, and what may still happen after it.
@@ -102,7 +109,7 @@ impl<'a> Expansion<'a> {
     pub fn new(
         space: &'a Worlds,
         state: &'a Situation,
-        memory: &'a mut Memory,
+
         visit: Visit<'a, Worlds>,
         transitions: Option<&'a mut Vec<Transition>>,
     ) -> Self {
@@ -114,7 +121,6 @@ impl<'a> Expansion<'a> {
             enabled: state.base.enabled(&space.bases, space.plan()),
             network,
             rest,
-            memory,
             visit,
             pruned: Pruned::default(),
             goes_on: true,
@@ -122,17 +128,17 @@ impl<'a> Expansion<'a> {
         }
     }
 
-    /// Looks at all that may happen. `memory` is that of its base state.
-    pub fn take(mut self) -> Pruned {
-        self.messages();
+    /// Looks at all that may happen.
+    pub fn take(&mut self, caches: &mut Caches<'_>) -> Pruned {
+        self.messages(caches);
         if let &Situation { is_fair: true, left, called, .. } = self.state {
             for &(ref step, key) in &self.enabled.fair {
-                self.act(&Step { step, key, message: None, left, called });
+                self.act(caches, &Step { step, key, message: None, left, called });
             }
             return self.pruned;
         }
-        self.calls();
-        self.lies();
+        self.calls(caches);
+        self.lies(caches);
         self.pruned.equal += self.enabled.equal;
         self.pruned.budget += self.enabled.never;
         let moves = &self.enabled.moves;
@@ -153,7 +159,7 @@ impl<'a> Expansion<'a> {
             if let Some(left) = left {
                 let called = self.state.called | bit;
                 // Small numbers, which no hash of a message or call is.
-                self.act(&Step { step, key: place as u64, message: None, left, called });
+                self.act(caches, &Step { step, key: place as u64, message: None, left, called });
             }
         }
         self.pruned
@@ -167,23 +173,42 @@ impl<'a> Expansion<'a> {
     }
 
     /// Makes a move.
-    fn act(&mut self, step: &Step<'_>) {
+    fn act(&mut self, caches: &mut Caches<'_>, step: &Step<'_>) {
         let state = self.state;
-        self.act_as(step, step.step, step.message.map(|place| &*state.messages[place].envelope));
+        self.act_as(
+            caches,
+            step,
+            step.step,
+            step.message.map(|place| &*state.messages[place].envelope),
+        );
     }
 
     /// Makes a move whose effect is that of `like`, which is about this message.
-    fn act_as(&mut self, step: &Step<'_>, like: &Move, envelope: Option<&Envelope>) {
+    fn act_as(
+        &mut self,
+        caches: &mut Caches<'_>,
+        step: &Step<'_>,
+        like: &Move,
+        envelope: Option<&Envelope>,
+    ) {
         if !self.goes_on {
             return;
         }
         let (space, state) = (self.space, self.state);
         let (bases, plan) = (&space.bases, space.plan());
+        let is_allowed = state.annex.as_ref().is_none_or(|annex| annex.allows(like));
+        if is_allowed
+            && space.is_direct
+            && self.act_directly(caches.reactions, step, like, envelope).is_some()
+        {
+            return;
+        }
         let mut _kept_alive = Vec::new();
-        let places = match state.annex.as_ref().is_none_or(|annex| annex.allows(like)) {
-            true => self.memory.places(step.key).unwrap_or_else(|| {
-                self.memory.insert(step.key, |all| {
-                    _kept_alive = bases.effects(&state.base, like, envelope, plan, all)
+        let places = match is_allowed {
+            true => caches.memory.places(step.key).unwrap_or_else(|| {
+                caches.memory.insert(step.key, |all| {
+                    _kept_alive =
+                        bases.effects(&state.base, like, envelope, plan, caches.reactions, all)
                 })
             }),
             false => 0..0,
@@ -192,26 +217,59 @@ impl<'a> Expansion<'a> {
             // A timer that is not due yet must still fire at some time.
             tell(&mut self.transitions, step, &Branch::default(), false);
         }
-        for place in places {
-            if self.goes_on {
-                self.branch(step, like, envelope, place);
+        for effect in &mut caches.memory.effects[places] {
+            let mut known = None;
+            self.branch(step, like, &effect.consequence(), &mut || {
+                let made = || bases.core_after(&state.base, effect, like, envelope, plan);
+                let Some(base) = known.take().or_else(made) else {
+                    unreachable!("what was possible in a base is possible in it again")
+                };
+                Arc::clone(known.insert(base))
+            });
+            if let Some(base) = known.filter(|base| Arc::as_ptr(base) != effect.base.as_ptr()) {
+                effect.base = Arc::downgrade(&base);
             }
         }
     }
 
-    /// Takes the branch of a move whose effect is remembered at this place.
-    fn branch(
+    /// Makes a move without the base state's memory, if its reactions and their verdicts are known. In many
+    /// designs few states share a base state, and remembering costs more than two lookups.
+    fn act_directly(
         &mut self,
+        known: &mut Reactions,
         step: &Step<'_>,
         like: &Move,
         envelope: Option<&Envelope>,
-        remembered: usize,
-    ) {
+    ) -> Option<()> {
+        let (bases, base) = (&self.space.bases, &self.state.base);
+        let (key, _) = known.key(base, (like, envelope))?;
+        let reactions = known.known(key)?;
+        // No branch may be taken unless all can.
+        reactions
+            .iter()
+            .skip(1)
+            .try_for_each(|reaction| known.known_view(base, reaction).map(drop))?;
+        for reaction in reactions {
+            let checked = known.known_view(base, reaction)?;
+            let mut sum = base.sums[0].wrapping_add(reaction.change[0]);
+            if reaction.handled.writes_ghost {
+                sum = sum.wrapping_add(base.split.checked_change(checked));
+            }
+            let after = &mut || bases.after_reaction(base, &[sum], reaction, checked);
+            self.branch(step, like, &reaction.consequence(&[sum]), after);
+        }
+        Some(())
+    }
+
+    /// Takes one branch of a move.
+    fn branch(&mut self, step: &Step<'_>, like: &Move, effect: &Consequence<'_>, base: Ask<'_>) {
+        if !self.goes_on {
+            return;
+        }
         let (space, state) = (self.space, self.state);
         let (bases, plan) = (&space.bases, space.plan());
-        let (effect, mut known) = (&self.memory.effects[remembered], None);
-        let (sums, branch) = (&effect.after, effect.branch());
-        let (sent, is_same_core) = (effect.sent(), sums[0] == state.base.sums[0]);
+        let Consequence { sums, branch, sent, .. } = *effect;
+        let is_same_core = sums[0] == state.base.sums[0];
         if copies_max(state, like, is_same_core).is_some_and(|most| is_crowded(state, sent, most)) {
             self.pruned.budget += 1;
             locked(&bases.evidence).has_postponed = true;
@@ -224,8 +282,8 @@ impl<'a> Expansion<'a> {
         }
         // A message that is used up is missed by liveness, and makes way on an ordered link.
         let is_missed = || {
-            let used = envelope.filter(|_| step.message.is_some());
-            used.is_some_and(|used| plan.needs_messages() || space.is_ordered(used))
+            step.message
+                .is_some_and(|used| plan.needs_messages() || state.messages[used].is_ordered)
                 || state.is_fair
                 || (!branch.timers.is_empty()
                     && state.annex.as_ref().is_some_and(|it| it.has_zone()))
@@ -234,25 +292,23 @@ impl<'a> Expansion<'a> {
             self.pruned.idle += 1;
             return;
         }
-        let mut base = || {
-            let made = || bases.core_after(&state.base, effect, like, envelope, plan);
-            let Some(base) = known.take().or_else(made) else {
-                unreachable!("what was possible in a base is possible in it again")
-            };
-            Arc::clone(known.insert(base))
-        };
-        let lost = match effect.touched() {
+        let lost = match effect.touched {
             _ if let Some(node) = like.loses_inbox(space.origin()) => (0..state.messages.len())
                 .filter(|place| state.messages[*place].to == node)
                 .collect(),
-            Some(touched) if !is_same_core => lost(plan, state, step, touched, &mut base),
+            Some(touched) if !is_same_core => lost(plan, state, step, touched, base),
             _ => Vec::new(),
         };
-        self.pruned.dead += effect.lost() + lost.len() as u64;
+        self.pruned.dead += (effect.lost + lost.len()) as u64;
         let change = Change { without: step.message, lost, sent };
         let is_same = step.left == state.left && step.called == state.called;
-        let other = (!is_same).then(|| bases.renamings.rest(&step.left, step.called));
-        let rest = other.as_ref().unwrap_or(&self.rest);
+        let other;
+        let rest = if is_same {
+            &self.rest
+        } else {
+            other = bases.renamings.rest(&step.left, step.called);
+            &other
+        };
         let mut least = u64::MAX;
         for (naming, sum) in sums.iter().enumerate() {
             let mut sum = self.network.0[naming].wrapping_add(*sum).wrapping_add(rest.0[naming]);
@@ -274,19 +330,16 @@ impl<'a> Expansion<'a> {
             fingerprint,
             &mut make,
         );
-        if let Some(base) = known {
-            self.memory.effects[remembered].base = Arc::downgrade(&base);
-        }
     }
 
-    fn messages(&mut self) {
+    fn messages(&mut self, caches: &mut Caches<'_>) {
         let (state, plan) = (self.state, self.space.plan());
         let copied = state.left.less(Surprise::Duplicate);
         let dropped = state.left.less(Surprise::Drop);
         for (place, flying) in state.messages.iter().enumerate() {
             let envelope = &flying.envelope;
             let before = &state.messages[..place];
-            let is_ordered = self.space.is_ordered(envelope);
+            let is_ordered = flying.is_ordered;
             let equal = || before.iter().filter(|other| other.hash == flying.hash);
             if plan.reductions.equal && !is_ordered && equal().next().is_some() {
                 self.pruned.equal += 1;
@@ -300,7 +353,7 @@ impl<'a> Expansion<'a> {
                     let sent = [Arc::clone(flying)];
                     self.remain(&step, &Change { without: None, lost: Vec::new(), sent: &sent });
                 } else if self.can_arrive(envelope, before) {
-                    self.act_as(&step, &Move::Deliver(hash), Some(envelope));
+                    self.act_as(caches, &step, &Move::Deliver(hash), Some(envelope));
                 }
             }
             // As in a run by time, a crash or a cut loses messages. Elsewhere that equals never arriving.
@@ -315,7 +368,7 @@ impl<'a> Expansion<'a> {
             }
             if self.can_arrive(envelope, before) {
                 let (step, message) = (&Move::Deliver(hash), Some(place));
-                self.act(&Step { step, key: hash, message, left: state.left, called });
+                self.act(caches, &Step { step, key: hash, message, left: state.left, called });
             }
         }
     }
@@ -323,24 +376,25 @@ impl<'a> Expansion<'a> {
     /// True if a message can arrive while these older ones are in flight.
     fn can_arrive(&self, envelope: &Envelope, before: &[Arc<Flying>]) -> bool {
         // On a link that keeps the order only the oldest can arrive.
-        let is_behind = self.space.is_ordered(envelope)
+        let is_behind = self.space.keeps_order()
             && before
                 .iter()
-                .map(|other| &other.envelope)
-                .any(|other| (other.from, other.to) == (envelope.from, envelope.to));
+                .any(|it| it.is_ordered && (it.from, it.to) == (envelope.from, envelope.to));
         !is_behind && (self.enabled.is_whole || self.state.base.split.could_arrive(envelope))
     }
 
-    fn lies(&mut self) {
+    fn lies(&mut self, caches: &mut Caches<'_>) {
         let Situation { base, messages, left, called, .. } = self.state;
         for Lie { step, envelope } in &self.enabled.lies {
             // Most lies are ignored, and checkers need not look at those.
-            if self.space.bases.is_ignored(base, envelope, self.space.plan()) {
+            let event = (&Move::Deliver(envelope.hash), Some(&**envelope));
+            let reactions = caches.reactions.of(&self.space.bases, base, event, self.space.plan());
+            if reactions.is_some_and(|all| all.iter().all(|reaction| reaction.is_idle)) {
                 self.pruned.idle += 1;
             } else if self.can_arrive(envelope, messages) {
                 let key = envelope.hash;
                 let step = Step { step, key, message: None, left: *left, called: *called };
-                self.act_as(&step, &Move::Deliver(key), Some(envelope));
+                self.act_as(caches, &step, &Move::Deliver(key), Some(envelope));
             }
         }
     }
@@ -366,15 +420,15 @@ impl<'a> Expansion<'a> {
         self.goes_on = (self.visit)(step.step, fingerprint, &mut make);
     }
 
-    fn calls(&mut self) {
+    fn calls(&mut self, caches: &mut Caches<'_>) {
         for client in &self.enabled.callers {
             if let Some(left) = self.price(Surprise::Operation) {
-                self.call(*client, left);
+                self.call(caches, *client, left);
             }
         }
     }
 
-    fn call(&mut self, client: ClientId, left: Budget) {
+    fn call(&mut self, caches: &mut Caches<'_>, client: ClientId, left: Budget) {
         let (state, plan) = (self.state, self.space.plan());
         for offer in 0..plan.offers.len() {
             let bit = 1_u32 << offer;
@@ -384,7 +438,7 @@ impl<'a> Expansion<'a> {
             for node in (0..state.base.split.config().nodes).map(NodeId) {
                 let step = &Move::Call { client, node, offer: offer as u8 };
                 let called = state.called | bit;
-                self.act(&Step { step, key: step.key(), message: None, left, called });
+                self.act(caches, &Step { step, key: step.key(), message: None, left, called });
             }
         }
     }
@@ -450,11 +504,13 @@ fn lost(
     (touched, before): (Endpoint, &LostMessages),
     base: Ask<'_>,
 ) -> Vec<usize> {
-    let (mut lost, mut known) = (Vec::new(), before.known());
+    let (mut lost, mut known) = (Vec::new(), None);
     for (place, flying) in state.messages.iter().enumerate() {
         let is_concerned = flying.to == touched && Some(place) != step.message;
         let asks = || plan.loses(&base().split, &flying.envelope);
-        if is_concerned && LostMessages::loses(&mut known, flying.hash, asks) {
+        if is_concerned
+            && LostMessages::loses(known.get_or_insert_with(|| before.known()), flying.hash, asks)
+        {
             lost.push(place);
         }
     }

@@ -11,6 +11,7 @@ mod expand;
 mod hints;
 mod lies;
 mod moves;
+mod reactions;
 mod replay;
 mod symmetry;
 mod values;

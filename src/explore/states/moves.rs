@@ -97,6 +97,10 @@ impl Move {
             is_ordered_copy =
                 matches!(self, Move::Duplicate(_)) && world.is_ordered(world.envelope(message)?);
         }
+        // A scenario's `timeout` takes no time.
+        if action.kind != ActionKind::Wait && action.at_ms > world.now_ms() {
+            apply(world, ActionKind::Wait.at(action.at_ms))?;
+        }
         apply(world, action)?;
         if let Some(node) = self.loses_inbox(world) {
             let lost: Vec<_> =

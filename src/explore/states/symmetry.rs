@@ -49,8 +49,10 @@ pub(super) struct Renamings {
 
 /// A message in flight, with its part of the state's sum under each renaming.
 pub(super) struct Flying {
-    /// The envelope's hash and receiver, where they are at hand.
+    /// The envelope's hash and link, where they are at hand.
     pub hash: u64,
+    pub from: Endpoint,
+    pub is_ordered: bool,
     pub to: Endpoint,
     pub parts: SymmetryHashes,
     /// The hash of what the properties of source code can see of it.
@@ -162,6 +164,8 @@ impl Renamings {
         Flying {
             hash: envelope.hash,
             to: envelope.to,
+            from: envelope.from,
+            is_ordered: self.origin.is_ordered(&envelope),
             parts,
             projection: self.origin.message_projection(&envelope),
             envelope,
@@ -200,6 +204,16 @@ pub(super) enum SymmetryHashes {
     One(u64),
     /// One for each renaming.
     Many(Box<[u64]>),
+}
+
+impl SymmetryHashes {
+    pub fn add(&mut self, parts: &[u64]) {
+        let sums = match self {
+            SymmetryHashes::One(sum) => std::slice::from_mut(sum),
+            SymmetryHashes::Many(sums) => sums,
+        };
+        sums.iter_mut().zip(parts).for_each(|(sum, part)| *sum = sum.wrapping_add(*part));
+    }
 }
 
 impl From<&[u64]> for SymmetryHashes {

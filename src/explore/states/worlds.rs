@@ -22,9 +22,8 @@ use language::Handler;
 use super::annex::Annex;
 use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::{Branch, Branches};
-use super::effect::Memory;
 use super::evidence::{CycleEvidence, Evidence};
-use super::expand::{Expansion, Transition};
+use super::expand::{Caches, Expansion, Transition};
 use super::moves::Move;
 use super::symmetry::{Flying, Renamings, Sums};
 use super::verdicts::Verdicts;
@@ -36,9 +35,8 @@ use crate::history::promise::is_telling;
 use crate::model::budget::Budget;
 use crate::model::ids::Endpoint;
 use crate::protocol::Sheet;
-use crate::world::{Envelope, SplitWorld, Violation, World};
-use stdx::compact_sort::{self, pair};
-use stdx::stable_hash::{hash_of, scramble};
+use crate::world::{SplitWorld, Violation, World};
+use stdx::stable_hash::scramble;
 
 /// A world on the way, and what may still happen to it.
 #[derive(Clone)]
@@ -123,6 +121,8 @@ pub struct Worlds {
     judged: Judged,
     /// True if a finding needs the whole world with its messages.
     needs_worlds: bool,
+    /// True if a reaction and its verdict are all that a transition needs.
+    pub(super) is_direct: bool,
     pub(super) verdicts: Verdicts,
     /// The transitions of each handler, within the budget and after the end of faults.
     handlers: Vec<[AtomicU64; 2]>,
@@ -149,6 +149,7 @@ impl Worlds {
                 true => plan.properties.scheduled(origin.config()).look_ahead(),
                 false => plan.needs_messages(),
             },
+            is_direct: origin.config().code().is_some() && !plan.loses_any(),
             verdicts: Verdicts::new(origin.config()),
             handlers: (0..handlers).map(|_| Default::default()).collect(),
             is_counting: AtomicBool::new(true),
@@ -220,13 +221,19 @@ impl Worlds {
             }
             return Pruned::default();
         }
-        // If the base state's cache is in use by another state, work without it.
-        match state.base.memory.try_lock() {
-            Ok(mut memory) => Expansion::new(self, state, &mut memory, visit, transitions).take(),
-            Err(_) => {
-                Expansion::new(self, state, &mut Memory::default(), visit, transitions).take()
+        // If the caches are in use by another state, work without them.
+        let (mut locks, mut spare) =
+            ((state.base.memory.try_lock(), self.bases.reactions.try_lock()), None);
+        let (memory, reactions) = match &mut locks {
+            (Ok(memory), Ok(reactions)) => (&mut **memory, &mut **reactions),
+            _ => {
+                let (memory, reactions) = spare.get_or_insert_default();
+                (memory, reactions)
             }
-        }
+        };
+        memory.prefetch();
+        reactions.enter(self.origin.config().nodes);
+        Expansion::new(self, state, visit, transitions).take(&mut Caches { memory, reactions })
     }
 
     /// The next branch of the first start of source code.
@@ -343,39 +350,34 @@ impl Worlds {
         Some(Finding::Violation { property, why: violation.why.clone() })
     }
 
-    /// The finding in a world without messages.
-    fn finding_apart(&self, apart: &SplitWorld) -> Option<Finding> {
-        let Plan { goal, properties, .. } = &self.plan;
-        match goal.is_empty() && !properties.has_models() {
-            true => self.violated(apart.violations()),
-            false => self.finding_in(&apart.whole()),
-        }
-    }
-
     /// A hash of the order in which messages stand, where a link
     /// keeps the order.
     pub(super) fn order_of<'a>(&self, messages: impl Iterator<Item = &'a Arc<Flying>>) -> u64 {
         if !self.keeps_order {
             return 0;
         }
-        let mut ordered: Vec<_> = messages
-            .map(|flying| &flying.envelope)
-            .filter(|envelope| self.origin.is_ordered(envelope))
-            .map(|envelope| (envelope.from, envelope.to, envelope.hash))
-            .collect();
-        // Stable: messages of one link stay in their order.
-        let code = |end: &Endpoint| u32::from(end.code());
-        compact_sort::by_number(&mut ordered, |(from, to, _)| pair(code(from), code(to)));
-        hash_of(&ordered)
+        // Each message counts with the number of those before it on its link.
+        let ordered = messages.filter(|flying| flying.is_ordered);
+        let (mut links, mut sum) = (Vec::<(Endpoint, Endpoint, u64)>::with_capacity(8), 0_u64);
+        for flying in ordered {
+            let before = match links.iter_mut().find(|it| (it.0, it.1) == (flying.from, flying.to))
+            {
+                Some((.., count)) => {
+                    *count += 1;
+                    *count
+                }
+                None => {
+                    links.push((flying.from, flying.to, 0));
+                    0
+                }
+            };
+            sum = sum.wrapping_add(scramble(!flying.hash ^ before));
+        }
+        sum
     }
 
     pub(super) fn keeps_order(&self) -> bool {
         self.keeps_order
-    }
-
-    /// True if a message may not overtake those before it on its link.
-    pub(super) fn is_ordered(&self, envelope: &Envelope) -> bool {
-        self.keeps_order && self.origin.is_ordered(envelope)
     }
 }
 
@@ -424,6 +426,9 @@ impl Space for Worlds {
         if self.needs_worlds || self.has_bad_messages(state) {
             return self.finding_in(&state.world());
         }
-        state.base.finding(|apart| self.finding_apart(apart))
+        match self.plan.goal.is_empty() && !self.plan.properties.has_models() {
+            true => self.violated(state.base.split.violations()),
+            false => state.base.finding(|apart| self.finding_in(&apart.whole())),
+        }
     }
 }

@@ -30,15 +30,15 @@ struct Member<'a> {
 
 impl<'a> Member<'a> {
     /// Of a running node, or of the disk of a crashed one.
-    fn new(code: &Code, id: NodeId, state: &'a dyn Any) -> Self {
+    fn new(code: &Code, setup: &Setup, id: NodeId, state: &'a dyn Any) -> Self {
         match state.downcast_ref::<Node>() {
             Some(node) => {
                 Member { id, state: Cow::Borrowed(&node.state), is_up: true, is_liar: node.is_liar }
             }
             None => {
-                let Disk { state, is_liar, .. } = seen(state);
-                let state = Cow::Owned(code.program.node(id.0, state.as_deref()));
-                Member { id, state, is_up: false, is_liar: *is_liar }
+                let disk: &Disk = seen(state);
+                let state = Cow::Owned(setup.node(&code.program, id, disk));
+                Member { id, state, is_up: false, is_liar: disk.is_liar }
             }
         }
     }
@@ -78,10 +78,11 @@ fn messages<'a>(
 
 impl<'a> Checked<'a> {
     pub fn new(code: &'a Code, cluster: &Cluster<'a, Written>, property: &'a Handler) -> Self {
+        let setup = Setup::new(cluster.node_count(), cluster.settings);
         let sees_all = property.reads_everyone() || code.program.design().detects_failures;
         let now = |id| match cluster.node(id) {
-            Some(node) => (sees_all || !node.is_liar).then(|| Member::new(code, id, node)),
-            None => sees_all.then(|| Member::new(code, id, cluster.disk(id))),
+            Some(node) => (sees_all || !node.is_liar).then(|| Member::new(code, &setup, id, node)),
+            None => sees_all.then(|| Member::new(code, &setup, id, cluster.disk(id))),
         };
         let before = cluster.ids().filter(|_| property.reads_before());
         Checked {
@@ -89,12 +90,12 @@ impl<'a> Checked<'a> {
             property,
             members: cluster.ids().filter_map(now).collect(),
             before: before
-                .map(|id| Member::new(code, id, cluster.state.members.before(id)))
+                .map(|id| Member::new(code, &setup, id, cluster.state.members.before(id)))
                 .collect(),
             messages: if property.reads_messages() { messages(code, cluster) } else { Vec::new() },
             ghost: code.ghost(cluster.state.variables),
             now_ms: cluster.state.now_ms,
-            setup: Setup::new(cluster.node_count(), cluster.settings),
+            setup,
         }
     }
 

@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use language::{Effect, Environment, Event, Graph, Step, Surroundings, Value};
 
-use super::{Code, Message, Node, Written};
+use super::state::Setup;
+use super::{Code, Disk, Message, Node, Written};
 use crate::model::ids::{NodeId, RuleId, TimerId};
 use crate::model::operation::{OPERATION_KINDS, Outcome, Text};
 use crate::protocol::source_code::HashedValues;
@@ -99,6 +100,33 @@ fn timer_change(effect: &Effect) -> Option<TimerChange> {
     }
 }
 
+/// Starts a node. The first one gives the ghost variables their initial values.
+pub(super) fn start(context: &mut Context<'_, Written>, code: Arc<Code>, disk: &Disk) -> Node {
+    let (setup, program) =
+        (Arc::new(Setup::new(context.node_count, context.settings)), &code.program);
+    let state = program.ghost_in(setup.nodes, &setup.settings).and_then(|ghost| {
+        if context.ghost_variables().is_none() {
+            *context.ghost_variables() = ghost.map(hashed);
+        }
+        program.node_in(context.me.0, disk.state.as_deref(), setup.nodes, &setup.settings)
+    });
+    match state {
+        Ok(state) => {
+            let mut node = Node::new(code, setup, state);
+            happen(context, &mut node, &Event::Start);
+            node
+        }
+        Err(problem) => {
+            let state = setup.node(program, context.me, disk);
+            Node { failure: Some(problem.to_string().into()), ..Node::new(code, setup, state) }
+        }
+    }
+}
+
+fn hashed(values: Graph) -> Arc<HashedValues> {
+    Arc::new(HashedValues { hash: hash_of(&values), values: Arc::new(values) })
+}
+
 /// Lets an event happen to a node. One whose handler fails leaves the node as it was, and the reason in it.
 pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event: &Event<'_>) {
     if node.is_liar {
@@ -134,9 +162,7 @@ pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event:
     }
     node.failure = None;
     if let Some(values) = ghost {
-        let is_initial = code.program.design().ghost.as_ref() == Some(&values);
-        let hashed = || Arc::new(HashedValues { hash: hash_of(&values), values: Arc::new(values) });
-        *context.ghost_variables() = (!is_initial).then(hashed);
+        *context.ghost_variables() = Some(hashed(values));
     }
     if done.node != *node.state {
         *node = Node::new(Arc::clone(&code), Arc::clone(&node.setup), done.node);

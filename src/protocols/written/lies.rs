@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use language::Graph;
 
-use super::state::{Disk, Message, Setup};
+use super::state::{Message, Setup};
 use super::{Written, code_of, kept};
 use crate::model::ids::NodeId;
 use crate::protocol::Cluster;
@@ -20,17 +20,18 @@ pub fn listed(
     liar: NodeId,
 ) -> Result<Vec<(String, Message)>, &'static str> {
     let Some(code) = code_of(cluster.disk(liar)) else { return Ok(Vec::new()) };
+    let setup = Arc::new(Setup::new(cluster.node_count(), cluster.settings));
     // A signature outlives the crash of its signer, so crashed nodes are there with their disks.
     let honest = |id: NodeId| match cluster.node(id) {
         Some(node) => (!node.is_liar).then(|| Arc::clone(&node.state)),
         None => {
-            let Disk { state, is_liar, .. } = cluster.disk(id);
-            (!is_liar).then(|| Arc::new(code.program.node(id.0, state.as_deref())))
+            let disk = cluster.disk(id);
+            (!disk.is_liar).then(|| Arc::new(setup.node(&code.program, id, disk)))
         }
     };
     let honest: Vec<Arc<Graph>> = cluster.ids().filter_map(honest).collect();
     let honest: Vec<&Graph> = honest.iter().map(|state| &**state).collect();
-    let setup = Arc::new(Setup::new(cluster.node_count(), cluster.settings));
+
     let mut random = |least, _| least;
     let lies = code.program.lies(liar.0, &honest, setup.surroundings(&mut random));
     let lies = lies.map_err(|problem| kept::word(&worded!("{0} failed: {1}.", liar, problem)))?;

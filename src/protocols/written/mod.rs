@@ -37,7 +37,7 @@ use stdx::{Phrase, phrase};
 use check::Checked;
 use event::happen;
 pub use read::{DESIGNS, faults};
-use state::Setup;
+
 pub use state::{Code, Disk, Message, Node};
 
 /// A protocol that a text defines.
@@ -89,11 +89,7 @@ impl Protocol for Written {
         if disk.is_liar {
             return Node::liar(code, context.me);
         }
-        let state = code.program.node(context.me.0, disk.state.as_deref());
-        let setup = Arc::new(Setup::new(context.node_count, context.settings));
-        let mut node = Node::new(code, setup, state);
-        happen(context, &mut node, &Event::Start);
-        node
+        event::start(context, code, &disk)
     }
 
     fn on_message(

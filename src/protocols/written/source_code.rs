@@ -50,8 +50,8 @@ impl SourceCode for Code {
                 hash_of(&(id, program.node_projection(&node.state), failure, node.is_liar))
             }
             None => {
-                let node = program.node(id.0, seen::<Disk>(state).state.as_deref());
-                hash_of(&(id, program.node_projection(&node)))
+                let disk = seen::<Disk>(state).state.as_deref();
+                hash_of(&(id, program.node_projection(&program.node(id.0, disk)), disk.is_some()))
             }
         }
     }

@@ -20,13 +20,21 @@ pub struct Code {
 /// The numbers around a node, which are the same all through a run.
 #[derive(Debug, Default)]
 pub(super) struct Setup {
-    nodes: u16,
-    settings: Vec<i64>,
+    pub nodes: u16,
+    pub settings: Vec<i64>,
 }
 
 impl Setup {
     pub fn new(nodes: u16, settings: &[u32]) -> Self {
         Setup { nodes, settings: settings.iter().map(|value| i64::from(*value)).collect() }
+    }
+
+    /// A node with its disk and initial values. If these fail, its start says so, and it gets the usual ones.
+    pub fn node(&self, program: &Program, id: NodeId, disk: &Disk) -> Graph {
+        let disk = disk.state.as_deref();
+        program
+            .node_in(id.0, disk, self.nodes, &self.settings)
+            .unwrap_or_else(|_| program.node(id.0, disk))
     }
 
     /// The surroundings of a function, with every rule on.

@@ -19,15 +19,17 @@ use crate::protocol::symmetry::Renaming;
 use crate::protocol::{Effects, Execution, Reply, Surroundings};
 use crate::world::members::{ReadTracker, WorldMembers};
 use crate::world::network::{Envelope, Payload};
-use crate::world::{Coverage, NodeSlot};
-use stdx::stable_hash::hash_of;
+use crate::world::{Coverage, NodeSlot, World};
+use stdx::stable_hash::{hash_of, scramble};
 
-/// What calls a node's handler, and changes nothing else.
+/// An event that changes one node, and nothing else.
 #[derive(Clone, Copy)]
 pub(crate) enum Stimulus<'a> {
     Message(&'a Envelope),
     Timer(NodeId, TimerId),
     Command(NodeId, u8, NodeId),
+    Crash(NodeId),
+    Restart(NodeId),
 }
 
 impl Stimulus<'_> {
@@ -36,6 +38,8 @@ impl Stimulus<'_> {
         match *kind {
             // It moves the clock.
             ActionKind::Fire { .. } if world.config().declares(|it| it.reads_clock) => None,
+            ActionKind::Crash(node) => Some(Stimulus::Crash(node)),
+            ActionKind::Restart(node) => Some(Stimulus::Restart(node)),
             ActionKind::Fire { node, timer } => Some(Stimulus::Timer(node, timer)),
             ActionKind::Command { node, command, argument } => {
                 Some(Stimulus::Command(node, command, argument))
@@ -45,9 +49,11 @@ impl Stimulus<'_> {
     }
 
     /// Its node, and a number that tells it from the others there.
-    fn identity(self) -> Option<(NodeId, u64)> {
+    pub fn identity(self) -> Option<(NodeId, u64)> {
         Some(match self {
             Stimulus::Message(envelope) => (envelope.to.node()?, envelope.hash),
+            Stimulus::Crash(node) => (node, 1 << 8),
+            Stimulus::Restart(node) => (node, 2 << 8),
             Stimulus::Timer(node, timer) => (node, timer.0.into()),
             Stimulus::Command(node, command, argument) => {
                 (node, (u64::from(command) + 1) << 16 | u64::from(argument.0))
@@ -60,8 +66,8 @@ impl Stimulus<'_> {
 pub(crate) struct HandlerResult {
     /// The node.
     pub node: NodeId,
-    /// All that decided it, as 64 bits.
-    key: u64,
+    /// Its part of all that decides what checkers make of it; see [`SplitWorld::observing_key`].
+    pub observing_key: u64,
     /// The node after it.
     slot: Arc<NodeSlot>,
     executions: Vec<Execution>,
@@ -76,19 +82,62 @@ pub(crate) struct HandlerResult {
     pub record: Option<Arc<Record>>,
 }
 
+impl World {
+    /// The part of an action that is its node's. What the node asks for is left in `effects`.
+    fn stimulate(
+        &mut self,
+        node: NodeId,
+        stimulus: Stimulus<'_>,
+        effects: &mut Effects,
+    ) -> Option<()> {
+        let input = match stimulus {
+            Stimulus::Message(envelope) => {
+                self.hops = envelope.hops;
+                match (&envelope.payload, envelope.from) {
+                    (Payload::Protocol(message), Endpoint::Node(from)) => {
+                        Input::Message { from, message }
+                    }
+                    (Payload::Request(request), _) => Input::Request(request),
+                    (Payload::RepeatedRequest(request), _) => Input::RepeatedRequest(request),
+                    _ => return None,
+                }
+            }
+            Stimulus::Timer(_, timer) => self.expire(node, timer),
+            Stimulus::Command(_, command, argument) => Input::Command { command, argument },
+            Stimulus::Crash(_) => {
+                self.power_off(node);
+                return Some(());
+            }
+            Stimulus::Restart(_) => {
+                self.boot(node, effects);
+                return Some(());
+            }
+        };
+        let machine = self.machine;
+        self.nodes[node.index()].node()?;
+        self.cover(node, &input);
+        let call = |surroundings: Surroundings<'_>, held: &mut Option<_>| {
+            if let Some(held) = held {
+                machine.handle(surroundings, held, input);
+            }
+        };
+        self.run_handler(node, call, effects);
+        Some(())
+    }
+}
+
 impl SplitWorld {
-    /// All that decides what a node makes of a message that could arrive now, as 64 bits; `None` where it is
-    /// not for a node.
-    pub fn handling_key(&self, stimulus: Stimulus<'_>) -> Option<u64> {
-        let (node, event) = stimulus.identity()?;
+    /// All that decides what a node makes of a stimulus, but for that itself, as 64 bits.
+    pub fn handling_key(&self, node: NodeId) -> u64 {
         let world = &self.rest.world;
         let (part, boots) = (self.node_part(node), self.slot(node).boots);
         let mut beyond = self.checked.variables.as_ref().map_or(0, |variables| variables.hash);
         if world.config.declares(|it| it.detects_failures) {
-            beyond = self.nodes.iter().fold(beyond, |hash, slot| hash_of(&(hash, slot.status)));
+            beyond =
+                self.nodes.iter().fold(beyond, |hash, slot| scramble(!hash ^ slot.status as u64));
         }
         // Checkers may ask how often a node has started, and timers are armed at a moment.
-        Some(hash_of(&(part ^ beyond, event, boots, world.now_ms, world.rules.0)))
+        part ^ beyond ^ scramble(scramble(world.now_ms << 32 | u64::from(boots)) ^ world.rules.0)
     }
 
     /// The result of a possible stimulus of this key, with these outcomes of its choices, and the messages
@@ -103,44 +152,27 @@ impl SplitWorld {
         let (mut world, mut effects) = (self.whole(), Effects::default());
         world.step += 1;
         world.set_outcomes(outcomes);
-        let input = match stimulus {
-            Stimulus::Message(envelope) => {
-                world.hops = envelope.hops;
-                match (&envelope.payload, envelope.from) {
-                    (Payload::Protocol(message), Endpoint::Node(from)) => {
-                        Input::Message { from, message }
-                    }
-                    (Payload::Request(request), _) => Input::Request(request),
-                    (Payload::RepeatedRequest(request), _) => Input::RepeatedRequest(request),
-                    _ => return None,
-                }
-            }
-            Stimulus::Timer(_, timer) => world.expire(node, timer),
-            Stimulus::Command(_, command, argument) => Input::Command { command, argument },
-        };
-        let machine = world.machine;
-        world.nodes[node.index()].node()?;
-        world.cover(node, &input);
-        let call = |surroundings: Surroundings<'_>, held: &mut Option<_>| {
-            if let Some(held) = held {
-                machine.handle(surroundings, held, input);
-            }
-        };
-        world.run_handler(node, call, &mut effects);
+        world.stimulate(node, stimulus, &mut effects)?;
         let (executions, replies) = (effects.executions.clone(), effects.replies.clone());
         world.dispatch(node, &mut effects);
         let decided = (world.last.applied, world.last.missed);
         let record = world.record.take();
         let sent = world.take_messages();
         let slot = world.nodes.swap_remove(node.index());
-        let (coverage, variables, key) =
-            (world.coverage, world.variables, hash_of(&(key, outcomes)));
+        let (coverage, variables) = (world.coverage, world.variables);
+        let observing_key = match self.config().code() {
+            Some(_) => self
+                .projection_of(node, &slot)
+                .wrapping_sub(self.projection_of(node, self.slot(node)))
+                .wrapping_add(variables.as_ref().map_or(0, |variables| variables.hash)),
+            None => hash_of(&(key, outcomes)),
+        };
         let writes_ghost = variables.as_ref().map(|it| it.hash)
             != self.checked.variables.as_ref().map(|it| it.hash);
         Some((
             HandlerResult {
                 node,
-                key,
+                observing_key,
                 slot,
                 executions,
                 replies,
@@ -159,20 +191,17 @@ impl SplitWorld {
         handled.slot.hash(self.rest.world.machine)
     }
 
-    /// All that decides what checkers make of it that a node has handled a message, as long as they look at
-    /// no other; `None` where what they remember is not all in its hash. For source code the other nodes
-    /// are part of it.
-    pub fn observing_key(&self, handled: &HandlerResult) -> Option<u64> {
+    /// With that of a handler's result added, all that decides what checkers make of it: of source code in any
+    /// case, and else as long as they look at no other node. `None` where what they remember is not all in its
+    /// hash.
+    pub fn observing_key(&self) -> Option<u64> {
         if self.config().code().is_some() {
-            let node = handled.node;
-            let (all, old) = (self.projection(), self.projection_of(node, self.slot(node)));
-            let after = all.wrapping_sub(old).wrapping_add(self.projection_of(node, &handled.slot));
-            let before = if self.config().declares(|it| it.reads_before) { all } else { 0 };
-            let variables = handled.variables.as_ref().map_or(0, |variables| variables.hash);
-            return Some(hash_of(&(after, before, variables, self.rest.hash)));
+            let all = self.projection();
+            let before =
+                if self.config().declares(|it| it.reads_before) { scramble(all) } else { 0 };
+            return Some(all.wrapping_add(before ^ self.rest.hash));
         }
-        let is_whole = self.rest.world.machine.hashes_all();
-        is_whole.then(|| hash_of(&(handled.key, self.checked.hash, self.rest.hash)))
+        self.rest.world.machine.hashes_all().then(|| scramble(self.checked.hash) ^ self.rest.hash)
     }
 
     /// The ghost state when a node has handled a message; `None` where the checkers find something false
@@ -262,7 +291,7 @@ mod tests {
     use crate::model::ids::RuleSet;
     use crate::protocols::REGISTRY;
     use crate::scenario::Scenario;
-    use crate::world::{Schedule, World};
+    use crate::world::Schedule;
     use stdx::stable_hash::{Purpose, draw};
 
     /// Outcomes by all that decides them.
@@ -304,8 +333,8 @@ mod tests {
         let arrival = ActionKind::Deliver(id).at(whole.now_ms());
         let could_arrive = apart.could_arrive(envelope);
         assert_eq!(whole.apply(&arrival).is_ok(), could_arrive);
-        let key = could_arrive.then(|| apart.handling_key(Stimulus::Message(envelope))).flatten();
-        let Some(key) = key else { return };
+        let Some(node) = envelope.to.node().filter(|_| could_arrive) else { return };
+        let key = apart.handling_key(node) ^ envelope.hash;
         let Some((handled, sent)) = apart.handled(key, Stimulus::Message(envelope), &[]) else {
             return;
         };
@@ -320,7 +349,8 @@ mod tests {
         let (observed, read_other_node) = apart.observed(&handled);
         let is_clean = whole.violations().len() == before.violations().len();
         assert_eq!(observed.is_some(), is_clean);
-        if let Some(key) = apart.observing_key(&handled) {
+        if let Some(key) = apart.observing_key() {
+            let key = key.wrapping_add(handled.observing_key);
             let debugged = |checked: &GhostState| whole.machine.debugged(&checked.ghost);
             let view = observed.as_ref().map(debugged);
             if !read_other_node {

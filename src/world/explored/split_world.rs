@@ -160,10 +160,10 @@ impl SplitWorld {
     pub fn outline(&self) -> u64 {
         let of_slot = |slot: &Arc<NodeSlot>| {
             let timers: u64 = slot.timers.iter().map(|armed| 1 << armed.timer.0).sum();
-            (timers, slot.status as u8, slot.is_disk_held())
+            scramble(timers) ^ ((slot.status as u64) << 1 | u64::from(slot.is_disk_held()))
         };
         let nodes = self.nodes.iter().map(of_slot);
-        nodes.fold(self.rest.hash, |hash, node| hash_of(&(hash, node)))
+        nodes.fold(self.rest.hash, |hash, node| scramble(hash ^ node))
     }
 
     /// All of it but what checkers remember.
