@@ -10,7 +10,7 @@ use super::run::{self, Driver, StepError};
 use super::{Language, Scenario, Step, expect, text};
 use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
-use crate::model::ids::{Endpoint, NodeId};
+use crate::model::ids::{Endpoint, MessageId, NodeId};
 use crate::world::Refusal;
 use crate::world::World;
 use crate::world::bounds::ACTION_WORK_MAX;
@@ -87,7 +87,9 @@ impl Writer {
             self.fields = Some(Fields::new(&self.sim));
             self.lines.insert(0, format!("{:17}start", ""));
             self.node_changes(&nodes);
-            self.messages(|sender| format!("{sender} "));
+            let mut in_flight = Vec::new();
+            self.sim.for_each_message(&mut |message| in_flight.push(message.id));
+            self.messages(&in_flight, |sender| format!("{sender} "));
             self.effects();
         }
         self.start_lines = self.lines.len();
@@ -135,11 +137,11 @@ impl Writer {
     }
 
     /// The messages that were sent, each after what `sender` makes of its origin.
-    fn messages(&mut self, sender: fn(Endpoint) -> String) {
+    fn messages(&mut self, ids: &[MessageId], sender: fn(Endpoint) -> String) {
         let sim = &self.sim;
         // One line for messages that differ only in their receiver.
         let mut sent: Vec<(String, Vec<String>)> = Vec::new();
-        for id in &sim.last().sent {
+        for id in ids {
             let (Some(info), Some(label)) = (sim.message(*id), sim.message_label(*id)) else {
                 continue;
             };
@@ -211,7 +213,7 @@ impl Driver for Writer {
                 self.output();
                 let touched = self.sim.last().touched;
                 self.node_changes(touched.as_slice());
-                self.messages(|_| String::new());
+                self.messages(&self.sim.last().sent.clone(), |_| String::new());
                 self.effects();
             }
         }

@@ -72,6 +72,7 @@ fn a_counterexample_to_liveness_has_a_prefix_and_a_loop_or_a_dead_end() {
     let duel = output(1, "explore --without one-proposer", shipped("duelling"));
     let parts = [
         "violated   eventually_chosen",
+        "n2 sends Prepare to n1 (acceptor)",
         "[proposer → acceptor]",
         "-- loop",
         "FALSE from here: ",
@@ -87,7 +88,8 @@ fn a_counterexample_to_liveness_has_a_prefix_and_a_loop_or_a_dead_end() {
 }
 
 /// A node that counts three timeouts.
-const TICKS: &str = "cluster(nodes=1)\nbudget(timers=1)\nmemory(n=0)\ndef on_start():\n    set_timer('t', 9)\n\
+const TICKS: &str = "cluster(nodes=1)\nbudget(timers=1)\nmemory(n=0)\n\
+                     def on_start():\n    set_timer('t', 9)\n\
                      def timeout_t():\n    my.n += 1\n    if my.n < 3:\n        set_timer('t', 9)\n    \
                      else:\n        assert rule('calm')\n\
                      def sometimes_two(nodes):\n    return nodes[0].n == 2\n";
