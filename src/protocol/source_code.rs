@@ -33,7 +33,7 @@ pub(crate) trait SourceCode: Send + Sync {
     /// Why a property is false, with the nodes to blame.
     fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<String>;
     /// A hash of all that properties can see of a node, or of the disk of a crashed one.
-    fn node_projection(&self, id: NodeId, state: &dyn Any) -> u64;
+    fn node_projection(&self, id: NodeId, nodes: u16, state: &dyn Any) -> u64;
     /// The same for a message.
     fn message_projection(&self, from: NodeId, to: NodeId, message: &Opaque) -> u64;
     /// The name and the magnitude (its numbers and lengths added up) of each field of a node, of a message

@@ -51,6 +51,10 @@ impl World {
             self.before = self.nodes.clone();
         }
         match &action.kind {
+            // An invariant may read the clock.
+            ActionKind::Wait if self.config.declares(|it| it.reads_clock) => {
+                self.observe(NodeId(0), &[], &[])
+            }
             ActionKind::Wait => {}
             ActionKind::Deliver(message) => self.deliver(*message),
             ActionKind::Drop(message) => drop(self.network.remove(*message)),

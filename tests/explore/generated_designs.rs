@@ -22,14 +22,14 @@ const STATEMENTS: [&str; 7] = [
     "ghost.last = me + my.y",
 ];
 const PROPERTIES: [&str; 8] = [
-    "(everyone): return everyone[0].x + everyone[1].y < 4",
+    "(everyone): return everyone[0].x + everyone[1].y < 3",
     "(everyone): return all(a.up or a.x < 2 for a in everyone)",
-    "(): return len(ghost.seen) + ghost.last < 3",
+    "(): return len(ghost.seen) + ghost.last < 2",
     "(everyone, before): return everyone[0].x + 1 >= before[0].x",
-    "(messages): return sum(m.v for m in messages) < 3",
+    "(messages): return sum(m.v for m in messages) < 2",
     "(messages, everyone): return all(m.v <= everyone[m.sender].x for m in messages)",
     "(messages, before, everyone): return not messages or before[1].y <= everyone[1].y + 1",
-    "(nodes, messages): return len(messages) + sum(a.y for a in nodes) < 5",
+    "(nodes, messages): return len(messages) + sum(a.y for a in nodes) < 3",
 ];
 
 fn source(seed: usize) -> String {
@@ -93,7 +93,7 @@ fn count_plainly(source: &str) -> Option<u64> {
 #[test]
 fn the_search_agrees_with_trying_every_action() {
     let mut violated = 0;
-    for seed in 0..64 {
+    for seed in 0..96 {
         let property = PROPERTIES[seed % PROPERTIES.len()];
         let source = format!("{}def always_so{property}", source(seed));
         let (plain, searched) = (count_plainly(&source), search(&source, "no idle"));
@@ -105,5 +105,5 @@ fn the_search_agrees_with_trying_every_action() {
         }
         violated += usize::from(plain.is_none());
     }
-    assert!((12..52).contains(&violated), "{violated}");
+    assert!((20..76).contains(&violated), "{violated}");
 }

@@ -264,3 +264,26 @@ fn node_numbers_are_followed_through_keywords_and_choices() {
     assert!(program.nodes_in_field(0).is_node());
     assert_eq!([0, 1].map(|place| program.nodes_in_message(0, place).is_node()), [false, true]);
 }
+
+#[test]
+fn a_node_is_unread_only_if_every_index_is_a_constant() {
+    for (body, read) in [
+        ("return everyone[A].x == before[-1].x", [true, false, true]),
+        ("a = everyone[1]\n  return a.x", [false, true, false]),
+        ("return everyone[which].x", [true; 3]),
+        ("return everyone[B].x", [true; 3]),
+        ("return everyone[everyone[0].x].x", [true; 3]),
+        ("return nodes[0].x", [true; 3]),
+        ("return everyone[1:][0].x", [true; 3]),
+        ("everyone.pop(0)\n  return everyone[0].x", [true; 3]),
+        ("del everyone[0]\n  return everyone[0].x", [true; 3]),
+        ("everyone += [0]\n  return everyone[-2].x", [true; 3]),
+    ] {
+        let source = format!(
+            "settings(which=0)\nA = 0\nB = node_count() - 1\nmemory(x=0)\n\
+             def always_so(nodes, everyone, before):\n  {body}\n"
+        );
+        let program = Program::read(&source).unwrap();
+        assert_eq!([0, 1, 2].map(|node| program.reads_node(node, 3)), read, "{body}");
+    }
+}

@@ -43,6 +43,8 @@ pub(super) struct BaseState {
     pub split: SplitWorld,
     /// Its sum under each renaming.
     pub sums: SymmetryHashes,
+    /// The enabled moves: those of the base state before it, or else looked up when first needed.
+    inherited: Option<Arc<EnabledMoves>>,
     enabled: OnceLock<Arc<EnabledMoves>>,
     /// The violation that the base state shows by itself, where messages have nothing to do with it.
     finding: OnceLock<Option<Box<Finding>>>,
@@ -101,7 +103,7 @@ impl BaseStates {
     pub fn of(&self, mut world: World, plan: &Plan) -> (Arc<BaseState>, Box<[Arc<Flying>]>) {
         let messages = self.take_messages(&mut world);
         let (sums, apart) = self.apart(world, Default::default(), None);
-        let base = locked(&self.table).base(&sums, || apart);
+        let base = locked(&self.table).base(&sums, || BaseState::new(apart, &sums));
         let kept = without_lost(&messages, &base.split, plan);
         (base, kept.unwrap_or_else(|| messages.iter().cloned().collect()))
     }
@@ -147,7 +149,7 @@ impl BaseStates {
         reaction: &Reaction,
         checked: &GhostState,
     ) -> Arc<BaseState> {
-        locked(&self.table).base(sums, || before.split.adopted(&reaction.handled, checked))
+        locked(&self.table).base(sums, || before.after(sums, reaction, checked))
     }
 
     /// The irrelevant messages of a receiver, by its hash.
@@ -257,7 +259,7 @@ impl BaseStates {
                 Some(self.after_reaction(before, sums, reaction, checked))
             }
             Made::AtClient(errand) => {
-                let after = || before.split.with_rest(&errand.rest);
+                let after = || BaseState::new(before.split.with_rest(&errand.rest), sums);
                 Some(locked(&self.table).base(sums, after))
             }
             Made::Whole(outcome) => {
@@ -303,7 +305,7 @@ impl BaseStates {
         let (sums, apart) = self.apart(world, decided, Some(base));
         // Of two worlds of the same sums the first stays, but each client goes on from what it saw.
         let rest = Arc::clone(apart.rest());
-        let after = locked(&self.table).base(&sums, || apart);
+        let after = locked(&self.table).base(&sums, || BaseState::new(apart, &sums));
         let judged = |touched| (touched, self.lost_at(after.split.endpoint_hash(touched)));
         let effect = Effect {
             after: after.sums.clone(),
@@ -368,19 +370,13 @@ fn without_lost(
 
 impl Table {
     /// The base state of these sums, that of this world where there is none.
-    fn base(&mut self, sums: &[u64], split: impl FnOnce() -> SplitWorld) -> Arc<BaseState> {
+    fn base(&mut self, sums: &[u64], make: impl FnOnce() -> BaseState) -> Arc<BaseState> {
         let hash = sums[0];
         let known = self.bases.get_mut(hash);
         if let Some(base) = known.as_ref().and_then(|base| base.upgrade()) {
             return base;
         }
-        let base = Arc::new(BaseState {
-            split: split(),
-            sums: sums.into(),
-            enabled: OnceLock::new(),
-            finding: OnceLock::new(),
-            memory: Mutex::default(),
-        });
+        let base = Arc::new(make());
         match known {
             Some(gone) => *gone = Arc::downgrade(&base),
             None => {
@@ -396,9 +392,35 @@ impl Table {
 }
 
 impl BaseState {
+    fn new(split: SplitWorld, sums: &[u64]) -> Self {
+        BaseState {
+            split,
+            sums: sums.into(),
+            inherited: None,
+            enabled: OnceLock::new(),
+            finding: OnceLock::new(),
+            memory: Mutex::default(),
+        }
+    }
+
+    /// The base state of these sums after a node's handler, shared with no other state.
+    pub fn after(&self, sums: &[u64], reaction: &Reaction, checked: &GhostState) -> Self {
+        let same = self
+            .inherited
+            .as_ref()
+            .or(self.enabled.get())
+            .filter(|it| it.are_of_outline && reaction.handled.keeps_outline);
+        BaseState {
+            inherited: same.cloned(),
+            ..BaseState::new(self.split.adopted(&reaction.handled, checked), sums)
+        }
+    }
+
     /// The enabled moves besides messages and calls.
     pub fn enabled(&self, bases: &BaseStates, plan: &Plan) -> &EnabledMoves {
-        self.enabled.get_or_init(|| bases.enabled(self, plan))
+        self.inherited
+            .as_ref()
+            .unwrap_or_else(|| self.enabled.get_or_init(|| bases.enabled(self, plan)))
     }
 
     /// The violation found in it, looked for once.

@@ -108,6 +108,7 @@ impl Outcome {
 }
 
 impl Effect {
+    #[inline]
     pub fn consequence(&self) -> Consequence<'_> {
         let all = match &self.made {
             Made::AtNode(reaction, _) => reaction.consequence(&self.after),
@@ -124,7 +125,11 @@ impl Memory {
     /// fetches them from memory together; later each would wait alone.
     pub fn prefetch(&self) {
         let first = self.keys.first().map_or(0, |(key, _)| *key);
-        std::hint::black_box(self.effects.iter().fold(first, |sum, effect| sum ^ effect.after[0]));
+        let word = |effect: &Effect| {
+            let Consequence { sums, sent, .. } = effect.consequence();
+            sums[0] ^ sums[sums.len() - 1] ^ (sent.len() + effect.base.strong_count()) as u64
+        };
+        std::hint::black_box(self.effects.iter().fold(first, |sum, effect| sum ^ word(effect)));
     }
 
     /// The places of what a move made of the base state.

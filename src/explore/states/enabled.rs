@@ -31,6 +31,8 @@ pub(super) struct EnabledMoves {
     pub never: u64,
     /// True if every message could arrive.
     pub is_whole: bool,
+    /// True if all worlds of the same outline have these moves.
+    pub are_of_outline: bool,
 }
 
 struct Listed<'a> {
@@ -128,15 +130,15 @@ impl Listed<'_> {
 }
 
 impl EnabledMoves {
+    /// True if the outline of a world decides them. Other offered moves may depend on anything.
+    fn follow_outline(plan: &Plan) -> bool {
+        use ActionKind::{Command, Corrupt, Fire};
+        plan.acts.iter().all(|kind| matches!(kind, Command { .. } | Corrupt(_) | Fire { .. }))
+    }
+
     /// All besides liars that decides what may happen in a world, as 64 bits.
     pub fn key(world: &SplitWorld, plan: &Plan) -> u64 {
-        use ActionKind::{Command, Corrupt, Fire};
-        // Other offered moves may depend on anything.
-        if plan.acts.iter().all(|kind| matches!(kind, Command { .. } | Corrupt(_) | Fire { .. })) {
-            world.outline()
-        } else {
-            world.identity()
-        }
+        if Self::follow_outline(plan) { world.outline() } else { world.identity() }
     }
 
     /// Lists them.
@@ -175,8 +177,11 @@ impl EnabledMoves {
             failure: claims.err(),
             callers: callers.into(),
             equal,
-            never: listed.never,
+
+            // What a design does not declare is no step of it.
+            never: if world.config().is_design() { 0 } else { listed.never },
             is_whole: world.is_whole(),
+            are_of_outline: Self::follow_outline(plan) && !world.config().has_lies(),
         }
     }
 }

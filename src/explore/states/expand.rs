@@ -77,6 +77,22 @@ impl Change<'_> {
         kept.map(|(_, flying)| flying).chain(self.sent)
     }
 
+    /// The least sum of the state after it, from those of the messages before, of the rest and of the base.
+    #[inline]
+    fn least_sum(&self, state: &Situation, [network, rest]: [&Sums; 2], base: &[u64]) -> u64 {
+        let gone = self.without.iter().chain(&self.lost).map(|place| &state.messages[*place]);
+        if let [base] = base {
+            let sum = base.wrapping_add(network.0[0]).wrapping_add(rest.0[0]);
+            let sum = self.sent.iter().fold(sum, |sum, flying| sum.wrapping_add(flying.parts[0]));
+            return gone.fold(sum, |sum, flying| sum.wrapping_sub(flying.parts[0]));
+        }
+        let mut sums = *network;
+        sums.add(base);
+        self.sent.iter().for_each(|flying| sums.add(&flying.parts));
+        gone.for_each(|flying| sums.take(&flying.parts));
+        sums.least_with(&rest.0[..base.len()])
+    }
+
     fn situation(
         &self,
         state: &Situation,
@@ -255,7 +271,14 @@ impl<'a> Expansion<'a> {
             if reaction.handled.writes_ghost {
                 sum = sum.wrapping_add(base.split.checked_change(checked));
             }
-            let after = &mut || bases.after_reaction(base, &[sum], reaction, checked);
+            let after = &mut || {
+                if !known.sharing.pays() {
+                    return Arc::new(base.after(&[sum], reaction, checked));
+                }
+                let after = bases.after_reaction(base, &[sum], reaction, checked);
+                known.sharing.looked_up(Arc::strong_count(&after) > 1);
+                after
+            };
             self.branch(step, like, &reaction.consequence(&[sum]), after);
         }
         Some(())
@@ -309,17 +332,7 @@ impl<'a> Expansion<'a> {
             other = bases.renamings.rest(&step.left, step.called);
             &other
         };
-        let mut least = u64::MAX;
-        for (naming, sum) in sums.iter().enumerate() {
-            let mut sum = self.network.0[naming].wrapping_add(*sum).wrapping_add(rest.0[naming]);
-            for flying in sent {
-                sum = sum.wrapping_add(flying.parts[naming]);
-            }
-            for place in change.without.iter().chain(&change.lost) {
-                sum = sum.wrapping_sub(state.messages[*place].parts[naming]);
-            }
-            least = least.min(sum);
-        }
+        let least = change.least_sum(state, [&self.network, rest], sums);
         let annex =
             state.annex.as_ref().map(|it| it.after(&state.base, like, branch, space.origin()));
         let fingerprint = state.fingerprint(least.wrapping_add(order(self, &change)), &annex);
@@ -405,11 +418,8 @@ impl<'a> Expansion<'a> {
             return;
         }
         let state = self.state;
-        let mut network = Sums::ZERO;
-        change.messages(state).for_each(|flying| network.add(&flying.parts));
-        network.add(&state.base.sums);
         let rest = self.space.bases.renamings.rest(&step.left, step.called);
-        let least = network.least_with(&rest.0[..state.base.sums.len()]);
+        let least = change.least_sum(state, [&self.network, &rest], &state.base.sums);
         let (base, branch) = (&state.base, &Branch::default());
         let annex =
             state.annex.as_ref().map(|it| it.after(base, step.step, branch, self.space.origin()));

@@ -13,6 +13,7 @@ mod lies;
 mod moves;
 mod reactions;
 mod replay;
+mod sharing;
 mod symmetry;
 mod values;
 mod verdicts;

@@ -8,7 +8,7 @@ use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::model::operation::Operation;
 use crate::world::bounds::MESSAGES_MAX;
 use crate::world::{Envelope, World};
-use stdx::stable_hash::hash_of;
+use stdx::stable_hash::{hash_of, scramble};
 
 /// An action, wherever it happens.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -44,6 +44,11 @@ impl Move {
     pub(in crate::explore) fn key(&self) -> u64 {
         match self {
             Move::Deliver(hash) => *hash,
+            Move::Act(ActionKind::Command { node, command, argument }) if self.is_action() => {
+                scramble(
+                    u64::from(node.0) << 32 | u64::from(*command) << 16 | u64::from(argument.0),
+                )
+            }
             other => hash_of(other),
         }
     }

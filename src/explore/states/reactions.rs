@@ -7,6 +7,7 @@ use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::Branches;
 use super::effect::Reaction;
 use super::moves::Move;
+use super::sharing::Sharing;
 use crate::explore::request::Plan;
 use crate::world::{Envelope, GhostState, Stimulus};
 use stdx::fingerprint_table::FingerprintTable;
@@ -28,6 +29,7 @@ pub(super) struct Reactions {
     /// The base state's parts of those keys, made when first needed.
     handling_keys: Vec<Option<u64>>,
     observing_key: OnceCell<Option<u64>>,
+    pub sharing: Sharing,
 }
 
 impl Reactions {
@@ -38,7 +40,7 @@ impl Reactions {
     }
 
     /// The stimulus of a move with its key, if it changes one node alone.
-    #[inline]
+    #[inline(always)]
     pub fn key<'a>(
         &mut self,
         base: &BaseState,
@@ -68,12 +70,22 @@ impl Reactions {
 
     /// What [`Reactions::observed`] would return, if that is known to be a ghost state.
     #[inline]
-    pub fn known_view(&self, base: &BaseState, reaction: &Reaction) -> Option<&GhostState> {
+    pub fn known_view<'a>(
+        &'a self,
+        base: &'a BaseState,
+        reaction: &Reaction,
+    ) -> Option<&'a GhostState> {
+        if reaction.handled.is_unseen {
+            return Some(base.split.checked());
+        }
         self.views.get(self.view_key(base, reaction)?)?.as_ref()
     }
 
     /// The ghost state after a handler; `None` where something false is found.
     pub fn observed(&mut self, base: &BaseState, reaction: &Reaction) -> Option<GhostState> {
+        if reaction.handled.is_unseen {
+            return Some(base.split.checked().clone());
+        }
         let Some(key) = self.view_key(base, reaction) else {
             return base.split.observed(&reaction.handled).0;
         };

@@ -33,9 +33,10 @@ use crate::explore::request::{Goal, Plan};
 use crate::explore::search::{Finding, Pruned, Space, Visit};
 use crate::history::promise::is_telling;
 use crate::model::budget::Budget;
-use crate::model::ids::Endpoint;
+use crate::model::ids::{Endpoint, NodeId};
 use crate::protocol::Sheet;
 use crate::world::{SplitWorld, Violation, World};
+use stdx::sorted_map::SortedMap;
 use stdx::stable_hash::scramble;
 
 /// A world on the way, and what may still happen to it.
@@ -357,23 +358,22 @@ impl Worlds {
             return 0;
         }
         // Each message counts with the number of those before it on its link.
-        let ordered = messages.filter(|flying| flying.is_ordered);
-        let (mut links, mut sum) = (Vec::<(Endpoint, Endpoint, u64)>::with_capacity(8), 0_u64);
-        for flying in ordered {
-            let before = match links.iter_mut().find(|it| (it.0, it.1) == (flying.from, flying.to))
-            {
-                Some((.., count)) => {
-                    *count += 1;
-                    *count
+        let (mut counts, mut others) = ([[0_u16; 8]; 8], SortedMap::new());
+        messages.filter(|flying| flying.is_ordered).fold(0, |sum: u64, flying| {
+            let before = match (flying.from, flying.to) {
+                (Endpoint::Node(from @ NodeId(..8)), Endpoint::Node(to @ NodeId(..8))) => {
+                    let count = &mut counts[from.index()][to.index()];
+                    std::mem::replace(count, *count + 1)
                 }
-                None => {
-                    links.push((flying.from, flying.to, 0));
-                    0
+                (from, to) => {
+                    let link = (from.code(), to.code());
+                    let before = others.get(&link).copied().unwrap_or(0);
+                    others.insert(link, before + 1);
+                    before
                 }
             };
-            sum = sum.wrapping_add(scramble(!flying.hash ^ before));
-        }
-        sum
+            sum.wrapping_add(scramble(!flying.hash ^ u64::from(before)))
+        })
     }
 
     pub(super) fn keeps_order(&self) -> bool {

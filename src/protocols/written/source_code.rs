@@ -42,16 +42,18 @@ impl SourceCode for Code {
         Checked::new(self, &Cluster::new(cluster), property).reason(true).map(|why| why.english())
     }
 
-    fn node_projection(&self, id: NodeId, state: &dyn Any) -> u64 {
+    fn node_projection(&self, id: NodeId, nodes: u16, state: &dyn Any) -> u64 {
         let program = &self.program;
+        let fields =
+            |node: &Graph| program.reads_node(id.0, nodes).then(|| program.node_projection(node));
         match state.downcast_ref::<Node>() {
             Some(node) => {
                 let failure = (node.failure.is_some(), node.is_failed_assert);
-                hash_of(&(id, program.node_projection(&node.state), failure, node.is_liar))
+                hash_of(&(id, fields(&node.state), failure, node.is_liar))
             }
             None => {
                 let disk = seen::<Disk>(state).state.as_deref();
-                hash_of(&(id, program.node_projection(&program.node(id.0, disk)), disk.is_some()))
+                hash_of(&(id, fields(&program.node(id.0, disk)), disk.is_some()))
             }
         }
     }

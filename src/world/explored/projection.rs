@@ -26,7 +26,9 @@ impl SplitWorld {
     pub(super) fn projection_of(&self, id: NodeId, slot: &NodeSlot) -> u64 {
         let state = || slot.state(self.rest.world.machine);
         *slot.projection.get_or_init(|| {
-            self.config().code().map_or(0, |code| code.node_projection(id, state()))
+            self.config()
+                .code()
+                .map_or(0, |code| code.node_projection(id, self.config().nodes, state()))
         })
     }
 

@@ -79,6 +79,10 @@ pub(crate) struct HandlerResult {
     variables: GhostVariables,
     /// True if it changed the ghost variables.
     pub writes_ghost: bool,
+    /// True if it leaves [`SplitWorld::outline`] as it is.
+    pub keeps_outline: bool,
+    /// True if the invariants of source code see no difference.
+    pub is_unseen: bool,
     pub record: Option<Arc<Record>>,
 }
 
@@ -167,10 +171,16 @@ impl SplitWorld {
                 .wrapping_add(variables.as_ref().map_or(0, |variables| variables.hash)),
             None => hash_of(&(key, outcomes)),
         };
+        let keeps_outline = slot.outline() == self.slot(node).outline();
         let writes_ghost = variables.as_ref().map(|it| it.hash)
             != self.checked.variables.as_ref().map(|it| it.hash);
+        let is_unseen = !writes_ghost
+            && self.config().declares(|it| it.code.is_some() && !it.reads_before)
+            && self.projection_of(node, &slot) == self.projection_of(node, self.slot(node));
         Some((
             HandlerResult {
+                keeps_outline,
+                is_unseen,
                 node,
                 observing_key,
                 slot,

@@ -150,6 +150,11 @@ impl SplitWorld {
         self.decided.1
     }
 
+    /// What checkers remember.
+    pub fn checked(&self) -> &GhostState {
+        &self.checked
+    }
+
     /// True if checkers remember this.
     pub fn remembers(&self, checked: &GhostState) -> bool {
         self.checked.hash == checked.hash
@@ -158,11 +163,7 @@ impl SplitWorld {
     /// A hash of all that decides who may do something: clients, cuts, rules, and of each node whether it
     /// runs, its timers and its disk. Two worlds of one hash differ in nothing of it.
     pub fn outline(&self) -> u64 {
-        let of_slot = |slot: &Arc<NodeSlot>| {
-            let timers: u64 = slot.timers.iter().map(|armed| 1 << armed.timer.0).sum();
-            scramble(timers) ^ ((slot.status as u64) << 1 | u64::from(slot.is_disk_held()))
-        };
-        let nodes = self.nodes.iter().map(of_slot);
+        let nodes = self.nodes.iter().map(|slot| slot.outline());
         nodes.fold(self.rest.hash, |hash, node| scramble(hash ^ node))
     }
 
@@ -242,6 +243,13 @@ impl SplitWorld {
     pub(in crate::world) fn node_part(&self, node: NodeId) -> u64 {
         let (world, slot) = (&self.rest.world, self.slot(node));
         world.node_part(node, slot, slot.hash(world.machine))
+    }
+}
+
+impl NodeSlot {
+    pub(super) fn outline(&self) -> u64 {
+        let timers: u64 = self.timers.iter().map(|armed| 1 << armed.timer.0).sum();
+        scramble(timers) ^ ((self.status as u64) << 1 | u64::from(self.is_disk_held()))
     }
 }
 

@@ -18,6 +18,9 @@ use stdx::stable_hash::StableHasher;
 type Taint = u8;
 const NODES: Taint = 1;
 const MESSAGES: Taint = 2;
+/// An input that lists all nodes, or the running ones.
+const BY_NUMBER: Taint = 4;
+const RUNNING: Taint = 8;
 /// With more expressions visited, or with a deeper one, everything counts as read.
 const VISITS_MAX: u32 = 100_000;
 const NESTING_MAX: u32 = 60;
@@ -28,6 +31,8 @@ pub(super) struct Projection {
     places: Vec<Vec<usize>>,
     reads_sender: bool,
     reads_receiver: bool,
+    /// The indices of the nodes that are read, if properties reach nodes only as in `everyone[0]`.
+    indices: Option<Vec<i64>>,
 }
 
 impl Program {
@@ -36,9 +41,15 @@ impl Program {
         hash(StableHasher::default(), node, &self.projection().places[usize::from(NODE)])
     }
 
-    /// The same for messages in flight.
+    /// False if no property can read the fields of this node among so many.
+    pub fn reads_node(&self, number: u16, nodes: u16) -> bool {
+        let is_it = |index: &i64| index.rem_euclid(nodes.max(1).into()) == i64::from(number);
+        self.projection().indices.as_ref().is_none_or(|indices| indices.iter().any(is_it))
+    }
+
+    /// As [`Program::node_projection`], for messages in flight.
     pub fn message_projection(&self, sender: u16, receiver: u16, message: &Message) -> u64 {
-        let Projection { places, reads_sender, reads_receiver } = self.projection();
+        let Projection { places, reads_sender, reads_receiver, .. } = self.projection();
         let mut hasher = StableHasher::default();
         (message.kind, reads_sender.then_some(sender), reads_receiver.then_some(receiver))
             .hash(&mut hasher);
@@ -47,7 +58,7 @@ impl Program {
 
     fn projection(&self) -> &Projection {
         self.projection.get_or_init(|| {
-            let whole = used_whole(self);
+            let Pass { whole, indices, reads_any_node, .. } = analysed(self);
             let mut is_read = vec![false; self.names.len()];
             for mentions in self.mentions_from(self.properties().map(|it| it.function)) {
                 mentions.fields.iter().for_each(|field| is_read[usize::from(*field)] = true);
@@ -64,6 +75,7 @@ impl Program {
                 places: places.collect(),
                 reads_sender: reads("sender"),
                 reads_receiver: reads("receiver"),
+                indices: (!reads_any_node).then_some(indices),
             }
         })
     }
@@ -82,15 +94,27 @@ fn hash(mut hasher: StableHasher<'_>, graph: &Graph, places: &[usize]) -> u64 {
     hasher.finish()
 }
 
-fn used_whole(program: &Program) -> Taint {
+fn analysed(program: &Program) -> Pass {
     let variables = program.functions.iter().map(|it| vec![0; usize::from(it.variables) + 1]);
     let mut pass = Pass { variables: variables.collect(), has_grown: true, ..Pass::default() };
+    // A setting, and what is computed from one or from the cluster, may have another value in a run.
+    let constants = program.constants.iter().enumerate();
+    pass.constants = constants
+        .map(|(place, it)| {
+            it.1.number()
+                .filter(|_| place >= program.settings.len() && program.computed[place].is_none())
+        })
+        .collect();
     for property in program.properties() {
         for (place, input) in property.given.iter().enumerate() {
             pass.widen(
                 property.function.into(),
                 place + 1,
-                if *input == Input::Messages { MESSAGES } else { NODES },
+                match input {
+                    Input::Messages => MESSAGES,
+                    Input::Everyone | Input::Before => NODES | BY_NUMBER,
+                    _ => NODES | RUNNING,
+                },
             );
         }
     }
@@ -102,7 +126,7 @@ fn used_whole(program: &Program) -> Taint {
             pass.block(&function.body);
         }
     }
-    pass.whole
+    pass
 }
 
 #[derive(Default)]
@@ -112,6 +136,10 @@ struct Pass {
     function: usize,
     /// What may be looked at as a whole, or is put into a collection that may have other names.
     whole: Taint,
+    /// The constant indices into a list of all nodes, and whether a list of nodes has any other use.
+    indices: Vec<i64>,
+    reads_any_node: bool,
+    constants: Vec<Option<i64>>,
     has_grown: bool,
     visits: u32,
     nesting: u32,
@@ -140,6 +168,9 @@ impl Pass {
             Statement::Change(_, target, value, _) => {
                 self.whole |= self.expression(value);
                 self.assign(target, 0);
+                if let Target::Name(name) = target {
+                    self.expression(&Expression::Name(name.clone()));
+                }
             }
             Statement::Delete(target, _) => self.assign(target, 0),
             Statement::If(arms, other) => {
@@ -214,11 +245,13 @@ impl Pass {
     fn expression(&mut self, expression: &Expression) -> Taint {
         self.visits += 1;
         if self.nesting == NESTING_MAX || self.visits > VISITS_MAX {
+            self.reads_any_node = true;
             return self.consume(NODES | MESSAGES);
         }
         self.nesting += 1;
         let taint = self.visit(expression);
         self.nesting -= 1;
+        self.reads_any_node |= taint & (BY_NUMBER | RUNNING) != 0;
         taint
     }
 
@@ -233,6 +266,14 @@ impl Pass {
         match expression {
             E::Name(Name { place: Place::Local(place), .. }) => {
                 self.variables[self.function][usize::from(*place) + 1]
+            }
+            E::Item(of, index, _)
+                if matches!(**of, E::Name(_))
+                    && let Some(index) = self.constant(index) =>
+            {
+                let taint = self.visit(of);
+                self.indices.extend((taint & BY_NUMBER != 0).then_some(index));
+                taint & !BY_NUMBER
             }
             E::Call(call) => self.call(call),
             E::Comprehension(it) => {
@@ -271,6 +312,17 @@ impl Pass {
                     _ => self.consume(taint),
                 }
             }
+        }
+    }
+
+    fn constant(&self, expression: &Expression) -> Option<i64> {
+        match expression {
+            Expression::Constant(value) => value.number(),
+            Expression::Name(Name { place: Place::Constant(place), .. }) => {
+                *self.constants.get(usize::from(*place))?
+            }
+            Expression::Minus(value, _) => self.constant(value)?.checked_neg(),
+            _ => None,
         }
     }
 
