@@ -83,7 +83,7 @@ impl Timeline {
     /// # Errors
     /// A disk that cannot be read or a step that is impossible.
     pub fn open(scenario: Scenario) -> Result<Self, OpenError> {
-        let mut timeline = Self::begin(scenario, None)?;
+        let mut timeline = Self::begin(scenario)?;
         timeline.unfold(u64::MAX)?;
         Ok(timeline)
     }
@@ -97,7 +97,8 @@ impl Timeline {
         scenario: Scenario,
         recorded: &Recorded,
     ) -> Result<(Self, Option<String>), OpenError> {
-        let mut timeline = Self::begin(scenario, Some(recorded))?;
+        let mut timeline = Self::begin(scenario)?;
+        timeline.take_notes_for(recorded);
         timeline.unfold(u64::MAX)?;
         let difference = timeline.noted_difference(recorded);
         Ok((timeline, difference))
@@ -111,17 +112,14 @@ impl Timeline {
     }
 
     /// A timeline whose steps [`Timeline::unfold`] has yet to carry out.
-    pub(crate) fn begin(
-        scenario: Scenario,
-        recorded: Option<&Recorded>,
-    ) -> Result<Self, OpenError> {
+    pub(crate) fn begin(scenario: Scenario) -> Result<Self, OpenError> {
         let origin = scenario.entry().world(scenario.config.clone()).map_err(OpenError::Setup)?;
-        let digest = recorded.map(|recorded| Digest {
-            stride: stride(recorded.actions),
-            digests: Vec::new(),
-            last: None,
-        });
-        Ok(Timeline { digest, ..Timeline::new(scenario, origin) })
+        Ok(Timeline::new(scenario, origin))
+    }
+
+    /// Has [`Timeline::unfold`] note what [`Timeline::noted_difference`] compares with this recording.
+    pub(crate) fn take_notes_for(&mut self, recorded: &Recorded) {
+        self.digest = Some(Digest::new(stride(recorded.actions)));
     }
 
     /// Carries out the scenario's steps for about so many units of work. After the last one it goes to the
@@ -161,7 +159,7 @@ impl Timeline {
             }
         }
         if let Some(digest) = &mut self.digest {
-            digest.last = Some((self.cursor.index, self.world.fingerprint()));
+            digest.last = Some((self.cursor.index, (digest.fingerprint)(&self.world)));
         }
         self.seek(BranchId(0), self.scenario.open_at);
         Ok(true)
@@ -248,7 +246,7 @@ impl Timeline {
     /// Digests of a run, one every `stride` actions.
     fn digests(&self, branch: BranchId, length: u64, stride: u64) -> Vec<u8> {
         let mut world: World = self.origin.clone();
-        let mut digest = Digest { stride, digests: Vec::new(), last: None };
+        let mut digest = Digest::new(stride);
         for index in 0..length {
             let Some(action) = self.action(branch, index) else { break };
             if world.apply(action).is_err() {
@@ -268,13 +266,19 @@ pub(super) struct Digest {
     digests: Vec<u8>,
     /// The number of all actions and the fingerprint after them.
     last: Option<(u64, u64)>,
+    /// Only links need this code. A direct call would bring it into the page's first load.
+    fingerprint: fn(&World) -> u64,
 }
 
 impl Digest {
+    fn new(stride: u64) -> Self {
+        Digest { stride, digests: Vec::new(), last: None, fingerprint: World::fingerprint }
+    }
+
     /// Notes the world after so many actions, where a digest is due.
     pub(super) fn note(&mut self, actions: u64, world: &World) {
         if self.last.is_none() && actions.is_multiple_of(self.stride) {
-            self.digests.push((world.fingerprint() & 15) as u8);
+            self.digests.push(((self.fingerprint)(world) & 15) as u8);
         }
     }
 }

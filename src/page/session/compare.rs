@@ -79,7 +79,7 @@ impl Session {
         let scenario = text::parse(&lines.join("\n"))
             .map_err(|error| SessionError::text(worded!("“{0}”: {1}", line, error.message)))?;
         // What is wrong later in a costly run shows when the text is opened, in slices.
-        Timeline::begin(scenario.clone(), None)
+        Timeline::begin(scenario.clone())
             .and_then(|mut timeline| timeline.unfold(ANSWER_WORK_MAX))
             .map_err(|error| SessionError::text(worded!("“{0}”: {1}", line, error)))?;
         Ok(text::print(&scenario))

@@ -65,11 +65,16 @@ impl Session {
     /// As [`Session::begin_text`], for a link.
     pub(crate) fn begin_link(source: &str) -> Result<Self, SessionError> {
         let Link { scenario, recorded } = link::decode(source)?;
-        Self::begin(scenario, Opening { kind: "link", recorded, ..Opening::default() })
+        let opening = Opening { kind: "link", recorded, ..Opening::default() };
+        let mut session = Self::begin(scenario, opening)?;
+        if let Some(recorded) = &session.opening.recorded {
+            session.timeline.take_notes_for(recorded);
+        }
+        Ok(session)
     }
 
     fn begin(scenario: Scenario, opening: Opening) -> Result<Self, SessionError> {
-        match Timeline::begin(scenario, opening.recorded.as_ref()) {
+        match Timeline::begin(scenario) {
             Ok(timeline) => Ok(Session { opening, ..Self::of(timeline) }),
             Err(error) => Err(SessionError::new(opening.kind, "step", error.to_string())),
         }

@@ -139,7 +139,7 @@ impl Session {
             ..SessionError::text(fault.message)
         })?;
         let (scenario, left_out) = carried_over(&self.export(self.branch_end()), definition);
-        let mut session = Session::of(Timeline::begin(scenario, None).map_err(unopened)?);
+        let mut session = Session::of(Timeline::begin(scenario).map_err(unopened)?);
         session.opening.left_out = left_out;
         Ok(session)
     }
@@ -159,7 +159,7 @@ impl Session {
                 self.opening.left_out = Some(phrase!("`{0}` is impossible now: {1}.", text, error));
                 let mut scenario = self.timeline.scenario().clone();
                 scenario.steps.truncate(step);
-                self.timeline = Timeline::begin(scenario, None).map_err(unopened)?;
+                self.timeline = Timeline::begin(scenario).map_err(unopened)?;
                 return Ok(0);
             }
             Err(error) => return Err(unopened(error)),

@@ -2,7 +2,7 @@
 // verdict on the prediction, the goal and whether it was reached.
 
 import { h } from "../../lib/dom.js";
-import { actionWords } from "../../run/undo.js";
+import { actionWords } from "../../run/action-words.js";
 import { icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { popoverIsOpen } from "../../ui/popover.js";

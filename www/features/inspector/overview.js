@@ -1,6 +1,6 @@
 // The inspector's first view: all nodes and clients in brief, and the rules that decided the last action.
 
-import { actionWords } from "../../run/undo.js";
+import { actionWords } from "../../run/action-words.js";
 import { heading, link, quiet } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { allLogs } from "./logs.js";

@@ -3,7 +3,6 @@
 
 import { noteWords } from "../../core/frame.js";
 import { calloutWords } from "../../stage/annotations.js";
-import { actionWords } from "../../run/undo.js";
 import { fill, h, icon } from "../../lib/dom.js";
 
 /** The number of font sizes in the sheet. */
@@ -42,12 +41,16 @@ export function createCaption(host, app, overlays) {
       cut: cuts.flat().length ? app.t("sentence.cut") : "",
     });
   };
+  /** @type {Promise<void> | undefined} */
+  let wanted;
   const update = () => {
     const { headline, note } = app.run;
     const { last } = app.undo;
+    // A saved run brings its last action before any sign of the user.
+    if (last && !overlays.module) wanted ??= overlays.load().then(update, () => {});
     const told =
       last && !note
-        ? withSummary(actionWords(app, last.action))
+        ? withSummary(overlays.module?.actionWords(app, last.action) ?? "")
         : noteWords(note, app, calloutWords(app.run)) || app.words(app.run.about.about) || untold();
     const text = headline?.words ?? told;
     const className = `sentence-words ${headline?.mood ?? ""}`;

@@ -1,0 +1,35 @@
+// The caption after an action of the user.
+
+import { clientSentence } from "./names.js";
+
+/** The actions that have a description of their own. */
+const DESCRIBED = new Set([
+  ...["crash", "restart", "pause", "resume", "lose-disk", "hold-disk", "sync-disk", "fire"],
+  ...["drop", "duplicate", "delay", "deliver", "cut", "partition", "heal", "heal-all"],
+  ...["invoke", "retry", "give-up", "corrupt", "command"],
+]);
+
+/**
+ * Describes an action of the user.
+ * @param {import("./run-page.js").RunPage} page
+ * @param {import("../core/types.js").Action} action
+ */
+export function actionWords(page, action) {
+  const { frame, sheet } = page.run;
+  const { nodes, clients } = frame;
+  const named = (/** @type {number[] | undefined} */ list) =>
+    (list ?? []).map((node) => nodes[node]?.name ?? "").join(page.t("page.and"));
+  if (action.type === "rule") {
+    const rule = sheet.rules.find(({ id }) => id === action.rule)?.text ?? "";
+    return page.t(action.on ? "userAction.ruleOn" : "userAction.ruleOff", { rule });
+  }
+  const command = sheet.commands[action.command]?.name ?? "";
+  return page.t(DESCRIBED.has(action.type) ? `userAction.${action.type}` : "userAction.other", {
+    node: nodes[action.node]?.name ?? "",
+    client: clients[action.client]?.name ?? "",
+    state: clients[action.client] ? clientSentence(page, action.client) : "",
+    from: named(action.from ?? action.side),
+    to: named(action.to),
+    command: sheet.names?.[command] ?? command,
+  });
+}
