@@ -154,7 +154,7 @@ export type Assignment = {
      */
     nodes: number,
     /**
-     * True if the text makes random choices, of which the searches try one outcome each.
+     * True if the text makes random choices. The report of a search says if it tried all outcomes.
      */
     isRandomised: boolean,
     /**
@@ -539,6 +539,32 @@ export type CursorView = {
 };
 
 /**
+ * The present step of a design.
+ */
+export type DesignView = {
+    /**
+     * Each node's declared role, or an empty text.
+     */
+    roles: Array<string>,
+    /**
+     * The node and the command of each action that would have an effect.
+     */
+    actions: Array<[number, number]>,
+    /**
+     * The outcomes of the last step's calls of `choose`.
+     */
+    chosen: Array<string>,
+    /**
+     * The lines that recent steps have printed, each with its step, the oldest first.
+     */
+    printed: Array<[number, string]>,
+    /**
+     * The ghost variables.
+     */
+    ghost: Array<Field>,
+};
+
+/**
  * A task of the course: see [`assignment`].
  */
 export type Exercise = {
@@ -694,6 +720,18 @@ export type Figure = {
      * The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
      */
     summary: string,
+    /**
+     * True if the stage needs the row of a design: for actions, choices, output or a loop.
+     */
+    isDesign: boolean,
+    /**
+     * True if the source has declarations, by which it can be checked without options.
+     */
+    isDeclared: boolean,
+    /**
+     * For each command of a source `action`, `plain` if it takes no argument, or else `about`.
+     */
+    commands: Array<string>,
 };
 
 /**
@@ -721,6 +759,24 @@ export type Formula = {
      * they can be: those that still meet are the nodes that carry the knowledge over.
      */
     quorums: Array<Quorum>,
+};
+
+/**
+ * A handler and its use.
+ */
+export type HandlerReport = {
+    /**
+     * The name of its function.
+     */
+    name: string,
+    /**
+     * The line on which that begins.
+     */
+    line: number,
+    /**
+     * The number of transitions in which it ran. An action counts where it had an effect.
+     */
+    count: number,
 };
 
 /**
@@ -914,6 +970,10 @@ export type LaneEvent = {
      */
     isCut: boolean,
     /**
+     * True if the cluster starts anew, so that the earlier messages were never sent.
+     */
+    startsAnew: boolean,
+    /**
      * The messages that are sent.
      */
     sent: Array<Arrow>,
@@ -978,6 +1038,10 @@ export type Lanes = {
      * The steps after those. The first step of all holds the messages in flight and the state at that step.
      */
     events: Array<LaneEvent>,
+    /**
+     * The steps at which the loop of a liveness counterexample begins and ends.
+     */
+    cycle: [number, number] | null,
 };
 
 /**
@@ -992,6 +1056,28 @@ export type LanguageWords = {
      * Simplified Chinese.
      */
     zh: string | null,
+};
+
+/**
+ * The loop of the present branch.
+ */
+export type Lasso = {
+    /**
+     * The step at which the loop begins.
+     */
+    start: number,
+    /**
+     * The step whose state is that of `start` again. It is `start` if nothing can happen any more.
+     */
+    end: number,
+    /**
+     * The liveness property that fails; empty if none does.
+     */
+    property: string,
+    /**
+     * Its docstring.
+     */
+    text: string,
 };
 
 /**
@@ -1376,6 +1462,32 @@ export type NoteView = {
 };
 
 /**
+ * A call of `choose` whose outcome the user may pick.
+ */
+export type OpenChoice = {
+    /**
+     * The node that chooses.
+     */
+    node: number,
+    /**
+     * The line of the source that has the call.
+     */
+    code: string,
+    /**
+     * The outcomes to set before this one: those that were picked, and those of `random` between them.
+     */
+    earlier: Array<number>,
+    /**
+     * The first of its outcomes, in words.
+     */
+    options: Array<string>,
+    /**
+     * The number of all its outcomes.
+     */
+    count: number,
+};
+
+/**
  * An operation that a client waits for.
  */
 export type OpenFrame = {
@@ -1515,6 +1627,32 @@ export type PreventionView = {
      * The action at which it would have applied; `None` where it decides what a crash leaves.
      */
     at: number | null,
+};
+
+/**
+ * A property and its verdict.
+ */
+export type PropertyReport = {
+    /**
+     * The name of its function, or its id.
+     */
+    name: string,
+    /**
+     * `invariant`, `reachability`, `liveness` or `consistency`.
+     */
+    kind: string,
+    /**
+     * Its description; it may be empty.
+     */
+    text: string,
+    /**
+     * The line of its function, or zero.
+     */
+    line: number,
+    /**
+     * `holds`, `violated`, `reached`, `unreached` or `undecided`.
+     */
+    verdict: string,
 };
 
 /**
@@ -1807,6 +1945,36 @@ export type SearchPlan = {
      * True if more than the goal and the budget differs from the defaults.
      */
     hasDetails: boolean,
+};
+
+/**
+ * What a search has checked.
+ */
+export type SearchReport = {
+    /**
+     * The properties that were declared or asked for.
+     */
+    properties: Array<PropertyReport>,
+    /**
+     * The model that was searched, in sentences.
+     */
+    assumptions: Array<string>,
+    /**
+     * What lay outside it, in sentences.
+     */
+    notTried: Array<string>,
+    /**
+     * The handlers of source code, by line.
+     */
+    handlers: Array<HandlerReport>,
+    /**
+     * The lines of handlers that never ran; none if the search ended early with a finding.
+     */
+    unreachedLines: Array<number>,
+    /**
+     * True if a choice had too many outcomes to try them all.
+     */
+    isSampled: boolean,
 };
 
 /**
@@ -2715,9 +2883,13 @@ export class Explorer {
      */
     grade(is_goal: boolean): "met" | "failed" | "undecided";
     /**
-     * True if the protocol makes random choices, of which the search tries one outcome each.
+     * True if the protocol makes random choices. The report says whether all outcomes were tried.
      */
     isRandomised(): boolean;
+    /**
+     * Each property with its verdict, the assumptions, and how much of the source ran.
+     */
+    report(): SearchReport | null;
     /**
      * The run to what was found, under a title and with a note at its end if both are given, in English or
      * in the language of these letters; null where nothing was found.
@@ -2788,7 +2960,7 @@ export class Playground {
     act(action: {type: string, [name: string]: unknown}): void;
     /**
      * The result of an action that would happen now; nothing changes. Takes its word as in
-     * [`Playground::act`], the message, node or client that it is about, its timer, its operation. What
+     * [`Playground::act`], the message, node or client that it is about, its timer or command, its operation. What
      * belongs to a part takes no JavaScript object.
      */
     after(word: string, about: number, timer: number, operation?: string | null): After;
@@ -2829,9 +3001,21 @@ export class Playground {
      */
     changed(line: string): string;
     /**
+     * The search of that check.
+     */
+    checkPlan(): SearchPlan;
+    /**
+     * The text for the editor's check, without the rules in `off`, between which are spaces.
+     */
+    checkStart(off: string): string;
+    /**
      * The invariants and whether they hold.
      */
     checks(): CheckState[];
+    /**
+     * Sets the outcome of a node's next choice that has none yet.
+     */
+    choose(node: number, outcome: number): void;
     /**
      * The clients.
      */
@@ -2853,6 +3037,10 @@ export class Playground {
      */
     static described(text: string, fields: string): string;
     /**
+     * The possible actions, and what handlers have chosen, printed and recorded.
+     */
+    design(): DesignView;
+    /**
      * The diagram's records of the actions `from..to`, nine numbers each.
      */
     diagram(branch: number, from: number, to: number): Int32Array;
@@ -2865,9 +3053,9 @@ export class Playground {
      */
     doubt(): string | undefined;
     /**
-     * The scenario's expectations.
+     * The scenario's expectations. With a bound on `work`, some may stay open until a later call.
      */
-    expectations(): ExpectationView[];
+    expectations(work?: number | null): ExpectationView[];
     /**
      * The first function of the source's figure that fails at the steps `from..to`.
      */
@@ -2942,6 +3130,10 @@ export class Playground {
      */
     lanes(most: number, first: number, known: number): Lanes;
     /**
+     * The loop of a liveness counterexample.
+     */
+    lasso(): Lasso | null;
+    /**
      * The last action and its effects.
      */
     last(): LastView;
@@ -3014,6 +3206,11 @@ export class Playground {
      * All narration of the present branch.
      */
     notes(): NoteView[];
+    /**
+     * The next choice that an action would meet. Takes the action's fields, with the `outcomes` that
+     * have been picked and their `chooser`. Nothing changes.
+     */
+    openChoice(fields: string): OpenChoice | null;
     /**
      * The client operations along a branch.
      */
@@ -3262,6 +3459,14 @@ export function partMissing(part: number): void;
 export function protocolLoaded(id: string): void;
 
 /**
+ * All that is wrong with a protocol's text, by line.
+ *
+ * # Errors
+ * The code for it has to be fetched first.
+ */
+export function protocolProblems(source: string): TextProblem[];
+
+/**
  * Reads a protocol's text while it is typed: its problem, and the names for completion. See
  * [`crate::page::session::protocol_text`].
  *
@@ -3340,6 +3545,7 @@ export interface InitOutput {
     readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly explorer_grade: (a: number, b: number) => [number, number, number];
     readonly explorer_isRandomised: (a: number) => number;
+    readonly explorer_report: (a: number) => [number, number, number];
     readonly explorer_story: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
     readonly explorer_view: (a: number) => [number, number, number];
     readonly hintRequest: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number, number];
@@ -3369,16 +3575,20 @@ export interface InitOutput {
     readonly playground_can: (a: number, b: any) => [number, number, number];
     readonly playground_caveats: (a: number) => [number, number, number];
     readonly playground_changed: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly playground_checkPlan: (a: number) => [number, number, number];
+    readonly playground_checkStart: (a: number, b: number, c: number) => [number, number];
     readonly playground_checks: (a: number) => [number, number, number];
+    readonly playground_choose: (a: number, b: number, c: number) => [number, number];
     readonly playground_clients: (a: number) => [number, number, number];
     readonly playground_cursor: (a: number) => [number, number, number];
     readonly playground_cuts: (a: number) => [number, number, number];
     readonly playground_describe: (a: number, b: number, c: number) => [number, number];
     readonly playground_described: (a: number, b: number, c: number, d: number) => [number, number, number, number];
+    readonly playground_design: (a: number) => [number, number, number];
     readonly playground_diagram: (a: number, b: number, c: number, d: number) => any;
     readonly playground_divergence: (a: number) => [number, number];
     readonly playground_doubt: (a: number) => [number, number];
-    readonly playground_expectations: (a: number) => [number, number, number];
+    readonly playground_expectations: (a: number, b: number) => [number, number, number];
     readonly playground_figure: (a: number) => [number, number, number];
     readonly playground_figureFailure: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_fingerprint: (a: number) => [number, number];
@@ -3397,6 +3607,7 @@ export interface InitOutput {
     readonly playground_knownCounterexamples: (a: number) => [number, number, number];
     readonly playground_label: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_lanes: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly playground_lasso: (a: number) => [number, number, number];
     readonly playground_last: (a: number) => [number, number, number];
     readonly playground_leaderSpans: (a: number, b: number) => [number, number, number];
     readonly playground_lies: (a: number, b: number) => [number, number, number, number];
@@ -3415,6 +3626,7 @@ export interface InitOutput {
     readonly playground_notableRulesOff: (a: number) => number;
     readonly playground_note: (a: number) => [number, number, number];
     readonly playground_notes: (a: number) => [number, number, number];
+    readonly playground_openChoice: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_operations: (a: number, b: number) => [number, number, number];
     readonly playground_playUntil: (a: number, b: number) => number;
     readonly playground_preventions: (a: number, b: number, c: number) => [number, number, number];
@@ -3451,6 +3663,7 @@ export interface InitOutput {
     readonly playground_upcoming: (a: number) => [number, number];
     readonly playground_withSetup: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];
     readonly protocolLoaded: (a: number, b: number) => void;
+    readonly protocolProblems: (a: number, b: number) => [number, number, number];
     readonly protocolText: (a: number, b: number) => [number, number, number];
     readonly reasonsOf: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly requirementRequest: (a: number, b: number, c: number) => [number, number, number, number];

@@ -126,7 +126,7 @@ export class Explorer {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * True if the protocol makes random choices, of which the search tries one outcome each.
+     * True if the protocol makes random choices. The report says whether all outcomes were tried.
      * @returns {boolean}
      */
     isRandomised() {
@@ -137,6 +137,22 @@ export class Explorer {
         __wbg_call_guard();
         ret = wasm.explorer_isRandomised(this.__wbg_ptr);
         return ret !== 0;
+    }
+    /**
+     * Each property with its verdict, the assumptions, and how much of the source ran.
+     * @returns {SearchReport | null}
+     */
+    report() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.explorer_report(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * The run to what was found, under a title and with a note at its end if both are given, in English or
@@ -445,7 +461,7 @@ export class Playground {
     }
     /**
      * The result of an action that would happen now; nothing changes. Takes its word as in
-     * [`Playground::act`], the message, node or client that it is about, its timer, its operation. What
+     * [`Playground::act`], the message, node or client that it is about, its timer or command, its operation. What
      * belongs to a part takes no JavaScript object.
      * @param {string} word
      * @param {number} about
@@ -639,6 +655,47 @@ export class Playground {
         }
     }
     /**
+     * The search of that check.
+     * @returns {SearchPlan}
+     */
+    checkPlan() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_checkPlan(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The text for the editor's check, without the rules in `off`, between which are spaces.
+     * @param {string} off
+     * @returns {string}
+     */
+    checkStart(off) {
+        let deferred2_0;
+        let deferred2_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            const ptr0 = passStringToWasm0(off, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            const len0 = WASM_VECTOR_LEN;
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_checkStart(this.__wbg_ptr, ptr0, len0);
+            deferred2_0 = ret[0];
+            deferred2_1 = ret[1];
+            return getStringFromWasm0(ret[0], ret[1]);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
+        }
+    }
+    /**
      * The invariants and whether they hold.
      * @returns {CheckState[]}
      */
@@ -653,6 +710,22 @@ export class Playground {
             throw takeFromExternrefTable0(ret[1]);
         }
         return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * Sets the outcome of a node's next choice that has none yet.
+     * @param {number} node
+     * @param {number} outcome
+     */
+    choose(node, outcome) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_choose(this.__wbg_ptr, node, outcome);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
     }
     /**
      * The clients.
@@ -765,6 +838,22 @@ export class Playground {
         }
     }
     /**
+     * The possible actions, and what handlers have chosen, printed and recorded.
+     * @returns {DesignView}
+     */
+    design() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_design(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The diagram's records of the actions `from..to`, nine numbers each.
      * @param {number} branch
      * @param {number} from
@@ -817,16 +906,17 @@ export class Playground {
         return v1;
     }
     /**
-     * The scenario's expectations.
+     * The scenario's expectations. With a bound on `work`, some may stay open until a later call.
+     * @param {number | null} [work]
      * @returns {ExpectationView[]}
      */
-    expectations() {
+    expectations(work) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_expectations(this.__wbg_ptr);
+        ret = wasm.playground_expectations(this.__wbg_ptr, isLikeNone(work) ? Number.MAX_SAFE_INTEGER : (work) >>> 0);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -1180,6 +1270,22 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * The loop of a liveness counterexample.
+     * @returns {Lasso | null}
+     */
+    lasso() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_lasso(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The last action and its effects.
      * @returns {LastView}
      */
@@ -1500,6 +1606,26 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_notes(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The next choice that an action would meet. Takes the action's fields, with the `outcomes` that
+     * have been picked and their `chooser`. Nothing changes.
+     * @param {string} fields
+     * @returns {OpenChoice | null}
+     */
+    openChoice(fields) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const ptr0 = passStringToWasm0(fields, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_openChoice(this.__wbg_ptr, ptr0, len0);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -2480,6 +2606,26 @@ export function protocolLoaded(id) {
     const len0 = WASM_VECTOR_LEN;
     __wbg_call_guard();
     wasm.protocolLoaded(ptr0, len0);
+}
+
+/**
+ * All that is wrong with a protocol's text, by line.
+ *
+ * # Errors
+ * The code for it has to be fetched first.
+ * @param {string} source
+ * @returns {TextProblem[]}
+ */
+export function protocolProblems(source) {
+    const ptr0 = passStringToWasm0(source, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+    const len0 = WASM_VECTOR_LEN;
+    let ret;
+    __wbg_call_guard();
+    ret = wasm.protocolProblems(ptr0, len0);
+    if (ret[2]) {
+        throw takeFromExternrefTable0(ret[1]);
+    }
+    return takeFromExternrefTable0(ret[0]);
 }
 
 /**

@@ -24,6 +24,7 @@ export const shared = {
 /** The style sheets that `addStyles` loads, below www/. In a bundle they keep only their file names. */
 export const LAZY_STYLES = [
   ...["history", "course", "explore", "editor"].map((name) => `features/${name}/${name}.css`),
+  "ui/search-report.css",
   "pages/main/forms.css",
   "pages/main/overlays.css",
 ];

@@ -1,4 +1,4 @@
-import{a as l,f as S,n as $,q as g,r as k,t as u,w as d}from"./shared-compare-course-editor-explore-forms-open-overlays-panels-scenario-share.js";import{lb as y}from"./shared.js";var q=64,w=1e4;function N(e,o,t,a){let{id:n,label:i,value:c,commit:r,problem:F}=o,b=s=>s>=t&&s<=(a??1/0),f=(s,E,v)=>{let I=()=>{let h=document.getElementById(n),x=Number(h.value)+s;b(x)&&r(h.value=String(x))},M=!b(Number(c)+s);return $(E,I,{look:"edge step",label:`${i}: ${v}`,title:v,disabled:M})},m=a===null||a-t<=q,B=l`
+import{a as l,f as S,n as $,q as g,r as k,t as u,w as d}from"./shared-compare-course-editor-explore-forms-open-overlays-panels-scenario-share.js";import{ib as y}from"./shared.js";var q=64,w=1e4;function N(e,o,t,a){let{id:n,label:i,value:c,commit:r,problem:F}=o,b=s=>s>=t&&s<=(a??1/0),f=(s,E,v)=>{let I=()=>{let h=document.getElementById(n),x=Number(h.value)+s;b(x)&&r(h.value=String(x))},M=!b(Number(c)+s);return $(E,I,{look:"edge step",label:`${i}: ${v}`,title:v,disabled:M})},m=a===null||a-t<=q,B=l`
     <span class=${m&&"stepper"}>
       ${m&&f(-1,"−",e.less)}
       <input type="number" id=${n} min=${t} max=${a} step="1" inputmode="numeric" aria-describedby="${n}-about"

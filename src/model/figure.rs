@@ -12,6 +12,7 @@ pub(crate) const TILED_NODES_MAX: u16 = 9;
 /// The figure of a cluster at one step. Without tiles, the page draws the nodes' cards on a circle.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
 pub struct Figure {
     /// The placement of the tiles.
     pub(crate) arrangement: Arrangement,
@@ -38,6 +39,12 @@ pub struct Figure {
     pub(crate) byzantine: Vec<u16>,
     /// The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
     pub(crate) summary: String,
+    /// True if the stage needs the row of a design: for actions, choices, output or a loop.
+    pub(crate) is_design: bool,
+    /// True if the source has declarations, by which it can be checked without options.
+    pub(crate) is_declared: bool,
+    /// For each command of a source `action`, `plain` if it takes no argument, or else `about`.
+    pub(crate) commands: Vec<&'static str>,
 }
 
 /// The placement of a figure's tiles.

@@ -18,6 +18,8 @@ pub(crate) struct Lanes {
     pub opening: Option<LaneEvent>,
     /// The steps after those. The first step of all holds the messages in flight and the state at that step.
     pub events: Vec<LaneEvent>,
+    /// The steps at which the loop of a liveness counterexample begins and ends.
+    pub cycle: Option<(u64, u64)>,
 }
 
 /// One step.
@@ -41,6 +43,8 @@ pub(crate) struct LaneEvent {
     pub is_violation: bool,
     /// True if a link is cut afterwards.
     pub is_cut: bool,
+    /// True if the cluster starts anew, so that the earlier messages were never sent.
+    pub starts_anew: bool,
     /// The messages that are sent.
     pub sent: Vec<Arrow>,
     /// The changes on the lanes.

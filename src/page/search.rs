@@ -146,6 +146,10 @@ impl SearchForm {
 
     /// The defaults for a search from [`start_of`] a run.
     pub(crate) fn from_start(scenario: &Scenario) -> Self {
+        if scenario.config.is_design() {
+            let declared = Scenario { budget: None, ..scenario.clone() };
+            return SearchForm::new(&explore::options(&declared));
+        }
         let mut form = SearchForm::new(&explore::options(scenario));
         // A found run brings the smallest budget that found it, and source code may do nothing without
         // commands.
@@ -330,6 +334,15 @@ impl SearchForm {
     }
 }
 
+impl SearchPlan {
+    /// One search without options, as the command line makes it of a source.
+    pub(crate) fn without_options() -> Self {
+        let request = format!("states {STATES}");
+        let level = BudgetLevel { budget: Vec::new(), seed: None, request, covers: vec![0] };
+        SearchPlan { levels: vec![level], off: Vec::new(), is_seeded: false, has_details: false }
+    }
+}
+
 /// An option once for each line of a text that is not blank.
 #[inline(never)]
 fn prefixed(option: &str, text: &str) -> Vec<String> {
@@ -373,4 +386,16 @@ pub(crate) fn start_of(timeline: &Timeline, rule: Option<&str>) -> Scenario {
     start.pace = Pace::ByHand;
     explore::add_second_client(&mut start);
     start
+}
+
+/// The start of a run for the editor's check: with the declared budget, and without exactly these rules.
+pub(crate) fn check_start(timeline: &Timeline, off: &str) -> Scenario {
+    let mut start = start_of(timeline, None);
+    let sheet = start.sheet();
+    start.config.rules = sheet.all_rules();
+    start.config.rules_off_at.clear();
+    for rule in off.split(' ').filter_map(|id| sheet.rule(id)) {
+        start.config.rules.remove(rule);
+    }
+    Scenario { budget: None, steps: Vec::new(), ..start }
 }

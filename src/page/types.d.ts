@@ -152,7 +152,7 @@ scenario: string,
  */
 nodes: number,
 /**
- * True if the text makes random choices, of which the searches try one outcome each.
+ * True if the text makes random choices. The report of a search says if it tried all outcomes.
  */
 isRandomised: boolean,
 /**
@@ -537,6 +537,32 @@ branches: number,
 };
 
 /**
+ * The present step of a design.
+ */
+export type DesignView = {
+/**
+ * Each node's declared role, or an empty text.
+ */
+roles: Array<string>,
+/**
+ * The node and the command of each action that would have an effect.
+ */
+actions: Array<[number, number]>,
+/**
+ * The outcomes of the last step's calls of `choose`.
+ */
+chosen: Array<string>,
+/**
+ * The lines that recent steps have printed, each with its step, the oldest first.
+ */
+printed: Array<[number, string]>,
+/**
+ * The ghost variables.
+ */
+ghost: Array<Field>,
+};
+
+/**
  * A task of the course: see [`assignment`].
  */
 export type Exercise = {
@@ -692,6 +718,18 @@ byzantine: Array<number>,
  * The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
  */
 summary: string,
+/**
+ * True if the stage needs the row of a design: for actions, choices, output or a loop.
+ */
+isDesign: boolean,
+/**
+ * True if the source has declarations, by which it can be checked without options.
+ */
+isDeclared: boolean,
+/**
+ * For each command of a source `action`, `plain` if it takes no argument, or else `about`.
+ */
+commands: Array<string>,
 };
 
 /**
@@ -719,6 +757,24 @@ meaning: string,
  * they can be: those that still meet are the nodes that carry the knowledge over.
  */
 quorums: Array<Quorum>,
+};
+
+/**
+ * A handler and its use.
+ */
+export type HandlerReport = {
+/**
+ * The name of its function.
+ */
+name: string,
+/**
+ * The line on which that begins.
+ */
+line: number,
+/**
+ * The number of transitions in which it ran. An action counts where it had an effect.
+ */
+count: number,
 };
 
 /**
@@ -912,6 +968,10 @@ isViolation: boolean,
  */
 isCut: boolean,
 /**
+ * True if the cluster starts anew, so that the earlier messages were never sent.
+ */
+startsAnew: boolean,
+/**
  * The messages that are sent.
  */
 sent: Array<Arrow>,
@@ -976,6 +1036,10 @@ opening: LaneEvent | null,
  * The steps after those. The first step of all holds the messages in flight and the state at that step.
  */
 events: Array<LaneEvent>,
+/**
+ * The steps at which the loop of a liveness counterexample begins and ends.
+ */
+cycle: [number, number] | null,
 };
 
 /**
@@ -990,6 +1054,28 @@ en: string | null,
  * Simplified Chinese.
  */
 zh: string | null,
+};
+
+/**
+ * The loop of the present branch.
+ */
+export type Lasso = {
+/**
+ * The step at which the loop begins.
+ */
+start: number,
+/**
+ * The step whose state is that of `start` again. It is `start` if nothing can happen any more.
+ */
+end: number,
+/**
+ * The liveness property that fails; empty if none does.
+ */
+property: string,
+/**
+ * Its docstring.
+ */
+text: string,
 };
 
 /**
@@ -1374,6 +1460,32 @@ zh: string | null,
 };
 
 /**
+ * A call of `choose` whose outcome the user may pick.
+ */
+export type OpenChoice = {
+/**
+ * The node that chooses.
+ */
+node: number,
+/**
+ * The line of the source that has the call.
+ */
+code: string,
+/**
+ * The outcomes to set before this one: those that were picked, and those of `random` between them.
+ */
+earlier: Array<number>,
+/**
+ * The first of its outcomes, in words.
+ */
+options: Array<string>,
+/**
+ * The number of all its outcomes.
+ */
+count: number,
+};
+
+/**
  * An operation that a client waits for.
  */
 export type OpenFrame = {
@@ -1513,6 +1625,32 @@ from: number,
  * The action at which it would have applied; `None` where it decides what a crash leaves.
  */
 at: number | null,
+};
+
+/**
+ * A property and its verdict.
+ */
+export type PropertyReport = {
+/**
+ * The name of its function, or its id.
+ */
+name: string,
+/**
+ * `invariant`, `reachability`, `liveness` or `consistency`.
+ */
+kind: string,
+/**
+ * Its description; it may be empty.
+ */
+text: string,
+/**
+ * The line of its function, or zero.
+ */
+line: number,
+/**
+ * `holds`, `violated`, `reached`, `unreached` or `undecided`.
+ */
+verdict: string,
 };
 
 /**
@@ -1805,6 +1943,36 @@ isSeeded: boolean,
  * True if more than the goal and the budget differs from the defaults.
  */
 hasDetails: boolean,
+};
+
+/**
+ * What a search has checked.
+ */
+export type SearchReport = {
+/**
+ * The properties that were declared or asked for.
+ */
+properties: Array<PropertyReport>,
+/**
+ * The model that was searched, in sentences.
+ */
+assumptions: Array<string>,
+/**
+ * What lay outside it, in sentences.
+ */
+notTried: Array<string>,
+/**
+ * The handlers of source code, by line.
+ */
+handlers: Array<HandlerReport>,
+/**
+ * The lines of handlers that never ran; none if the search ended early with a finding.
+ */
+unreachedLines: Array<number>,
+/**
+ * True if a choice had too many outcomes to try them all.
+ */
+isSampled: boolean,
 };
 
 /**

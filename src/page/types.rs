@@ -35,6 +35,10 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<session::ProtocolText>();
     types.visit::<session::LastView>();
     types.visit::<session::leaders::LeaderSpans>();
+    types.visit::<session::design::DesignView>();
+    types.visit::<session::design::OpenChoice>();
+    types.visit::<session::lasso::Lasso>();
+    types.visit::<explore::SearchReport>();
     types.visit::<session::setup::Setup>();
     types.visit::<super::bands::Bands>();
     types.visit::<super::history::HistoryFiles>();

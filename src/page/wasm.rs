@@ -7,6 +7,7 @@
 
 mod bands;
 mod course;
+mod design;
 mod editing;
 mod explorer;
 mod judging;
@@ -89,7 +90,7 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 7] = ["more", "judge", "explore", "course", "qr", "bands", "lanes"];
+const PARTS: [&str; 8] = ["more", "judge", "explore", "course", "qr", "bands", "lanes", "design"];
 
 /// Tells that the code that judges histories is there from now on.
 #[wasm_bindgen(js_name = judgeLoaded)]
@@ -463,10 +464,10 @@ impl Playground {
         plain(&self.session.checks())
     }
 
-    /// The scenario's expectations.
+    /// The scenario's expectations. With a bound on `work`, some may stay open until a later call.
     #[wasm_bindgen(unchecked_return_type = "ExpectationView[]")]
-    pub fn expectations(&self) -> Result<JsValue, JsValue> {
-        plain(&self.session.expectations())
+    pub fn expectations(&self, work: Option<u32>) -> Result<JsValue, JsValue> {
+        plain(&self.session.expectations_within(work.map_or(u64::MAX, u64::from)))
     }
 
     /// The narration at this moment, or null.

@@ -1,6 +1,7 @@
 //! Records for the space-time diagram: a small one for each action, kept beside it.
 
 use crate::model::action::{Action, ActionCode, ActionKind};
+use crate::model::command::Command;
 use crate::model::ids::{Endpoint, MessageId};
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
@@ -65,8 +66,12 @@ impl EventRecord {
             | ActionKind::SetClockRate { node: id, .. }
             | ActionKind::JumpClock { node: id, .. } => event.first = node(*id),
             ActionKind::Command { node: id, command, argument } => {
-                (event.first, event.second) = (node(*id), node(*argument));
-                event.kind = i32::from(*command);
+                let meaning = Command::new(*command, *argument);
+                event.first = node(*id);
+                event.kind = meaning.place().map_or(-1, i32::from);
+                if let Command::About(_, other) = meaning {
+                    event.second = node(other);
+                }
             }
             ActionKind::Lie { node: id, to, .. } => {
                 (event.first, event.second) = (node(*id), node(*to))

@@ -5,6 +5,7 @@
 
 mod checkpoints;
 mod diagram;
+mod expectations;
 mod export;
 mod mermaid;
 mod open;
@@ -88,13 +89,16 @@ pub struct Timeline {
     recent: Option<(BranchId, World)>,
     /// For each step of the scenario, the actions it unfolded to on the first branch.
     ranges: Vec<(u64, u64)>,
-    expectations: Vec<ExpectationResult>,
+    expectations: expectations::Expectations,
     /// The page's clock between two actions; the next action by hand happens then.
     moment_ms: u64,
     /// The record of the run, made while it is opened from a link.
     digest: Option<Digest>,
     /// The rest of the step at which the opening was interrupted.
     unfolding: Option<Unfolding>,
+    /// The number of actions up to the scenario's `loop`, that one included, and the cluster's fingerprint
+    /// there. `None` if the run does not end in that state.
+    loop_start: Option<(u64, u64)>,
 }
 
 impl Timeline {
@@ -119,10 +123,11 @@ impl Timeline {
             world,
             recent: None,
             ranges: Vec::new(),
-            expectations: Vec::new(),
+            expectations: Default::default(),
             moment_ms: 0,
             digest: None,
             unfolding: None,
+            loop_start: None,
         }
     }
 
@@ -154,11 +159,6 @@ impl Timeline {
     /// True if nothing is recorded after the present moment on its branch.
     pub fn is_at_end(&self) -> bool {
         self.cursor.index >= self.length(self.cursor.branch)
-    }
-
-    /// The expectations of the scenario, with their results.
-    pub fn expectations(&self) -> &[ExpectationResult] {
-        &self.expectations
     }
 
     fn branch(&self, id: BranchId) -> &Branch {
@@ -442,6 +442,13 @@ impl Timeline {
     /// The number of actions that the scenario's own steps unfolded to.
     pub fn own_length(&self) -> u64 {
         self.ranges.last().map_or(0, |(_, end)| *end)
+    }
+
+    /// The steps at which the scenario's loop begins and ends, if the branch is the scenario's own run.
+    pub(crate) fn loop_of(&self, branch: BranchId) -> Option<(u64, u64)> {
+        let end = self.own_length();
+        let start = self.loop_start.filter(|_| branch == BranchId(0) && self.length(branch) == end);
+        Some((start?.0, end))
     }
 
     fn present_statuses(&self) -> Vec<Status> {

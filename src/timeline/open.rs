@@ -6,15 +6,13 @@ use std::mem::take;
 
 use super::{BranchId, Moment, Timeline};
 use crate::model::action::Action;
+use crate::model::command::Command;
 use crate::scenario::link::Recorded;
 use crate::scenario::run::{Driver, StepError, Unfolding};
-use crate::scenario::{Scenario, Step, Words, expect, text};
+use crate::scenario::{Scenario, Step, Words, text};
 use crate::world::Refusal;
 use crate::world::{SetupError, World};
 use stdx::{phrase, worded};
-
-/// The work that an expectation counts for in a slice of the opening: one may judge a whole history.
-const EXPECTATION_WORK: u64 = 10_000;
 
 /// Why a scenario cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -126,7 +124,7 @@ impl Timeline {
     /// moment that the scenario opens at, and returns true.
     pub(crate) fn unfold(&mut self, work: u64) -> Result<bool, OpenError> {
         let (sheet, pace) = (self.scenario.sheet(), self.scenario.pace);
-        let mut until = self.world.work().saturating_add(work);
+        let until = self.world.work().saturating_add(work);
         while let Some(step) = self.scenario.steps.get(self.ranges.len()).cloned() {
             let number = self.ranges.len();
             let failed = |error| OpenError::Step {
@@ -148,16 +146,14 @@ impl Timeline {
                 }
             }
             self.ranges.push((self.own_length(), self.cursor.index));
-            if let Step::Expect(expectation) = &step {
-                self.expectations.push(ExpectationResult {
-                    step: number,
-                    index: self.cursor.index,
-                    text: text::print_step(sheet, &step),
-                    failure: expect::check(&self.world, expectation).err(),
-                });
-                until = until.saturating_sub(EXPECTATION_WORK);
+            if matches!(&step, Step::Act(kind) if Command::of(kind) == Some(Command::Loop)) {
+                self.loop_start = Some((self.cursor.index, self.world.cluster_fingerprint()));
+            }
+            if let Step::Expect(expectation) = step {
+                self.expectations.add(number, self.cursor.index, expectation);
             }
         }
+        self.loop_start.take_if(|(_, state)| *state != self.world.cluster_fingerprint());
         if let Some(digest) = &mut self.digest {
             digest.last = Some((self.cursor.index, (digest.fingerprint)(&self.world)));
         }
@@ -182,7 +178,7 @@ impl Timeline {
     /// Ends the opening where it is. The actions so far stay, and the steps that are not complete go.
     pub(crate) fn cut(&mut self) {
         self.scenario.steps.truncate(self.ranges.len());
-        (self.unfolding, self.digest) = (None, None);
+        (self.unfolding, self.digest, self.loop_start) = (None, None, None);
         self.seek(BranchId(0), self.scenario.open_at);
     }
 

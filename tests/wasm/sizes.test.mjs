@@ -10,16 +10,17 @@ const PKG = new URL("../../pkg/", import.meta.url);
 const CEILINGS = {
   "consensus_playground_bg.wasm": 138,
   "part_bands.wasm": 58,
-  "part_course.wasm": 51,
+  "part_course.wasm": 58,
+  "part_design.wasm": 9,
   "part_judge.wasm": 268,
   "part_lanes.wasm": 8,
-  "part_explore.wasm": 120,
-  "part_more.wasm": 134,
+  "part_explore.wasm": 172,
+  "part_more.wasm": 148,
   "part_qr.wasm": 7,
   "programs/traces_bg.wasm": 190,
   "protocol_abd.wasm": 36,
-  "protocol_gossip.wasm": 38,
-  "protocol_multi_paxos.wasm": 42,
+  "protocol_gossip.wasm": 39,
+  "protocol_multi_paxos.wasm": 43,
   "protocol_paxos.wasm": 42,
   "protocol_paxos_commit.wasm": 46,
   "protocol_primary_backup.wasm": 51,
@@ -29,7 +30,7 @@ const CEILINGS = {
   "protocol_three_phase_commit.wasm": 40,
   "protocol_total_order.wasm": 41,
   "protocol_two_phase_commit.wasm": 41,
-  "protocol_written.wasm": 231,
+  "protocol_written.wasm": 315,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */
 const SLACK = 1.4;

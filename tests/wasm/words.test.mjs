@@ -169,11 +169,14 @@ test("every sentence of every sheet stands in a table as a whole, and every id h
     const known = new Set();
     // Each text that ships for a protocol has a sheet of its own.
     const texts = scenarios.filter((one) => one.protocol === protocol).map(({ text }) => /^protocol .*/m.exec(text)[0]);
+    const { designs } = JSON.parse(read("words/terms.json"));
+    texts.push(...designs.filter((one) => one.protocol === protocol).map(({ id }) => `protocol ${protocol} ${id}`));
     for (const text of new Set([`protocol ${protocol}`, ...texts])) {
       const playground = Playground.fromText(`${text}\n`);
       const sheet = playground.sheet();
       for (const method of ["sheet", "about"]) {
         for (const words of wordsIn(method, playground[method]())) {
+          if (words) heard.add(words);
           if (words && !(words in own.words) && !(words in common.words) && !isCitation(words))
             missing.add(`${protocol}: ${words}`);
         }
@@ -259,7 +262,7 @@ test("templates have the same holes on both sides, and nothing stands in a table
   const sources = ["src/", "crates/", "www/", "course/"]
     .flatMap((folder) =>
       readdirSync(new URL(folder, root), { recursive: true })
-        .filter((name) => folder === "course/" || /\.(rs|js)$/.test(name))
+        .filter((name) => folder === "course/" || /\.(rs|js)$|designs.\w+\.py$/.test(name))
         .map((name) => String(read(`${folder}${name}`))),
     )
     .map((source) => source.replace(/\\\n\s*/g, "").replaceAll("\\u{b7}", "·"));

@@ -124,6 +124,7 @@ export class Playground {
   replayWith = this.#method("replayWith");
   searchText = this.#method("searchText");
   searchStart = this.#method("searchStart");
+  checkStart = this.#method("checkStart");
 
   // In `part_explore`
   searchOptions = this.#method("searchOptions");
@@ -131,6 +132,13 @@ export class Playground {
   searchPlan = this.#method("searchPlan");
   knownCounterexamples = this.#method("knownCounterexamples");
   after = this.#method("after");
+  checkPlan = this.#method("checkPlan");
+
+  // In `part_design`
+  design = this.#method("design");
+  openChoice = this.#method("openChoice");
+  choose = this.#method("choose");
+  lasso = this.#method("lasso");
 
   // In `part_lanes`, `part_course` and `part_judge`
   lanes = this.#method("lanes");

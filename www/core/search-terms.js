@@ -16,7 +16,8 @@ import { keptJson } from "./json-files.js";
  * @property {{scenario: string, at?: number}} picture the step that its thumbnail shows
  * @typedef {{name: Few, said: string[], subjects: Subject[]}} Family
  * @typedef {{id: string, title: Few, about: Few}} Page one of the site, named without `.html`
- * @typedef {{families: Family[], pages: Page[], own: {protocol: string, subject: string}, terms: Term[]}} Terms `own`
+ * @typedef {Pick<Subject, "id" | "protocol" | "name" | "about">} Example a source to start from
+ * @typedef {{families: Family[], designs: Example[], pages: Page[], own: {protocol: string, subject: string}, terms: Term[]}} Terms `own`
  *   is the source that a user's protocol starts from
  */
 

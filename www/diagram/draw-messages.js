@@ -55,7 +55,9 @@ export function drawLines(context, strokes, look, isAhead) {
       context.lineDashOffset = stroke.before;
     }
     context.beginPath();
-    context.moveTo(stroke.x1, stroke.y1);
+    // A message to its own sender first rises from the lane.
+    if (line.rise && stroke.before === 0) context.moveTo(stroke.x1, stroke.y1 + line.rise);
+    context.lineTo(stroke.x1, stroke.y1);
     context.lineTo(stroke.x2, stroke.y2);
     context.stroke();
     context.setLineDash([]);

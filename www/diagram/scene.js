@@ -1,13 +1,13 @@
 // The contents of the window, as a list of plain shapes with the action each belongs to.
 // Drawing and hit-testing both read it.
 
-import { A, B, CODE, Code, MESSAGE, SENT, VIOLATED } from "../core/action-rows.js";
+import { A, B, CODE, Code, KIND, MESSAGE, SENT, VIOLATED } from "../core/action-rows.js";
 import { clientY, endpointY, laneY } from "./layout.js";
 import { xOf } from "./time-scale.js";
 import { CLIENT_BASE, MESSAGE as FLYING, MESSAGE_STRIDE } from "../core/types.js";
 
 /**
- * @typedef {{ x1: number, y1: number, x2: number, y2: number, message: number, from: number, to: number, sent: number,
+ * @typedef {{ x1: number, y1: number, rise?: number, x2: number, y2: number, message: number, from: number, to: number, sent: number,
  *   state: "arrived"|"lost"|"flying", action: number }} Line
  * @typedef {{ x: number, y: number, action: number, timer: number, node: number }} Tick
  * @typedef {{ x1: number, x2: number, node: number, status: 1|2, action: number }} Band
@@ -64,17 +64,20 @@ export function sceneOf(given) {
       a = data[offset + A],
       b = data[offset + B];
     const here = x(index + 1);
+    // A choice and the start of a loop call no handler.
+    if (code === Code.COMMAND && data[offset + KIND] < 0) return;
     switch (code) {
       case Code.DELIVER:
       case Code.DROP: {
         const message = data[offset + MESSAGE],
           sent = data[offset + SENT];
         ended.add(message);
-        const [y1, y2] = [endpointY(layout, a), endpointY(layout, b)];
+        const [y1, y2, rise] = endsOf(layout, a, b);
         const lost = code === Code.DROP;
         scene.lines.push({
           x1: x(sent),
           y1,
+          rise,
           x2: here,
           y2: lost ? (y1 + y2) / 2 : y2,
           message,
@@ -168,8 +171,7 @@ function addFlying(scene, { flying, window, layout, cursor, playheadX }, ended) 
     const sentMs = flying[offset + FLYING.sentMs],
       dueMs = flying[offset + FLYING.dueMs];
     const part = dueMs > sentMs ? Math.min(0.9, Math.max(0.06, (cursor.nowMs - sentMs) / (dueMs - sentMs))) : 0.5;
-    const y1 = endpointY(layout, flying[offset + FLYING.from]),
-      y2 = endpointY(layout, flying[offset + FLYING.to]);
+    const [y1, y2, rise] = endsOf(layout, flying[offset + FLYING.from], flying[offset + FLYING.to]);
     const sent = flying[offset + FLYING.sentIndex];
     const x1 = xOf(window, sent);
     // Sent by the last action: a stub, so that one sees that something is under way.
@@ -177,6 +179,7 @@ function addFlying(scene, { flying, window, layout, cursor, playheadX }, ended) 
     scene.lines.push({
       x1,
       y1,
+      rise,
       x2,
       y2: y1 + (y2 - y1) * part,
       message: flying[offset + FLYING.id],
@@ -273,4 +276,13 @@ function distanceToLine({ x1, y1, x2, y2 }, px, py) {
     dy = y2 - y1;
   const part = Math.max(0, Math.min(1, ((px - x1) * dx + (py - y1) * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(px - x1 - part * dx, py - y1 - part * dy);
+}
+
+/**
+ * The heights of a message's ends. One to its own sender begins above the lane, which would else hide it.
+ * @param {import("./layout.js").Layout} layout @param {number} from @param {number} to
+ */
+function endsOf(layout, from, to) {
+  const rise = from === to ? 0.45 * layout.laneStep : 0;
+  return [endpointY(layout, from) - rise, endpointY(layout, to), rise];
 }

@@ -145,6 +145,8 @@ export class Embedded extends RunPage {
   #noticeEnd() {
     window.clearTimeout(this.#endTimer);
     if (!this.loops || !this.run.playground || this.taken) return;
+    const { loop } = this.playback;
+    if (loop && loop.start < loop.end) return;
     const { index, nowMs } = this.run.frame.cursor;
     const isOver = this.recorded > 0 ? index >= this.recorded : nowMs > UNRECORDED_MS;
     if (!isOver || prefersReducedMotion() || (!this.playback.playing && this.run.playground.nextMs() !== undefined))

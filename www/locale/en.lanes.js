@@ -17,4 +17,8 @@ export default {
   "lanes.lasted": "{what} for {ms} ms",
   "lanes.uneven": "not to scale",
   "lanes.ms": "{ms} ms",
+  "lanes.prefix": "prefix",
+  "lanes.prefixOnce": "prefix: happens once",
+  "lanes.loop": "loop: repeats for ever",
+  "lanes.stuck": "stuck for ever",
 };

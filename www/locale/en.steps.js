@@ -19,4 +19,7 @@ export default {
   "step.changes": "Without this, step {step} would go differently.",
   "step.end": "The final state needs this.",
   "step.last": "This is the state that the search looked for.",
+  "step.action": "{node} takes the action “{action}”.",
+  "step.choose": "The outcome of {node}’s next choice is set.",
+  "step.loop": "From here on the run repeats for ever.",
 };

@@ -18,4 +18,8 @@ export default {
   "lanes.lasted": "{what} {ms} 毫秒",
   "lanes.uneven": "未按比例",
   "lanes.ms": "{ms} 毫秒",
+  "lanes.prefix": "前缀",
+  "lanes.prefixOnce": "前缀：只发生一次",
+  "lanes.loop": "循环：永远重复",
+  "lanes.stuck": "永远停滞",
 };

@@ -20,4 +20,7 @@ export default {
   "step.changes": "没有这一步，第 {step} 步就会不同。",
   "step.end": "最终状态需要这一步。",
   "step.last": "这就是要寻找的状态。",
+  "step.action": "{node} 执行动作“{action}”。",
+  "step.choose": "{node} 下一次选择的结果已确定。",
+  "step.loop": "运行从这里开始永远重复。",
 };

@@ -1,6 +1,10 @@
-// The caption after an action of the user.
+// The actions of the user in menus and captions.
 
+import { plain } from "../core/names.js";
 import { clientSentence } from "./names.js";
+
+/** True if a command has a node as its argument. @param {import("./run.js").Run} run @param {number} command */
+export const takesNode = ({ frame }, command) => (frame.figure?.commands[command] ?? "about") === "about";
 
 /** The actions that have a description of their own. */
 const DESCRIBED = new Set([
@@ -24,6 +28,8 @@ export function actionWords(page, action) {
     return page.t(action.on ? "userAction.ruleOn" : "userAction.ruleOff", { rule });
   }
   const command = sheet.commands[action.command]?.name ?? "";
+  if (frame.figure?.commands[action.command] === "action")
+    return page.t("userAction.action", { node: named([action.node]), action: plain(command, sheet) });
   return page.t(DESCRIBED.has(action.type) ? `userAction.${action.type}` : "userAction.other", {
     node: nodes[action.node]?.name ?? "",
     client: clients[action.client]?.name ?? "",

@@ -21,7 +21,11 @@ export function endpointName({ frame: { nodes, clients } }, endpoint) {
 export function nodeName(page, { frame, sheet }, node) {
   const { name, status, view, diskHeld, clockRate } = frame.nodes[node];
   const parts = [page.t("a11y.node", { name })];
-  parts.push(status === "down" ? page.t("node.down") : view.role);
+  parts.push(
+    status === "down"
+      ? page.t("node.down")
+      : (frame.figure?.isDeclared && frame.figure.tiles[node]?.status) || view.role,
+  );
   if (status === "paused") parts.push(page.t("node.paused"));
   if (sheet.period) parts.push(`${sheet.period} ${view.period}`);
   parts.push(...view.badges);

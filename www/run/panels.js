@@ -5,6 +5,8 @@
  * @property {string} [without] explore: the rule to switch off; empty for none
  * @property {boolean} [start] explore: begin the search at once
  * @property {boolean} [focus] protocol: give the editor the focus
+ * @property {number} [line] protocol: the line to show
+ * @property {import("../core/search/search.js").Search} [search] protocol: mark what this search has reached
  */
 
 /** @typedef {{draw(diagram: any): void, tell(operation: number): string}} DiagramOverlay */

@@ -26,6 +26,8 @@ const NOT_READ = -2;
 export class RunPlayback extends Playback {
   /** True while a run that somebody has sent waits to be played. */
   #isInvited = false;
+  /** The steps that play round and round. @type {import("../../src/page/types.js").Lasso | null} */
+  loop = null;
   #beatMs = 0;
   #beatApplied = false;
   #readMs = 0;
@@ -49,6 +51,21 @@ export class RunPlayback extends Playback {
   invite(isInvited = true) {
     this.#isInvited = isInvited;
     this.page.emit("play");
+  }
+
+  /** @param {RunPlayback["loop"]} loop */
+  setLoop(loop) {
+    this.loop = loop;
+  }
+
+  /** At the end of a loop, goes back to its start. @returns {boolean} whether it did */
+  #goRound() {
+    const { loop } = this;
+    const { playground, frame } = this.page.run;
+    if (!loop || loop.start === loop.end || frame.cursor.index !== loop.end) return false;
+    playground.seek(0, loop.start);
+    this.jump();
+    return true;
   }
 
   /** Plays a run that was just opened, unless the user prefers no motion or must make the first move. */
@@ -85,6 +102,7 @@ export class RunPlayback extends Playback {
         if (index > 0) this.seek(branch, index - 1);
         return;
       }
+      this.#goRound();
       if (!run.playground.forward()) {
         this.end();
         return;
@@ -162,7 +180,7 @@ export class RunPlayback extends Playback {
   tick(passedMs) {
     if (this.#glide && (this.#glide.passedMs += passedMs) >= GLIDE_MS) this.#glide = null;
     if (!this.playing) return this.#glide !== null;
-    if (!this.page.run.byHand) return super.tick(passedMs);
+    if (!this.page.run.byHand && !this.loop) return super.tick(passedMs);
     this.#tickByHand(passedMs);
     return this.playing;
   }
@@ -170,7 +188,7 @@ export class RunPlayback extends Playback {
   start() {
     const { page } = this;
     const { byHand, about, frame } = page.run;
-    if (byHand && this.nextMs() === null) {
+    if (!this.#goRound() && byHand && this.nextMs() === null) {
       // At the end of a recording, playing starts it again.
       this.seek(frame.cursor.branch, about.openAt < frame.cursor.length ? about.openAt : 0);
       if (this.nextMs() === null) {
@@ -215,7 +233,9 @@ export class RunPlayback extends Playback {
     const limit = page.run.playground.limit();
     this.pause();
     if (limit) reportCut(page, limit);
-    else page.toast(page.t(page.run.byHand ? "toast.endByHand" : "toast.end"));
+    // The buttons of actions say what may happen next.
+    else if (page.run.byHand || !page.run.frame.figure?.commands.includes("action"))
+      page.toast(page.t(page.run.byHand ? "toast.endByHand" : "toast.end"));
   }
 
   /** @param {number} passedMs */
@@ -226,6 +246,7 @@ export class RunPlayback extends Playback {
       return;
     }
     if (!this.beat) {
+      this.#goRound();
       const next = this.nextMs();
       if (next === null) {
         this.pause();
@@ -284,7 +305,7 @@ export class RunPlayback extends Playback {
     this.#noteIndex = index;
     // Chinese says more per character.
     const length = page.words(note).length * (page.language === "zh" ? 2.6 : 1);
-    this.#readMs = length === 0 ? 0 : Math.min(4500, 700 + length * 26);
+    this.#readMs = length === 0 ? 0 : Math.min(this.loop ? BEAT_MS : 4500, 700 + length * 26);
   }
 
   /** A lesson explains a violation itself, and plays on. */

@@ -38,6 +38,8 @@ export class Run extends Simulation {
   view = "figure";
   /** Counts requests to open a run: only the last one opens. */
   #ticket = 0;
+  /** Returns true if it asks the user for the outcome of a choice, and acts after that. @type {(action: Action) => boolean} */
+  #chooser = () => false;
 
   /** True if the protocol is user-defined. */
   get hasSource() {
@@ -188,6 +190,7 @@ export class Run extends Simulation {
   #show(playground, detail, saves = true) {
     const { page } = this;
     page.playback.pause();
+    page.playback.setLoop(null);
     this.adopt(playground);
     page.lesson.leave();
     if (this.about.openAt > 0 && playground.cursor().index === 0) playground.seek(0, this.about.openAt);
@@ -216,6 +219,11 @@ export class Run extends Simulation {
 
   // ---- acting
 
+  /** @param {(action: Action) => boolean} chooser */
+  setChooser(chooser) {
+    this.#chooser = chooser;
+  }
+
   /**
    * Applies an action at the present time; a refusal is shown as a toast.
    * @param {Action} action
@@ -226,6 +234,8 @@ export class Run extends Simulation {
     const before = this.frame.cursor;
     try {
       if (!this.byHand) this.playground.setNow(Math.floor(page.playback.simMs));
+      if (!action.outcomes && this.#chooser(action)) return false;
+      for (const outcome of action.outcomes ?? []) this.playground.choose(action.chooser, outcome);
       this.playground.act(action);
     } catch (error) {
       if (isCoreError(error)) page.toast(reasonWords(page, error), "bad");

@@ -14,7 +14,7 @@ export class StageControls {
   /**
    * @param {import("./stage.js").Stage} stage
    * @param {import("../run/run-page.js").RunPage} app
-   * @param {Pick<StageOverlays, "open" | "close">} overlays
+   * @param {Pick<StageOverlays, "open" | "close" | "load">} overlays
    * @param {() => boolean} [hasInboxes]
    */
   constructor(stage, app, overlays, hasInboxes = () => true) {
@@ -25,7 +25,20 @@ export class StageControls {
     stage.area.append(host);
     this.gestures = new Gestures(this);
     app.on("selection", () => this.inboxes?.show(stage.hoveredNode));
+    /** True once the row of designs is asked for; or the run for which it could not be fetched. @type {unknown} */
+    let asked;
     app.on("change", () => {
+      const { frame, playground } = app.run;
+      if (frame.figure?.isDesign && asked !== true && asked !== playground) {
+        asked = true;
+        overlays
+          .load()
+          .then(({ addDesignBar }) => addDesignBar(this))
+          .catch((error) => {
+            asked = playground;
+            app.reportNotFetched(error);
+          });
+      }
       const isShown = !stage.watched && hasInboxes() && (!app.playback.playing || app.run.byHand);
       const Inboxes = isShown && drawingCode("inboxes");
       if (Inboxes) this.inboxes ??= new Inboxes(this, host);
@@ -53,10 +66,13 @@ export class StageControls {
   /** @param {number} node */
   openNode(node) {
     this.app.run.select({ type: "node", node });
-    this.overlays.open(({ openNodeMenu }) => {
-      const { x, y, w, h: height } = this.stage.layout.nodes[node];
-      openNodeMenu(this.app, node, this.#anchor(x, y, w / 2, height / 2));
-    });
+    this.overlays.open(({ openNodeMenu }) => openNodeMenu(this.app, node, this.anchorOfNode(node)));
+  }
+
+  /** @param {number} node */
+  anchorOfNode(node) {
+    const { x, y, w, h: height } = this.stage.layout.nodes[node];
+    return this.#anchor(x, y, w / 2, height / 2);
   }
 
   /** @param {number} client */

@@ -31,6 +31,9 @@ export function figureOf({ figure, nodes }, view, partsCode) {
       background: [],
       bystanders: [],
       byzantine: [],
+      commands: [],
+      isDesign: false,
+      isDeclared: false,
     };
     figure = { arrangement: "circle", tiles, summary: "", ...none };
   }

@@ -129,7 +129,8 @@ export default class Inboxes {
         { class: "inbox-all" },
         items.slice(0, 200).map((item) => {
           const button = this.#button(receiver, item);
-          button.addEventListener("click", () => this.overlays.close());
+          // First, since the item may open the menu of a choice.
+          button.addEventListener("click", () => this.overlays.close(), { capture: true });
           return button;
         }),
       );

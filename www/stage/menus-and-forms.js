@@ -8,3 +8,4 @@ addWords(english, () => import("../locale/zh.overlays.js"));
 export { closePopover, moveFocus, openPanel, popoverIsOpen, standIn } from "../ui/popover.js";
 export { openClientForm } from "./client-form.js";
 export { openMessageMenu, openNodeMenu, openTimerMenu } from "./menus.js";
+export { addDesignBar } from "./design-bar.js";

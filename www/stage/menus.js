@@ -1,6 +1,7 @@
 // The menus of the stage: what can be done to a node or a message, what is impossible now and why.
 
 import { endpointName } from "../run/names.js";
+import { takesNode } from "../run/action-words.js";
 import { isCoreError } from "../core/errors.js";
 import { fetchMore, isMoreThere } from "../core/engine.js";
 import { h, icon } from "../lib/dom.js";
@@ -137,7 +138,7 @@ export function openNodeMenu(app, node, anchor) {
   if (clockRate !== 1000) items.push(actionRow(app, app.t("node.trueClock"), "clock", rate(1000)));
   if (app.run.sheet.commands.length > 0 && !isByzantine) {
     items.push({ heading: app.t("node.commands") });
-    app.run.sheet.commands.forEach((command, at) => items.push({ content: commandRow(app, node, at, command) }));
+    app.run.sheet.commands.forEach((command, at) => items.push(commandRow(app, node, at, command)));
   }
   openMenu(anchor, { title: app.t("node.menu", { name }) }, items);
 }
@@ -151,7 +152,7 @@ function timerHint(app, dueMs) {
 }
 
 /**
- * A command of the protocol: one button for every node it can be aimed at.
+ * A command of the protocol: one button for every node it can be aimed at, if it takes one.
  * @param {RunPage} app
  * @param {number} node
  * @param {number} command
@@ -159,7 +160,9 @@ function timerHint(app, dueMs) {
  */
 function commandRow(app, node, command, words) {
   const label = app.run.sheet.names?.[words.name] ?? words.name;
-  return targetRow(app, label, words.text, { type: "command", node, command });
+  const action = { type: "command", node, command };
+  if (takesNode(app.run, command)) return { content: targetRow(app, label, words.text, action) };
+  return actionRow(app, label, "command", { ...action, argument: node });
 }
 
 /**

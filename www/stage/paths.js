@@ -86,7 +86,7 @@ export function pathBetween(layout, from, to, kind = -1) {
   const path =
     (isOfClient && !routed?.isDetour ? straight(layout, from, to) : null) ??
     routed ??
-    (from === to ? loop(a) : layout.isDots ? bowed(a, b, 0) : freePath(layout, a, b, from, to));
+    (from === to ? loop(layout, a) : layout.isDots ? bowed(a, b, 0) : freePath(layout, a, b, from, to));
   const margin = path.isStraight ? 6 : layout.isDots || layout.route ? 3 : MARGIN;
   path.ends ??= [a, b];
   path.start = leaves(path, path.ends[0], margin, margin, 0, 0.5);
@@ -121,12 +121,24 @@ function straight(layout, from, to) {
 }
 
 /**
- * A message to oneself goes round a loop above the node.
+ * A message to oneself goes round a loop, on the first side of the node that has room for its label.
+ * @param {import("./layout.js").Layout} layout
  * @param {Outline} a
  * @returns {Path}
  */
-function loop(a) {
-  return { ...bowed(a, a, 0), qx: a.x + a.halfW * 2.2, qy: a.y - a.halfH * 3.4 };
+function loop(layout, a) {
+  const [halfW, halfH] = [1.6 * LABEL.w * layout.em, 2.4 * LABEL.h * layout.em];
+  const paths = [0, 0, 1, -1].map((dx, side) => {
+    const dy = dx ? 0 : 2 * side - 1;
+    const end = (/** @type {number} */ by) => ({ ...a, x: a.x + by * dy * a.halfW, y: a.y + by * dx * a.halfH });
+    const [qx, qy] = [a.x + 2 * dx * (a.halfW + halfW + AIR), a.y + 2 * dy * (a.halfH + halfH + AIR)];
+    return { ...bowed(end(-0.8), end(0.8), 0), qx, qy };
+  });
+  const hasRoom = (/** @type {Path} */ path) => {
+    const label = { ...pointAt(path, 0.5), halfW, halfH: halfH / 2 };
+    return isInside(layout, label) && !outlines(layout).some((other) => overlap(label, other, 0));
+  };
+  return paths.find(hasRoom) ?? paths[Number(a.y < layout.height / 2)];
 }
 
 /**

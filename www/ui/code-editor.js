@@ -24,8 +24,8 @@ import { stopShortcuts } from "./components.js";
 
 /** @typedef {{line: number, column: number, message?: string}} Problem line and column count from one */
 
-/** @type {ReturnType<typeof StateEffect.define<Problem | null>>} */
-const setProblem = StateEffect.define();
+/** @type {ReturnType<typeof StateEffect.define<Problem[]>>} */
+const setProblems = StateEffect.define();
 
 /** A problem's message, below its line. */
 class ProblemLine extends WidgetType {
@@ -51,15 +51,17 @@ class ProblemLine extends WidgetType {
 const problems = StateField.define({
   create: () => Decoration.none,
   update(marks, { changes, effects, state }) {
-    const effect = effects.find((one) => one.is(setProblem));
+    const effect = effects.find((one) => one.is(setProblems));
     if (!effect) return marks.map(changes);
-    if (!effect.value) return Decoration.none;
-    const { from, to, end } = rangeOf(state, effect.value);
-    const { message } = effect.value;
-    return Decoration.set([
-      ...(to > from ? [Decoration.mark({ class: "cm-wrong" }).range(from, to)] : []),
-      ...(message ? [Decoration.widget({ widget: new ProblemLine(message), side: 1, block: true }).range(end)] : []),
-    ]);
+    const marksOf = (/** @type {Problem} */ problem) => {
+      const { from, to, end } = rangeOf(state, problem);
+      const { message } = problem;
+      return [
+        ...(to > from ? [Decoration.mark({ class: "cm-wrong" }).range(from, to)] : []),
+        ...(message ? [Decoration.widget({ widget: new ProblemLine(message), side: 1, block: true }).range(end)] : []),
+      ];
+    };
+    return Decoration.set(effect.value.flatMap(marksOf), true);
   },
   provide: (field) => [
     EditorView.decorations.from(field),
@@ -179,16 +181,16 @@ export class CodeEditor {
     this.#isSetting = true;
     this.view.dispatch({
       changes: { from: 0, to: this.view.state.doc.length, insert: text },
-      effects: setProblem.of(null),
+      effects: setProblems.of([]),
       annotations: [Transaction.addToHistory.of(canUndo), Transaction.userEvent.of("set")],
       filter: false,
     });
     this.#isSetting = false;
   }
 
-  /** Marks a problem, or none. @param {Problem | null} problem */
-  mark(problem) {
-    this.view.dispatch({ effects: setProblem.of(problem) });
+  /** Marks these problems, and no others. @param {Problem[]} found */
+  mark(found) {
+    this.view.dispatch({ effects: setProblems.of(found) });
   }
 
   /** @param {Problem} problem */

@@ -28,6 +28,19 @@ export const THEME = EditorView.theme({
   "&.cm-focused .cm-matchingBracket": { backgroundColor: "transparent", outline: "1px solid var(--soft)" },
   "&.cm-focused .cm-nonmatchingBracket": { backgroundColor: "transparent", outline: "1px solid var(--bad)" },
   ".cm-line.cm-task-gap": { backgroundColor: "var(--mark)", boxShadow: "inset 3px 0 var(--client)" },
+  ".cm-line.cm-reached": { boxShadow: "inset 3px 0 var(--append)" },
+  ".cm-line.cm-unreached": {
+    backgroundColor: "var(--t5)",
+    boxShadow: "inset 3px 0 var(--client)",
+    "--soft": "var(--ink)",
+  },
+  "[data-coverage]::after": {
+    content: "attr(data-coverage)",
+    float: "right",
+    textIndent: "0",
+    font: "650 12px/18px system-ui, sans-serif",
+  },
+  ".cm-reached::after": { color: "var(--append)" },
   ".cm-wrong": { textDecoration: "underline wavy var(--bad) 1.5px", textUnderlineOffset: "3px" },
   ".cm-figure": {
     display: "inline-block",

@@ -16,6 +16,9 @@ const FORMS = [
   /^(?<verb>timeout) (?<node>\w+) (?<timer>\S+)$/,
   /^(?<verb>invoke) (?<client>\w+) (?<operation>.+) to (?<node>\w+)$/,
   /^(?<verb>command) (?<node>\w+) (?<command>.+)$/,
+  /^(?<verb>action) (?<node>\w+) (?<action>.+)$/,
+  /^(?<verb>choose) (?<node>\w+) /,
+  /^(?<verb>loop)$/,
   /^(?<verb>crash|restart|lose-disk) (?<node>\w+)$/,
 ];
 
@@ -33,7 +36,7 @@ export function eventWords(app, line) {
  * @param {number} place of the step, from zero
  * @param {number} [before] the number of steps that the reader counts before the first one
  */
-export function reasonWords(app, { reasons = [] }, place, before = 0) {
+export function reasonWords(app, { reasons = [], lines }, place, before = 0) {
   if (!reasons[place]) return "";
   const { node, changes, sent, missed, neededBy, enables } = reasons[place];
   const comma = app.t("page.and");
@@ -43,7 +46,8 @@ export function reasonWords(app, { reasons = [] }, place, before = 0) {
     missed.length > 0 && app.t("step.missed", { rules: app.run.named(missed) }),
     node && facts.length > 0 && app.t("step.state", { node, facts: facts.join(comma) }),
     node && sent.length > 0 && app.t("step.sends", { node, kinds: sent.join(comma) }),
-    app.t(`step.${need}`, { step: before + (neededBy ?? 0) }),
+    // A loop has no final state.
+    (neededBy || !lines.includes("loop")) && app.t(`step.${need}`, { step: before + (neededBy ?? 0) }),
   ];
   return sentences.filter(Boolean).join(app.t("step.between"));
 }

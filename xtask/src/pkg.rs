@@ -48,6 +48,7 @@ const PARTS: &[Part] = &[
             "playground_bounds",
             "playground_caveats",
             "playground_changed",
+            "playground_checkStart",
             "playground_described",
             "playground_divergence",
             "playground_doubt",
@@ -83,6 +84,7 @@ const PARTS: &[Part] = &[
             "playground_text",
             "playground_tradeoff",
             "playground_withSetup",
+            "protocolProblems",
             "protocolText",
             "shippedText",
             "transcriptOf",
@@ -118,8 +120,10 @@ const PARTS: &[Part] = &[
             "explorer_fromText",
             "explorer_grade",
             "explorer_isRandomised",
+            "explorer_report",
             "explorer_view",
             "playground_after",
+            "playground_checkPlan",
             "playground_hunts",
             "playground_knownCounterexamples",
             "playground_searchForm",
@@ -143,6 +147,15 @@ const PARTS: &[Part] = &[
     Part { id: "qr", exports: &["playground_qrModules"] },
     Part { id: "bands", exports: &["bandsOf"] },
     Part { id: "lanes", exports: &["playground_lanes"] },
+    Part {
+        id: "design",
+        exports: &[
+            "playground_choose",
+            "playground_design",
+            "playground_lasso",
+            "playground_openChoice",
+        ],
+    },
 ];
 
 /// File names, with `/` after a folder, and their bytes.

@@ -59,10 +59,11 @@ pub fn split(module: &[u8], parts: &[Part]) -> Result<Split> {
     let registry = Registry::read(&linked)?;
     let owned = linked.owned(&linked.reached(&registry, parts)?);
     let late = write::late_exports(&linked, &owned, parts)?;
+    let shared = write::shared(&linked, &owned);
     let mut others = BTreeMap::new();
     for (id, own) in &owned {
         let kind = if registry.protocols.contains_key(id) { "protocol" } else { "part" };
-        others.insert(format!("{kind}_{id}"), write::part(&linked, own, &late)?);
+        others.insert(format!("{kind}_{id}"), write::part(&linked, own, &late, &shared)?);
     }
     Ok(Split { core: write::core(&linked, &owned, &late)?, others })
 }

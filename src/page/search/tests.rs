@@ -134,3 +134,14 @@ fn a_search_from_the_start_keeps_the_rules_that_are_off_now() {
     assert!(figure_8.header.last().unwrap().ends_with(" commit-only-own-term"));
     assert_eq!(SearchForm::from_start(&start), SearchForm::new(&explore::options(&start)));
 }
+
+#[test]
+fn the_check_of_a_design_has_its_declared_budget_and_the_rules_asked_for() {
+    let found = text::parse("protocol written outbox\nwithout outbox\nbudget drops 1\n").unwrap();
+    let start = check_start(&Timeline::open(found).unwrap(), "idempotency-key");
+    let fresh = text::parse("protocol written outbox\nwithout idempotency-key\n").unwrap();
+    assert_eq!(start.config.rules, fresh.config.rules);
+    let budget = |scenario, request| explore::open(scenario, request).unwrap().view().budget;
+    let plan = SearchPlan::without_options();
+    assert_eq!(budget(&start, &plan.levels[0].request), budget(&fresh, ""));
+}

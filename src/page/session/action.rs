@@ -98,13 +98,22 @@ impl ActionRequest {
 }
 
 impl Session {
+    /// As [`ActionRequest::kind`]. The argument of a command that takes none is ignored.
+    pub(crate) fn requested(&self, request: &ActionRequest) -> Result<(ActionKind, u32), String> {
+        let world = self.world();
+        let mut requested = request.kind(world.sheet())?;
+        if let ActionKind::Command { node, command, argument } = requested.0 {
+            requested.0 = world.config().command(command, argument).at(node);
+        }
+        Ok(requested)
+    }
+
     /// Applies an action now.
     ///
     /// # Errors
     /// Why it is impossible.
     pub fn act(&mut self, request: &ActionRequest) -> Result<(), SessionError> {
-        let sheet = self.world().sheet();
-        let (kind, span_ms) = request.kind(sheet).map_err(SessionError::request)?;
+        let (kind, span_ms) = self.requested(request).map_err(SessionError::request)?;
         if kind == ActionKind::Wait {
             if span_ms > SPAN_MS_MAX {
                 let most = u64::from(SPAN_MS_MAX);
@@ -121,7 +130,7 @@ impl Session {
 
     /// Why an action is impossible now; `None` where it is possible.
     pub fn refusal(&self, request: &ActionRequest) -> Option<SessionError> {
-        match request.kind(self.world().sheet()) {
+        match self.requested(request) {
             Ok((kind, _)) => self.impossible(&kind),
             Err(message) => Some(SessionError::request(message)),
         }
@@ -133,6 +142,10 @@ impl Session {
         let world = self.world();
         if let Err(refusal) = world.check(kind) {
             return Some(refusal.into());
+        }
+        // Outcomes that were picked for it must not be left over for a later step.
+        if matches!(kind, ActionKind::Command { node, .. } if world.outcomes_set(*node) > 0) {
+            return None;
         }
         let declined = world.refused(kind).map(SessionError::declined);
         declined.or_else(|| world.changes_nothing(kind).then(|| Refusal::NothingToDo.into()))

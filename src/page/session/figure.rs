@@ -3,7 +3,7 @@
 use super::opening::SLICE_WORK;
 use super::{Session, TextProblem};
 use crate::model::action::ActionKind;
-use crate::model::figure::{Figure, TILED_NODES_MAX};
+use crate::model::figure::{Arrangement, Figure, TILED_NODES_MAX};
 use crate::model::ids::NodeId;
 use crate::protocol::observation::{Observed, RecentSteps};
 use crate::scenario::{Pace, Scenario, Step};
@@ -53,6 +53,24 @@ impl Session {
 
     /// The figure of the present step. It does not depend on the way there.
     pub(crate) fn figure(&mut self) -> Figure {
+        let mut figure = self.figure_of_protocol();
+        let has_loop = self.timeline.loop_of(self.timeline.cursor().branch).is_some();
+        figure.is_design |= has_loop
+            || self.recent_worlds().iter().chain([self.world()]).any(|it| !it.printed().is_empty());
+        // Only lanes show a prefix and a loop side by side.
+        if has_loop && figure.arrangement == Arrangement::Circle {
+            figure.arrangement = Arrangement::Lanes;
+        }
+        figure
+    }
+
+    /// The worlds of the present branch that the last figure was made from.
+    pub(super) fn recent_worlds(&self) -> &[World] {
+        let recent = self.recent.as_ref().filter(|it| it.branch == self.timeline.cursor().branch);
+        recent.map_or(&[], |recent| &recent.worlds)
+    }
+
+    fn figure_of_protocol(&mut self) -> Figure {
         let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
         let world = timeline.world();
         let is_manual = timeline.scenario().pace == Pace::ByHand;

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::{LanguageWords, NoteView, Session};
 use crate::model::action::ActionKind;
+use crate::model::command::Command;
 use crate::model::ids::{ClientId, NodeId};
 use crate::scenario::Pace;
 use crate::world::{REPLY_KIND, REQUEST_KIND, World, kind_name};
@@ -201,7 +202,12 @@ fn action_json(world: &World, kind: &ActionKind) -> ActionJson {
         }
         ActionKind::Retry(client) => of_client("retry", client),
         ActionKind::GiveUp(client) => of_client("give-up", client),
-        ActionKind::Command { node, .. } => on_node("command", node),
+        ActionKind::Command { node, .. } => match Command::of(kind) {
+            Some(Command::Action(_)) => on_node("action", node),
+            Some(Command::Choice(_) | Command::InitialChoice(_)) => on_node("choose", node),
+            Some(Command::Loop) => plain("loop"),
+            _ => on_node("command", node),
+        },
         ActionKind::Corrupt(node) => on_node("corrupt", node),
         ActionKind::Lie { node, .. } => on_node("lie", node),
     }

@@ -2,6 +2,7 @@
 
 use super::Session;
 use crate::model::action::ActionKind;
+use crate::model::command::Command;
 use crate::model::figure::{Cell, CellState};
 use crate::model::ids::{Endpoint, MessageId, NodeId};
 use crate::model::lanes::{Arrow, LaneEvent, LaneMark, LaneMarkKind, Lanes};
@@ -40,7 +41,8 @@ impl Session {
         let known = if overlap <= last - first + 1 { overlap } else { 0 };
         let is_turned = known > 0 && known_first < first;
         let opening = is_turned.then(|| event(None, &timeline.world_at(cursor.branch, first)));
-        let mut lanes = Lanes { first, known, opening, events: Vec::new() };
+        let cycle = timeline.loop_of(cursor.branch);
+        let mut lanes = Lanes { first, known, opening, cycle, events: Vec::new() };
         if first + known > last {
             return lanes;
         }
@@ -79,6 +81,8 @@ fn event(step: Option<(&World, &ActionKind)>, world: &World) -> LaneEvent {
             sent.push(info.id);
         }
     });
+    let chosen = step.and_then(|(_, action)| Command::of(action));
+    event.starts_anew = matches!(chosen, Some(Command::InitialChoice(_)));
     event.sent = sent.iter().filter_map(|id| arrow(world, *id)).collect();
     let additions = world.lane_additions(before, &sent);
     for id in (0..world.config().nodes).map(NodeId) {
@@ -118,9 +122,11 @@ fn describe(event: &mut LaneEvent, before: &World, action: &ActionKind, world: &
         ActionKind::Fire { timer, .. } => {
             event.cause = sheet.timers[usize::from(timer.0)].name.to_owned();
         }
-        ActionKind::Command { command, .. } => {
-            event.cause = sheet.commands[usize::from(*command)].name.to_owned();
-        }
+        ActionKind::Command { .. } => match Command::of(action).and_then(Command::place) {
+            Some(place) => event.cause = sheet.commands[usize::from(place)].name.to_owned(),
+            // A choice shows in the step that meets it.
+            None => event.at = None,
+        },
         ActionKind::Invoke { client, .. } | ActionKind::Retry(client) => {
             event.at = Some(Endpoint::Client(*client).code());
         }
@@ -201,6 +207,14 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
         let brief = world.config().source().and_then(|_| world.node_card(id).cells.pop());
         let brief = brief.map(|cell| cell.text).filter(|text| !text.is_empty());
         marks.push(stamp(brief.unwrap_or(text), colour));
+    } else if world.config().is_design() {
+        let fields = now.durable.iter().chain(&now.volatile);
+        let mut pairs = fields.zip(earlier.durable.iter().chain(&earlier.volatile));
+        if let Some((field, _)) = pairs.find(|(field, former)| field != former) {
+            let mut mark = stamp(field.value.clone(), 0);
+            mark.cell.note.clone_from(&field.name);
+            marks.push(mark);
+        }
     } else if let Some(before) = before.filter(|_| present.is_none()) {
         let [was, is] = [before, world].map(|it| it.node_card(id).activity);
         if was != is && !is.is_empty() {

@@ -8,13 +8,18 @@ mod action;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod annotations;
 mod compare;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod design;
 mod error;
+mod expectations;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod figure;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod json;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod lanes;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod lasso;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod leaders;
 mod opening;
@@ -29,6 +34,8 @@ pub use action::ActionRequest;
 pub use error::SessionError;
 pub use prevention::{MissedView, PreventionView};
 pub use views::*;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use writing::protocol_problems;
 pub use writing::{ProtocolText, TextProblem, protocol_text, shipped_text};
 
 use crate::model::ids::{ClientId, MessageId, NodeId};
@@ -377,19 +384,6 @@ impl Session {
         sheet.invariants.iter().enumerate().map(state).collect()
     }
 
-    /// The scenario's expectations as far as the present moment has reached them.
-    pub fn expectations(&self) -> Vec<ExpectationView> {
-        let Moment { branch, index } = self.timeline.cursor();
-        let reached = index.min(self.timeline.shared_until(branch));
-        let view = |result: &crate::timeline::ExpectationResult| ExpectationView {
-            index: result.index,
-            text: result.text.clone(),
-            ok: (result.index <= reached).then_some(result.failure.is_none()),
-            why: result.failure.clone().filter(|_| result.index <= reached),
-        };
-        self.timeline.expectations().iter().map(view).collect()
-    }
-
     /// All narration of the present branch.
     pub fn notes(&self) -> Vec<NoteView> {
         let Moment { branch, .. } = self.timeline.cursor();
@@ -533,8 +527,11 @@ impl Session {
                 worded!("{0} sends “{1}” to {2}", client, operation, to.unwrap_or(NodeId(0)))
             }
             Command { node, command, argument } => {
-                let name = world.sheet().commands[usize::from(*command)].name;
-                match node == argument {
+                let Some(kind) = world.sheet().commands.get(usize::from(*command)) else {
+                    return world.describe(&action.kind);
+                };
+                let name = kind.name;
+                match node == argument || argument.0 >= world.config().nodes {
                     true => worded!("{0}: {1}", node, name),
                     false => worded!("{0}: {1} → {2}", node, name, argument),
                 }

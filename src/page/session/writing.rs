@@ -16,6 +16,8 @@ use serde::Serialize;
 
 use super::opening::DONE;
 use super::{ANSWER_WORK_MAX, Session, SessionError};
+use crate::model::command::Command;
+use crate::model::ids::NodeId;
 use crate::protocol::{Definition, Fault, Name, Sheet, Source};
 use crate::protocols::{self, WRITTEN};
 use crate::scenario::{Pace, Scenario, Step, text};
@@ -73,6 +75,14 @@ pub fn protocol_text(source: &str) -> Result<ProtocolText, SessionError> {
             ProtocolText { problem, names: Vec::new() }
         }
     })
+}
+
+/// All that is wrong with a text, by line.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn protocol_problems(source: &str) -> Result<Vec<TextProblem>, SessionError> {
+    let reader = define(Source::Usual)?.map_err(|fault| SessionError::text(fault.message))?;
+    let problem = |Fault { line, column, message }| TextProblem { line, column, message };
+    Ok(reader.faults(source).into_iter().map(problem).collect())
 }
 
 /// A shipped text by its name, such as `election`.
@@ -237,7 +247,13 @@ fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phr
         .definition
         .as_ref()
         .is_some_and(|it| is_edit_of(definition.source(), it.source()));
+    let former = old.config.design().cloned().unwrap_or_default();
+    let design = definition.design().cloned().unwrap_or_default();
     let mut new = Scenario::defined(definition);
+    // Another design brings its own cluster, and the steps were not made for it.
+    if design.is_declared && !is_edited {
+        return (new, None);
+    }
     let (sheet, config) = (new.sheet(), &old.config);
     // Title, description and notes are about the old protocol.
     if is_edited {
@@ -245,18 +261,33 @@ fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phr
         new.about.clone_from(&old.about);
     }
     (new.pace, new.budget, new.open_at) = (old.pace, old.budget, old.open_at);
-    new.config.nodes = config.nodes;
-    new.config.clients = config.clients;
+    // A declaration that was edited overrides what the run had.
+    if design.nodes == former.nodes {
+        new.config.nodes = config.nodes;
+    }
+    if design.budget.is_some() {
+        new.budget = None;
+    }
+    // A design has no clients until it gets its first operation.
+    if config.clients > 0 || !former.is_declared || !old_sheet.operations.is_empty() {
+        new.config.clients = config.clients;
+    }
     new.config.seed = config.seed;
     new.config.network = config.network;
-    new.config.links.clone_from(&config.links);
+    if design.is_ordered != former.is_ordered {
+        new.config.network.ordered = design.is_ordered;
+    }
+    let has_all_nodes = new.config.nodes >= config.nodes;
+    if has_all_nodes {
+        new.config.links.clone_from(&config.links);
+        new.config.clocks.clone_from(&config.clocks);
+    }
     new.config.client = config.client;
-    new.config.clocks.clone_from(&config.clocks);
     let off = old_sheet.all_rules().iter().filter(|rule| !config.rules.contains(*rule));
     for rule in off.filter_map(|rule| sheet.rule(old_sheet.rules[usize::from(rule.0)].id)) {
         new.config.rules.remove(rule);
     }
-    for (node, off) in config.rules_off_at.iter() {
+    for (node, off) in config.rules_off_at.iter().filter(|_| has_all_nodes) {
         for rule in
             off.iter().filter_map(|rule| sheet.rule(old_sheet.rules[usize::from(rule.0)].id))
         {
@@ -279,6 +310,9 @@ fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phr
     for step in &old.steps {
         if matches!(step, Step::Expect(_)) || !is_edited && matches!(step, Step::Note(..)) {
             continue;
+        }
+        if *step == Step::Act(Command::Loop.at(NodeId(0))) {
+            return (new, Some(phrase!("the loop, which only a new search can confirm.")));
         }
         let line = text::print_step(old_sheet, step);
         match text::parse_steps(&new, &line) {

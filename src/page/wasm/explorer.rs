@@ -62,6 +62,18 @@ impl Playground {
         crate::scenario::text::print(&search::start_of(self.session.timeline(), rule.as_deref()))
     }
 
+    /// The text for the editor's check, without the rules in `off`, between which are spaces.
+    #[wasm_bindgen(js_name = checkStart)]
+    pub fn check_start(&self, off: &str) -> String {
+        crate::scenario::text::print(&search::check_start(self.session.timeline(), off))
+    }
+
+    /// The search of that check.
+    #[wasm_bindgen(js_name = checkPlan, unchecked_return_type = "SearchPlan")]
+    pub fn check_plan(&self) -> Result<JsValue, JsValue> {
+        plain(&search::SearchPlan::without_options())
+    }
+
     /// The text from which a search begins: the run up to this moment.
     #[wasm_bindgen(js_name = searchText)]
     pub fn search_text(&self) -> String {
@@ -70,7 +82,7 @@ impl Playground {
     }
 
     /// The result of an action that would happen now; nothing changes. Takes its word as in
-    /// [`Playground::act`], the message, node or client that it is about, its timer, its operation. What
+    /// [`Playground::act`], the message, node or client that it is about, its timer or command, its operation. What
     /// belongs to a part takes no JavaScript object.
     #[wasm_bindgen(unchecked_return_type = "After")]
     pub fn after(
@@ -88,11 +100,13 @@ impl Playground {
             node: operation.is_none().then_some(about),
             client: Some(about),
             timer: Some(timer),
+            command: Some(timer),
+            argument: Some(about),
             from: vec![about],
             operation,
             ..ActionRequest::default()
         };
-        let kind = asked.kind(world.sheet());
+        let kind = self.session.requested(&asked);
         let (kind, _) = kind.map_err(|error| thrown(SessionError::request(error)))?;
         let after = explore::after(world, kind);
         plain(&after.map_err(|refusal| thrown(SessionError::from(refusal)))?)
@@ -122,7 +136,7 @@ impl Explorer {
         self.exploration.advance(states.into()).word().to_owned()
     }
 
-    /// True if the protocol makes random choices, of which the search tries one outcome each.
+    /// True if the protocol makes random choices. The report says whether all outcomes were tried.
     #[wasm_bindgen(js_name = isRandomised)]
     pub fn is_randomised(&self) -> bool {
         self.exploration.scenario().is_randomised()
@@ -147,6 +161,12 @@ impl Explorer {
     #[wasm_bindgen(unchecked_return_type = "ExplorationView")]
     pub fn view(&self) -> Result<JsValue, JsValue> {
         plain(&self.exploration.view())
+    }
+
+    /// Each property with its verdict, the assumptions, and how much of the source ran.
+    #[wasm_bindgen(unchecked_return_type = "SearchReport | null")]
+    pub fn report(&self) -> Result<JsValue, JsValue> {
+        plain(&self.exploration.report())
     }
 
     /// What the found run assumes; without one, what was not checked.

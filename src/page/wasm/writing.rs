@@ -17,6 +17,15 @@ pub fn protocol_text(source: &str) -> Result<JsValue, JsValue> {
     plain(&session::protocol_text(source).map_err(thrown)?)
 }
 
+/// All that is wrong with a protocol's text, by line.
+///
+/// # Errors
+/// The code for it has to be fetched first.
+#[wasm_bindgen(js_name = protocolProblems, unchecked_return_type = "TextProblem[]")]
+pub fn protocol_problems(source: &str) -> Result<JsValue, JsValue> {
+    plain(&session::protocol_problems(source).map_err(thrown)?)
+}
+
 /// A shipped protocol's text by its name.
 ///
 /// # Errors

@@ -85,7 +85,6 @@ async function explore({ text, isGoal }, request, memory) {
       withWordings({
         kind: "progress",
         view: explorer.view(),
-        isRandomised: explorer.isRandomised(),
         searchedMs,
         memoryBytes: memory.buffer.byteLength,
       }),
@@ -109,7 +108,9 @@ async function explore({ text, isGoal }, request, memory) {
   const story = word === "found" ? await told(explorer, text) : null;
   const grade = isGoal === undefined ? undefined : explorer.grade(isGoal);
   const why = grade === "undecided" ? explorer.doubt(Boolean(isGoal)) : undefined;
-  scope.postMessage(withWordings({ kind: "done", story, grade, why, caveats: explorer.caveats() }));
+  scope.postMessage(
+    withWordings({ kind: "done", story, grade, why, caveats: explorer.caveats(), report: explorer.report() }),
+  );
 }
 
 /**

@@ -15,7 +15,8 @@ import { learn } from "../../i18n/i18n.js";
  * @typedef {{language: string, title: string, note: string}} Caption the words under which a run is sent to others
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState
  * @typedef {Plan["levels"][number] & {state: LevelState, view: View | null, searchedMs: number, lane: number, memoryBytes: number, worker: Worker | null,
- *   why: string, caveats: import("../../../src/page/types.js").Caveat[]}} Level lane: several budgets are searched beside each other, a worker each
+ *   why: string, caveats: import("../../../src/page/types.js").Caveat[],
+ *   report?: import("../../../src/page/types.js").SearchReport | null}} Level lane: several budgets are searched beside each other, a worker each
  * @typedef {{text: string, form: Form, plan: Plan, from: From}} Request
  * @typedef {"running"|"paused"|"found"|"exhausted"|"limited"|"stopped"|"died"|"refused"} SearchState
  */
@@ -32,7 +33,7 @@ export class Search {
   story = null;
   /** @type {Level | null} where something was found */
   found = null;
-  /** True if the protocol makes random choices, of which one outcome each is tried. */
+  /** True if a random choice had too many outcomes to try them all. */
   isRandomised = false;
   /** Why it did not even begin. */
   problem = "";
@@ -142,8 +143,12 @@ export class Search {
 
   /** What the found run assumes; without one, what the largest finished search did not check. */
   get caveats() {
-    const finished = this.covered().at(-1) ?? this.levels.filter(({ caveats }) => caveats.length > 0).at(-1);
-    return (this.found ?? finished)?.caveats ?? [];
+    return this.reported?.caveats ?? [];
+  }
+
+  /** The level that speaks for all: the one that found a run, or else the largest that has finished. */
+  get reported() {
+    return this.found ?? this.covered().at(-1) ?? this.levels.findLast(({ report }) => report);
   }
 
   /** True if every run within one budget is a run within the other. @param {Level} large @param {Level} small */
@@ -198,7 +203,6 @@ export class Search {
     if (level.worker === null) return;
     learn(data);
     if (data.kind === "progress") {
-      this.isRandomised = data.isRandomised;
       Object.assign(level, { view: data.view, searchedMs: data.searchedMs, memoryBytes: data.memoryBytes });
       const held = this.levels.reduce((sum, { worker, memoryBytes }) => sum + (worker ? memoryBytes : 0), 0);
       this.memoryMostBytes = Math.max(this.memoryMostBytes, held);
@@ -212,7 +216,8 @@ export class Search {
     } else if (data.kind === "failed") {
       this.#die(level, data.why);
     } else {
-      level.caveats = data.caveats;
+      Object.assign(level, { caveats: data.caveats, report: data.report });
+      this.isRandomised ||= Boolean(data.report?.isSampled);
       this.#finish(level, data.story);
     }
   }

@@ -18,6 +18,7 @@ import {
   tags,
 } from "../../vendor/codemirror.js";
 import { offered } from "./completion.js";
+import { coverage, setCoverage } from "./coverage.js";
 import { gapsIn, hiding, indentAfterPass, isHandout, markedGaps, onlyInGaps } from "./gaps.js";
 import { isForReading, readOnly } from "./numbers.js";
 
@@ -51,6 +52,7 @@ export class SourceEditor extends CodeEditor {
       autocompletion({ override: [(context) => offered(context, this.names)], icons: false }),
       keymap.of([indentWithTab]),
       markedGaps,
+      coverage,
       access.of([]),
     ]);
     this.#access = access;
@@ -71,6 +73,12 @@ export class SourceEditor extends CodeEditor {
       this.view.dispatch({ selection: { anchor: isEmpty ? gap.to - "pass".length : gap.to, head: gap.to } });
     }
     this.#showGap();
+  }
+
+  /** @param {import("./coverage.js").LineMark[]} marks */
+  setCoverage(marks) {
+    // An edit has removed them already, and nothing may be dispatched during it.
+    if (marks.length + this.view.state.field(coverage).size > 0) this.view.dispatch({ effects: setCoverage.of(marks) });
   }
 
   focus() {

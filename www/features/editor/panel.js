@@ -1,16 +1,17 @@
 // A protocol's source beside the stage. While the user types, the open run is replayed with the new source; if that has
 // an error, the last valid run stays and the error is shown below its line.
 
-import { protocolText } from "../../../pkg/consensus_playground.js";
+import { protocolProblems, protocolText } from "../../../pkg/consensus_playground.js";
 import { callCore } from "../../core/engine.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
-import { sourceOf, termTable } from "../../core/search-terms.js";
 import { h } from "../../lib/dom.js";
 import { yieldToBrowser } from "../../run/page.js";
 import { sourcesOf } from "../../run/saved-runs.js";
-import { button, buttons, heading, icon, link } from "../../ui/components.js";
+import { button, buttons, icon, joined, link } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
+import { createCheck } from "./check.js";
 import { SourceEditor } from "./code.js";
+import { allExamples, exampleList, openDesignMenu } from "./examples.js";
 import { checksumOf, isHandout, isTask } from "./gaps.js";
 import { numberField } from "./number-field.js";
 import { Rewriting } from "./rewriting.js";
@@ -23,6 +24,8 @@ import { createTask } from "./task.js";
 const PAUSE_MS = 20;
 /** A first error is shown after this pause, since it may be a half-written word. */
 const PATIENCE_MS = 500;
+/** The status links to so many errors. */
+const LINKS_MAX = 10;
 /** A new task has at most so many nodes, so that its searches end. */
 const TASK_NODES = 3;
 /** The figure is tried at so many steps of a run, and later at each step that is shown. */
@@ -33,11 +36,11 @@ export function create(host, app) {
   const rewriting = new Rewriting(app);
   /** Where the run diverges with this source, in words; empty if nowhere; null before the first change. @type {string | null} */
   let divergence = null;
-  /** @type {Problem | null} */
-  let problem = null;
+  /** @type {Problem[]} */
+  let problems = [];
   /** The source that runs; none if the protocol is built in. @type {string | undefined} */
   let running;
-  /** What a built-in protocol's panel offers instead: the sources to start from. @type {import("../../core/search-terms.js").Subject[] | null} */
+  /** What a built-in protocol's panel offers instead: the sources to start from. @type {import("../../core/search-terms.js").Example[] | null} */
   let examples = null;
   /** The number that was tapped. @type {import("./numbers.js").Literal | null} */
   let number = null;
@@ -50,6 +53,8 @@ export function create(host, app) {
   let figure = {};
   /** True if the editor gets the focus as soon as it has its text. */
   let wantsFocus = false;
+  /** The line to show as soon as the editor has its text. @type {import("../../run/panels.js").PanelRequest | undefined} */
+  let wanted;
   let pause = 0,
     patience = 0;
 
@@ -64,7 +69,10 @@ export function create(host, app) {
     onLocked: () => app.toast(app.t("task.locked")),
   });
 
+  const check = createCheck(app, code, show);
+
   function onInput() {
+    check.clear();
     app.playback.pause();
     clearTimeout(pause);
     clearTimeout(patience);
@@ -81,16 +89,16 @@ export function create(host, app) {
     const { text } = code;
     isStopped = false;
     if (text === running) {
-      settle(null);
+      settle([]);
       return;
     }
     try {
       const reading = callCore(() => protocolText(text));
       if (reading.problem) {
-        const found = { ...reading.problem, message: app.say(reading.problem.message) };
+        const found = callCore(() => protocolProblems(text)).map((one) => ({ ...one, message: app.say(one.message) }));
         task.follow(null);
         // An error that is shown already is updated at once; a first one may be a half-written word.
-        if (problem) settle(found);
+        if (problems.length > 0) settle(found);
         else patience = window.setTimeout(() => settle(found), PATIENCE_MS);
         return;
       }
@@ -99,21 +107,21 @@ export function create(host, app) {
       if (turn !== null) [divergence, running] = [turn, text];
       if (code.text !== text || running === undefined) return;
       isStopped = turn === null;
-      settle(null);
+      settle([]);
     } catch (error) {
       if (!isCoreError(error)) {
         app.fail(error);
         return;
       }
-      settle({ line: error.line ?? 1, column: error.column ?? 1, message: app.say(error.message) });
+      settle([{ line: error.line ?? 1, column: error.column ?? 1, message: app.say(error.message) }]);
     }
   }
 
-  /** @param {Problem | null} found */
+  /** @param {Problem[]} found */
   function settle(found) {
-    if (found || problem) code.mark(found);
-    problem = found;
-    task.follow(found ? null : code.text);
+    if (found.length + problems.length > 0) code.mark(found);
+    problems = found;
+    task.follow(found.length > 0 ? null : code.text);
     show();
   }
 
@@ -124,7 +132,8 @@ export function create(host, app) {
     answer = undefined;
     clearTimeout(pause);
     clearTimeout(patience);
-    problem = divergence = number = null;
+    problems = [];
+    divergence = number = null;
     running = undefined;
     load();
   }
@@ -164,14 +173,20 @@ export function create(host, app) {
   async function loadExamples() {
     examples ??= [];
     show();
-    const { families } = await termTable();
-    examples &&= families.flatMap(({ subjects }) => subjects).filter(sourceOf);
+    const all = await allExamples();
+    examples &&= all;
     update();
   }
 
   /** @param {import("../../run/panels.js").PanelRequest} [request] */
   function update(request) {
     show();
+    if (request?.line) wanted = request;
+    if (wanted?.line && running !== undefined) {
+      if (wanted.search) check.adopt(wanted.search);
+      code.goTo({ line: wanted.line, column: 1 });
+      wanted = undefined;
+    }
     wantsFocus ||= Boolean(request?.focus);
     const example = /** @type {HTMLElement | null} */ (host.querySelector(".protocol-starts button"));
     if (!wantsFocus || (running === undefined && !example)) return;
@@ -182,7 +197,7 @@ export function create(host, app) {
   /** A failing function of `show(…)` stops no run, and would else only leave a gap in the figure. */
   function figureWarning() {
     const { playground, frame } = app.run;
-    if (!playground || running === undefined || problem || !app.run.hasSource) return null;
+    if (!playground || running === undefined || problems.length > 0 || !app.run.hasSource) return null;
     if (figure.playground !== playground) figure = { playground, failure: playground.figureFailure(0, FIGURE_STEPS) };
     const failure = (figure.failure ??= playground.figureFailure(frame.cursor.index, frame.cursor.index + 1));
     if (!failure) return null;
@@ -196,12 +211,22 @@ export function create(host, app) {
 
   function show() {
     code.setLabel(app.t("protocol.editor"));
-    /** @param {"run" | "break" | "share" | "task"} name @param {string} iconName @param {() => void} onclick */
+    // A design says itself what to search; for other sources the explorer tries rising budgets.
+    const search = app.run.frame?.figure?.isDeclared ? "check" : "break";
+    const startSearch = async () => {
+      if (pause) await read();
+      if (code.text !== running) return;
+      if (search === "check") await check.start();
+      else app.panels.show("explore", { without: "", start: true });
+    };
+    const offerDesigns = (/** @type {Event} */ { currentTarget }) =>
+      openDesignMenu(app, /** @type {Element} */ (currentTarget)).catch((error) => app.reportNotFetched(error));
+    /** @param {"run" | "break" | "check" | "designs" | "share" | "task"} name @param {string} iconName @param {(event: Event) => unknown} onclick */
     const action = (name, iconName, onclick) =>
       button([icon(iconName, 15), app.t(`protocol.${name}`)], onclick, {
         name,
-        look: name === "break" ? "strong" : "edge",
-        reason: name === "break" && (problem || isStopped) ? app.t("protocol.mendFirst") : null,
+        look: name === search ? "strong" : "edge",
+        reason: name === search && (problems.length > 0 || isStopped) ? app.t("protocol.mendFirst") : null,
       });
     const playFromStart = () => {
       app.playback.seek(app.run.frame.cursor.branch, 0);
@@ -215,11 +240,12 @@ export function create(host, app) {
             ${number && numberField(app, number, setNumber)}
             ${figureWarning()}
             ${isUnsaved() && html`<p class="bad warn">${app.t("protocol.unsaved")}</p>`}
-            <p role="status" class=${problem ? "bad" : (isStopped || (answer && !hasTyped)) && "notice"}>${status()}</p>
+            <p role="status" class=${problems.length > 0 ? "bad" : (isStopped || (answer && !hasTyped)) && "notice"}>${status()}</p>
             ${buttons(
               action("run", "play", playFromStart),
-              action("break", "search", () => app.panels.show("explore", { without: "", start: true })),
+              action(search, "search", startSearch),
               action("share", "share", () => app.panels.show("share")),
+              action("designs", "down", offerDesigns),
               action("task", "steps", makeTask),
             )}
           </div>
@@ -230,14 +256,18 @@ export function create(host, app) {
   }
 
   function status() {
-    const error = problem;
+    const [error] = problems;
+    if (problems.length > 1) {
+      const lines = problems.slice(0, LINKS_MAX).map((one) => link(String(one.line), () => code.goTo(one)));
+      return [app.t("protocol.wrongLines", { count: problems.length }), " ", joined(lines, app.t("page.and"))];
+    }
     if (error)
       return html`${link(app.t("protocol.wrong", { line: error.line }), () => code.goTo(error))} ${app.t("protocol.lastRan")}`;
     if (isStopped)
       return html`${app.t("protocol.stopped")} ${app.t("protocol.lastRan")} ${link(app.t("protocol.again"), read)}`;
     if (answer && !hasTyped)
       return html`${app.t("task.saved")} ${link(app.t("task.restore"), () => app.savedRuns.restore(answer).catch((error) => app.reportError(error)))}`;
-    const words = divergence || app.t(divergence === null ? "protocol.begin" : "protocol.same");
+    const words = check.status() || divergence || app.t(divergence === null ? "protocol.begin" : "protocol.same");
     // The violation's card waits behind the panel.
     const isViolated = app.run.frame.last.violated.length > 0;
     return html`${words} ${isViolated && link(app.t("protocol.broken"), () => app.panels.show(""))}`;
@@ -270,7 +300,7 @@ export function create(host, app) {
   addEventListener("beforeunload", (event) => app.savedRuns.hasUnstoredSource && event.preventDefault());
   app.on("language", () => {
     // Reading again translates the problem.
-    if (problem) void read();
+    if (problems.length > 0) void read();
     figure = {};
     task.show();
   });
@@ -290,17 +320,4 @@ function savedAnswer({ savedRuns }, shown) {
     const [source = ""] = sourcesOf(saved);
     return checksumOf(source) === checksum && source.trim() !== shown.trim();
   });
-}
-
-/** The sources that a user-defined protocol may start from. @param {App} app @param {import("../../core/search-terms.js").Subject[]} examples */
-function exampleList(app, examples) {
-  const open = (/** @type {string} */ text) => app.run.openText(text).catch((error) => app.reportError(error));
-  return html`
-    <div class="protocol-starts">
-      ${heading(app.t("protocol.own"))}
-      <p>${app.t("protocol.builtIn", { title: app.run.sheet.title })}</p>
-      ${examples.map(({ id, protocol, name, about }) =>
-        button(app.words(name), () => open(`protocol ${protocol} ${id}\n`), { title: app.words(about) }),
-      )}
-    </div>`;
 }

@@ -22,7 +22,9 @@ export function goalWords(app, { goal, goalText }) {
  */
 export function subjectOf(app) {
   const { id, timers, rules, operations } = app.run.sheet;
-  return JSON.stringify([id, timers.map(({ name }) => name), rules.map((rule) => rule.id), operations]);
+  // A design declares its own budget.
+  const declared = app.run.frame.figure?.isDeclared && app.run.playground.program()?.trim();
+  return JSON.stringify([id, timers.map(({ name }) => name), rules.map((rule) => rule.id), operations, declared]);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { button, buttons, quiet } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
+import { stateWords } from "../../ui/search-report.js";
 import { originWords, resultView, violationWords } from "./result.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -9,13 +10,6 @@ import { originWords, resultView, violationWords } from "./result.js";
 
 /** @param {App} app @param {number} value */
 const count = (app, value) => Math.round(value).toLocaleString(app.language);
-
-/** @param {App} app @param {Search} search */
-function stateWords(app, { state, isRandomised, caveats }) {
-  if (state !== "exhausted") return app.t(`explore.state.${state}`);
-  if (caveats.some(({ inconclusive }) => inconclusive)) return app.t("explore.state.inconclusive");
-  return app.t(isRandomised ? "explore.state.randomised" : "explore.state.exhausted");
-}
 
 /** The progress in one sentence, for screen readers. @param {App} app @param {Search} search */
 export function statusWords(app, search) {

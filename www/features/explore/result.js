@@ -6,6 +6,7 @@ import { prefersReducedMotion } from "../../lib/theme.js";
 import { button, buttons, details, heading, quiet } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
+import { ROUTINE, caveatList, reportView } from "../../ui/search-report.js";
 import { narrate, reasonWords } from "../../ui/search-steps.js";
 import { budgetWords, copyField } from "../../ui/search-words.js";
 import { PRUNED, goalWords, propertyWords } from "./parts.js";
@@ -20,8 +21,6 @@ import { PRUNED, goalWords, propertyWords } from "./parts.js";
 const FIND_SHORTEST = ["breadth", "deepening"];
 /** The limits that end a search early, in the core's words. */
 const [STATES_REACHED, DEPTH_REACHED] = ["states reached", "depth reached"];
-/** The kinds of caveat that nearly every search has. */
-const ROUTINE = ["cluster", "budget", "liveness", "obsolete"];
 /** Only the smallest unfinished budgets are listed. */
 const UNFINISHED_MAX = 4;
 
@@ -32,16 +31,10 @@ const opened = new WeakMap();
 export function resultView(app, search, statistics) {
   if (search.isOpen) return statistics;
   if (search.state === "refused") return html`<p class="warn" role="alert">${app.say(search.problem)}</p>`;
-  const result = search.state === "found" ? foundRun(app, search) : [caveats(app, search), coverage(app, search)];
-  return [result, statistics, limits(app, search)];
-}
-
-/** The caveats that a reader must not miss; the others are folded away. @param {App} app @param {Search} search */
-function caveats(app, search) {
-  const shown = search.caveats.filter(({ kind }) => !ROUTINE.includes(kind));
-  const item = (/** @type {(typeof shown)[number]} */ { text, inconclusive }) =>
-    html`<li class=${inconclusive ? "warn" : ""}>${app.say(text)}</li>`;
-  return shown.length > 0 && html`<ul class="explore-caveats">${shown.map(item)}</ul>`;
+  const result = search.state === "found" ? foundRun(app, search) : [caveatList(app, search), coverage(app, search)];
+  const isOpenSource = search.text.includes(app.run.playground.program()?.trim() ?? "\0");
+  const report = reportView(app, search, (line) => isOpenSource && app.panels.show("protocol", { line, search }));
+  return [result, report, statistics, limits(app, search)];
 }
 
 /** The searched protocol need not be the open one; if it is, that has the page's language. @param {App} app @param {Search} search */
@@ -90,7 +83,7 @@ function foundRun(app, search) {
       ${property && html`<p class="why">${app.say(why ?? "")}</p>`}
       ${quiet(app.t(within, { budget: budgetWords(app, found.budget) }) + seedWords(app, found.seed))}
     </div>
-    ${caveats(app, search)}
+    ${caveatList(app, search)}
     ${buttons(
       button(app.t("explore.play"), () => play(app, search), { look: "strong", name: "play" }),
       opened.get(app.run.playground) === story &&
@@ -191,7 +184,9 @@ function limits(app, search) {
     // This stands for the core's note on the budget, whose words are those of the command line.
     app.t("explore.assumes.budget"),
     app.t("explore.assumes.time"),
-    ...search.caveats.map(({ kind, text }) => ROUTINE.includes(kind) && kind !== "budget" && app.say(text)),
+    ...search.caveats.map(
+      ({ kind, text }) => ROUTINE.includes(kind) && !["budget", "cluster"].includes(kind) && app.say(text),
+    ),
     ...PRUNED.map(
       (name, index) =>
         pruned[index] > 0 && app.t(`explore.pruned.${name}`, { count: pruned[index].toLocaleString(app.language) }),

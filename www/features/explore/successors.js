@@ -85,8 +85,8 @@ function edge(app, action, { text, same, sent, state, violated }) {
  * @param {Action} action
  * @returns {After}
  */
-function outcome(app, { type, message, node, client, side, timer, operation }) {
-  return app.run.playground.after(type, message ?? node ?? client ?? side?.[0] ?? 0, timer ?? 0, operation);
+function outcome(app, { type, message, node, client, side, timer, command, operation }) {
+  return app.run.playground.after(type, message ?? node ?? client ?? side?.[0] ?? 0, timer ?? command ?? 0, operation);
 }
 
 /**
@@ -117,6 +117,10 @@ function candidates(app) {
     app.run.sheet.timers.forEach((timer, index) =>
       add({ type: "fire", node, timer: index }, "timeout {0} {1}", name, timer.name),
     );
+    app.run.sheet.commands.forEach((action, command) => {
+      if (app.run.frame.figure?.commands[command] !== "action") return;
+      add({ type: "command", node, command, argument: node }, "{0}: {1}", name, action.name);
+    });
   });
   /** @type {{offers: string[]}} */
   const { offers } = app.run.playground.searchOptions();

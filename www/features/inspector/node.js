@@ -3,6 +3,7 @@
 import { button, details, heading, options, quiet, withValue } from "../../ui/components.js";
 import { html, keyed } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
+import { takesNode } from "../../run/action-words.js";
 import { actionButton, buttonGroup, factTable } from "./facts.js";
 import { logTable } from "./logs.js";
 import { lastAction } from "./overview.js";
@@ -44,7 +45,7 @@ export function nodeView(app, node) {
   return html`
     <div class="who">
       <h2 class="unseen">${name}</h2>
-      <span class="role shape-${now.shape}">${now.role}</span>
+      <span class="role shape-${now.shape}">${(frame.figure?.isDeclared && status !== "down" && frame.figure.tiles[node]?.status) || now.role}</span>
       ${status === "paused" && html`<span class="role status">${app.t("node.paused")}</span>`}
       ${diskHeld && html`<span class="role status">${app.t("inspector.diskHeld")}</span>`}
       ${sheet.period && html`<span class="quiet">${sheet.period} ${period}</span>`}
@@ -117,7 +118,7 @@ function commands(app, node) {
       </select>`;
     return html`
       <span class="operator">
-        ${button(plain(name, sheet), send, { title: text, reason: reasons[command] })}${keyed(node, target)}
+        ${button(plain(name, sheet), send, { title: text, reason: reasons[command] })}${takesNode(app.run, command) && keyed(node, target)}
       </span>`;
   });
   // They fold away while none is possible.

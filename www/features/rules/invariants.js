@@ -7,6 +7,9 @@ import { html, render, repeat } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
 import { invariantsOf } from "./violation.js";
 
+/** The units of work that one update spends on expectations. Only a very costly run needs more than one. */
+const WORK_MAX = 2_000_000;
+
 const ICONS = { ok: "check", bad: "cross", pending: "more" };
 
 /** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
@@ -44,7 +47,7 @@ export function create(host, app) {
   function update() {
     const invariants = invariantsOf(app);
     const count = invariants.filter(({ violated }) => violated).length;
-    const expectations = app.run.playground.expectations().map(expectationRow);
+    const expectations = app.run.playground.expectations(WORK_MAX).map(expectationRow);
     const bounds = app.run.playground.bounds().map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
     const caveats = app.run.playground.caveats();
     const allHold = app.run.playground.doubt() ? "" : app.t("checks.allHold");

@@ -28,7 +28,7 @@ export function create(host, app) {
     base = text;
     error = null;
     editor.setText(text, canUndo);
-    editor.mark(null);
+    editor.mark([]);
     show();
   }
 
@@ -58,7 +58,7 @@ export function create(host, app) {
       if (error.at) editor.scrollTo(error.at);
     }
     isApplying = false;
-    editor.mark(error?.at ?? null);
+    editor.mark(error?.at ? [error.at] : []);
     show();
   }
 

@@ -25,6 +25,8 @@ export function nextWords(app) {
     const fate = FATES.get(row[CODE]);
     return (fate && flight(app, MESSAGE.id, row[MESSAGE_ID], fate)) || app.run.playground.upcoming();
   }
+  const { loop } = app.playback;
+  if (loop?.end === index && loop.start < index) return app.t("design.again", { step: loop.start + 1 });
   const due = app.run.playground.nextMs();
   if (due !== undefined) return flight(app, MESSAGE.dueMs, due) || timeout(app, due);
   // Where a manual run's recording ends, its messages wait for the user.

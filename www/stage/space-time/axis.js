@@ -48,7 +48,7 @@ export function axis(board, record) {
   const flight = 1.6 * LEAST.flight * em;
   const lead = Math.max(em, ...halves.slice(0, 3).map((half) => half + 0.6 * em));
   const future = !plot.isDown && room > 40 * em && marks.some(({ kind }) => kind === "vector") ? FUTURE * em : em;
-  const tail = Math.max(future, ...halves.slice(-3).map((half) => half + 0.4 * em), isOpen ? flight : 0);
+  const tail = Math.max(future, ...halves.slice(-3).map((half) => half + 0.4 * em), isOpen || record.loop ? flight : 0);
   // The time that passes after the last thing that happened gets no room.
   const lastMs =
     events.findLast(({ at, taken, isCut }, step) => at !== null || taken !== null || isCut !== events[step - 1]?.isCut)
@@ -58,7 +58,7 @@ export function axis(board, record) {
   const isWait = busyMs - openedMs > PAUSE_MAX * (lastMs - openedMs) && busyMs < lastMs && events[0].sent.length === 0;
   const firstMs = isWait ? busyMs - WAIT_SHOWN * (lastMs - busyMs) : openedMs;
   const spanMs = lastMs - firstMs;
-  if (spanMs > 0) {
+  if (spanMs > 0 && !record.loop) {
     const perMs =
       (plot.end - plot.start - lead - Math.max(tail, plot.isDown ? 0 : 3.5 * em)) / Math.max(SPAN_LEAST_MS, spanMs);
     const us = events.map(({ ms }) => Math.min(plot.end, plot.start + lead + Math.max(0, ms - firstMs) * perMs));
@@ -85,6 +85,7 @@ export function axis(board, record) {
       ),
     };
   });
+  const border = (record.loop?.[0] ?? Infinity) - record.first;
   const spaced = (/** @type {number} */ weight) => {
     /** @type {Map<number | null, number>} */
     const free = new Map();
@@ -97,6 +98,9 @@ export function axis(board, record) {
         (free.get(at) ?? (step === 0 ? 0 : us[0] + halves[0] + LEAST.lane * em)) + halves[step],
         sent < 0 ? 0 : us[sent] + flown,
       );
+      // The border of a loop stands clear of the boxes on both its sides.
+      if (step > 0 && (step === border || step === border + 1))
+        u = Math.max(u, us[step - 1] + halves[step - 1] + halves[step] + em);
       if (lengths[step].length > 0)
         u = Math.max(u, ...lengths[step].map((mark) => us[mark.step] + spanLength(board, mark)));
       us.push(u);

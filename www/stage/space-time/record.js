@@ -10,7 +10,8 @@ import { fetchWords } from "../../i18n/i18n.js";
  *   about: string}} Arrow `sent` and `ended` are places among the events; `about` names its shapes
  * @typedef {LaneMark & {step: number, until: number}} Mark `until` is the place of the next mark in its slot
  * @typedef {{first: number, events: LaneEvent[], arrows: Map<number, Arrow>, marks: Mark[],
- *   slots: Map<string, Mark>}} Record `slots` has the last mark in each
+ *   slots: Map<string, Mark>, loop?: number[] | null}} Record `slots` has the last mark in each; `loop` has the steps at
+ *   which the loop of a counterexample begins and ends
  *
  * @typedef {object} RunSource
  * @property {import("../../core/types.js").Playground} playground
@@ -43,7 +44,7 @@ export function recordOf(viewer, isPhone) {
   const { playground, frame, view } = source;
   const { branch, index, length } = frame.cursor;
   const former = kept.get(playground);
-  const usual = isPhone && length > PHONE_WHOLE ? STEPS.phone : STEPS.figure;
+  const usual = isPhone && length > PHONE_WHOLE && !former?.record.loop ? STEPS.phone : STEPS.figure;
   const most = view === "lanes" ? stepsAskedFor(frame) : former?.hasPhases ? STEPS.phases : usual;
   const [key, moment] = [`${branch} ${language} ${Boolean(playground.translator)}`, `${index} ${length} ${most}`];
   if (former?.key === key && former.moment === moment) return former.record;
@@ -61,8 +62,10 @@ export function recordOf(viewer, isPhone) {
   const overlap = opening ? [opening, ...old.events.slice(first - old.first + 1)] : [];
   const goesOn = known > 0 && !opening;
   const record = goesOn && events.length === 0 ? old : followed(goesOn ? old : empty(first), [...overlap, ...events]);
+  record.loop = lanes.cycle;
   const hasPhases = former?.hasPhases || [...record.arrows.values()].some(({ phase }) => phase);
   kept.set(playground, { key, moment, hasPhases, record });
+  if (record.loop && most === STEPS.phone) return recordOf(viewer, isPhone);
   return hasPhases && view !== "lanes" && most === usual ? recordOf(viewer, isPhone) : record;
 }
 
@@ -88,6 +91,7 @@ function followed(former, events) {
   events.forEach((event) => {
     const { sent, taken, isLost, copied, marks } = event;
     const step = record.events.push(event) - 1;
+    if (event.startsAnew) record.arrows.clear();
     const [ending, original] = [record.arrows.get(taken ?? -1), record.arrows.get(copied ?? -1)];
     if (ending) Object.assign(ending, { ended: step, isLost });
     for (const arrow of sent) {

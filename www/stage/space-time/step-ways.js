@@ -143,7 +143,7 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
   };
   const rows = new Set(rowsOf(record.marks).flatMap(([{ step, node }, second]) => (second ? spotOf(step, node) : [])));
   const sideOf = (/** @type {import("./record.js").Arrow} */ { from, to }) =>
-    Math.sign(board.lane(to) - board.lane(from));
+    Math.sign(board.lane(to) - board.lane(from)) || -1;
   /**
    * An arrow's end: at the edge of its event's box, or on the side of a bar.
    * @param {number} step @param {number} node @param {Point} at @param {Point} other @param {boolean} meetsFault
@@ -188,7 +188,9 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
       const to = board.point(arrival, b);
       const last = Math.min(ended, now);
       const meetsFault = crashes.some(({ node, step, until }) => node === arrow.to && step <= last && last < until);
-      const bend = boxed.length > 0 ? bendOf(board, boxed, arrow, [us[sent], end], us) : undefined;
+      // A message to oneself would lie on the lane.
+      const arc = a === b ? board.point((start + arrival) / 2, a - Math.min(0.8 * plot.apart, 5 * board.em)) : null;
+      const bend = arc ?? (boxed.length > 0 ? bendOf(board, boxed, arrow, [us[sent], end], us) : undefined);
       const sideOfArrow = cuts.length > 0 ? sideOfCut(cuts, arrow) : 0;
       // A message that its receiver holds back has not been delivered.
       const isOrphan = sideOfArrow < 0 && !barAt(arrow.to, ended);

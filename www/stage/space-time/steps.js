@@ -5,6 +5,7 @@ import { addArrows } from "./arrows.js";
 import { axis } from "./axis.js";
 import { spotOf } from "./board.js";
 import { addAlarm, addEvenTimes, addEventTimes, addFaults } from "./guides.js";
+import { addLoop } from "./loop.js";
 import { addCone, addCut, chosenVector, freeCorners } from "./regions.js";
 import { bar, barThickness, barWords, remark, roomsOf, rowsOf, spanLength, stamp, sumOf } from "./stamps.js";
 import { waysOf } from "./step-ways.js";
@@ -44,6 +45,7 @@ function freeSide(board, { events, arrows }, step) {
 export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   const { plot, em } = board;
   const { us, flight, tail, perMs, firstMs = 0 } = axis(board, record);
+  addLoop(board, record, us);
   const past = record.events.slice(0, now + 1);
   const marks = record.marks.filter(({ step }) => step <= now);
   const chosen = chosenVector(record, now, focus);

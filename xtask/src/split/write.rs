@@ -95,6 +95,11 @@ fn needs(linked: &Linked<'_>, own: &Own) -> (BTreeSet<u32>, BTreeSet<u32>) {
     (functions, globals)
 }
 
+/// The core's functions that other modules need.
+pub fn shared(linked: &Linked<'_>, owned: &BTreeMap<&str, Own>) -> BTreeSet<u32> {
+    owned.values().flat_map(|own| needs(linked, own).0).collect()
+}
+
 /// The functions that the core has beside those of the compiler: they follow the others.
 struct Added {
     first: u32,
@@ -151,10 +156,11 @@ pub fn core(linked: &Linked<'_>, owned: &BTreeMap<&str, Own>, late: &[Late]) -> 
     // The core's exports to the other modules. wasm-bindgen changes calls, not exports: what it puts
     // something else in the place of is called by a function that is exported instead.
     let mut exported: BTreeMap<String, (ExportKind, u32)> = BTreeMap::new();
+    let shared = shared(linked, owned);
     for own in owned.values() {
         let (functions, globals) = needs(linked, own);
         for function in functions {
-            exported.entry(function_name(function)).or_insert_with(|| {
+            exported.entry(function_name(&shared, function)).or_insert_with(|| {
                 let mut number = numbers[&function];
                 if linked.is_bound(function) {
                     let signature = linked.signatures[function as usize];
@@ -303,7 +309,12 @@ fn data(pieces: &[(u32, &[u8])]) -> DataSection {
 }
 
 /// The module of a protocol or a part.
-pub fn part(linked: &Linked<'_>, own: &Own, late: &[Late]) -> Result<Vec<u8>> {
+pub fn part(
+    linked: &Linked<'_>,
+    own: &Own,
+    late: &[Late],
+    shared: &BTreeSet<u32>,
+) -> Result<Vec<u8>> {
     let (functions, globals) = needs(linked, own);
     let mut renumber = Renumber {
         functions: functions.iter().chain(&own.functions).copied().zip(0..).collect(),
@@ -318,7 +329,7 @@ pub fn part(linked: &Linked<'_>, own: &Own, late: &[Late]) -> Result<Vec<u8>> {
     let mut imports = ImportSection::new();
     for function in &functions {
         let signature = linked.signatures[*function as usize];
-        imports.import(CORE, &function_name(*function), EntityType::Function(signature));
+        imports.import(CORE, &function_name(shared, *function), EntityType::Function(signature));
     }
     let table = TableType {
         element_type: RefType::FUNCREF,
@@ -399,9 +410,10 @@ pub fn size(linked: &Linked<'_>, function: u32) -> Result<usize> {
     Ok(section.byte_len())
 }
 
-/// The names under which the core exports what other modules need of it.
-fn function_name(function: u32) -> String {
-    format!("f{function}")
+/// The names under which the core exports what other modules need of it. Consecutive numbers
+/// compress better than the linker's.
+fn function_name(shared: &BTreeSet<u32>, function: u32) -> String {
+    format!("f{}", shared.range(..function).count())
 }
 
 fn global_name(global: u32) -> String {

@@ -14,6 +14,7 @@ mod summary;
 mod tests;
 mod tile;
 
+use super::view;
 use crate::model::figure::{Arrangement, Cell, Figure, Part, PartKind, Tile};
 use crate::model::ids::NodeId;
 pub use arrows::with_arrows;
@@ -26,7 +27,22 @@ const WORK_MAX: u64 = 400_000;
 pub fn figure(seen: &Seen<'_>) -> Figure {
     let Some(code) = super::code_of(seen.disk(NodeId(0))) else { return Figure::default() };
     let _meter = Meter::start(WORK_MAX);
-    let sources = &Sources::new(seen, &code.program);
+    let (program, design) = (&code.program, code.program.design());
+    let form = |(place, handler): (usize, &language::Handler)| match handler.inputs.is_empty() {
+        _ if place + design.actions >= program.commands.len() => "action",
+        true => "plain",
+        false => "about",
+    };
+    Figure {
+        is_design: design.actions > 0 || design.has_choices || design.ghost.is_some(),
+        is_declared: design.is_declared,
+        commands: program.commands.iter().enumerate().map(form).collect(),
+        ..arranged(&Sources::new(seen, program))
+    }
+}
+
+fn arranged(sources: &Sources<'_>) -> Figure {
+    let seen = sources.seen;
     if seen.is_large() {
         let bare = |id| Tile { status: computed_role(sources, id), ..Tile::of(id, Vec::new()) };
         let tiles: Vec<Tile> = seen.ids().map(bare).collect();
@@ -117,6 +133,13 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
     let mut tile = Tile::of(id, parts.into_iter().flatten().collect());
     tile.tier = if is_row { sources.leads(id) } else { !is_apart }.into();
     tile.status = computed_role(sources, id);
+    if let Some(declared) = view::declared_role(sources.program, id.index()) {
+        let field = || Some(sources.value(view::role_field(sources.program)?, id)?.words(false));
+        tile.status = Some(match tile.status.take().or_else(field) {
+            Some(own) if !own.is_empty() && own != declared => format!("{declared} · {own}"),
+            _ => declared.to_owned(),
+        });
+    }
     if sources.seen.node(id).is_some_and(|node| node.failure.is_some()) {
         tile.status = Some("handler failed".to_owned());
     }

@@ -46,12 +46,18 @@ pub struct Sources<'a> {
 
 impl<'a> Sources<'a> {
     pub fn new(seen: &'a Seen<'a>, program: &'a Program) -> Self {
+        let setup = Setup::new(seen.ids().count() as u16, seen.settings());
         let state = |id: NodeId| match seen.node(id) {
             Some(node) => Arc::clone(&node.state),
-            None => Arc::new(program.node(id.0, seen.disk(id).state.as_deref())),
+            None => Arc::new(setup.node(program, id, seen.disk(id))),
         };
         let states: Vec<_> = seen.ids().map(state).collect();
-        Sources { seen, program, setup: Setup::new(states.len() as u16, seen.settings()), states }
+        Sources { seen, program, setup, states }
+    }
+
+    /// The fields of a node before it starts.
+    pub fn initial(&self, id: NodeId) -> Graph {
+        self.setup.node(self.program, id, &Default::default())
     }
 
     pub fn count(&self) -> usize {

@@ -34,7 +34,10 @@ pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> String {
     let cards = || {
         let (roles, contents) = (groups(honest, &role), groups(honest, &content));
         // A role that all share tells less than what they hold.
-        sentence(if roles.len() > 1 || contents.is_empty() { &roles } else { &contents })
+        let is_telling = roles.len() > 1 || contents.is_empty();
+        // Declared roles never change.
+        let are_fixed = !sources.program.design().roles.is_empty();
+        sentence(if is_telling && !are_fixed { &roles } else { &contents })
     };
     (running.iter().find_map(failure))
         .or_else(|| leadership(sources, running))

@@ -1,5 +1,7 @@
 //! The parts of one node: its log, its table and its tally.
 
+use std::sync::Arc;
+
 use language::Value;
 
 use super::super::{node_names, view};
@@ -15,6 +17,8 @@ pub const ENTRIES_MAX: usize = 16;
 const GONE_STEPS: usize = 24;
 /// The rows of a table, unless the text says otherwise.
 const ROWS: usize = 3;
+/// The most rows of a design, whose fields are all that it shows.
+const DESIGN_ROWS: usize = 6;
 /// The most characters of a row that fit on a card.
 const ROW_CHARS_MAX: usize = 18;
 /// The most keys that stand for a dictionary whose values have no room.
@@ -144,7 +148,7 @@ fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool) -> Cell {
 }
 
 /// The fields that a table shows unasked: the badges, or else those not shown otherwise, plain ones first.
-fn usual_fields<'a>(sources: &Sources<'a>) -> Vec<&'a str> {
+fn usual_fields<'a>(sources: &Sources<'a>, id: NodeId) -> Vec<&'a str> {
     let program = sources.program;
     let badges = program.shown.iter().filter(|(word, _)| **word == *"badge");
     let mut fields: Vec<&str> = badges.map(|(_, field)| &**field).collect();
@@ -162,8 +166,31 @@ fn usual_fields<'a>(sources: &Sources<'a>) -> Vec<&'a str> {
                 }
             }
         }
+        if program.design().is_declared {
+            return design_fields(sources, id, fields);
+        }
     }
     fields.truncate(ROWS);
+    fields
+}
+
+/// The roles of a design share one list of fields, so a node with a role shows those that it has used.
+fn design_fields<'a>(sources: &Sources<'a>, id: NodeId, mut fields: Vec<&'a str>) -> Vec<&'a str> {
+    let program = sources.program;
+    let initial = Arc::new(sources.initial(id));
+    let is_used = |name: &str| {
+        let place = sources.field(name)?;
+        let first = Datum::field(program, &initial, place)?;
+        if first.object().is_some() {
+            return Some(sources.value(name, id)?.words(false) != first.words(false));
+        }
+        let mut past = sources.seen.backwards().filter_map(|step| field_at(&step, id, place));
+        Some(past.any(|it| it.value != first.value))
+    };
+    if !program.design().roles.is_empty() {
+        fields.retain(|name| is_used(name) == Some(true));
+    }
+    fields.truncate(DESIGN_ROWS);
     fields
 }
 
@@ -171,8 +198,10 @@ fn usual_fields<'a>(sources: &Sources<'a>) -> Vec<&'a str> {
 pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     let call = sources.calls("table").next().map(|(call, _)| call);
     let names =
-        call.map_or_else(|| usual_fields(sources), |it| it.texts("table").take(9).collect());
+        call.map_or_else(|| usual_fields(sources, id), |it| it.texts("table").take(9).collect());
     let (mut cells, mut rows) = (Vec::new(), 0);
+    let is_alone =
+        names.len() == 1 && (call.is_some() || sources.program.design().roles.is_empty());
     for name in &names {
         let (datum, field) = (sources.last_value(name, id), sources.field(name));
         let last = |datum: &Datum| -> Vec<(Datum, Datum)> {
@@ -183,7 +212,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
         match (datum, field) {
             (None, _) => rows += ROWS,
             (Some(datum), None) if datum.value == Value::None => {}
-            (Some(datum), _) if datum.is_dictionary() && (names.len() == 1 || field.is_none()) => {
+            (Some(datum), _) if datum.is_dictionary() && (is_alone || field.is_none()) => {
                 rows += ROWS;
                 cells.extend(
                     last(&datum)
@@ -207,6 +236,13 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
                 });
             }
         }
+    }
+    if call.is_none() && !sources.program.design().roles.is_empty() {
+        if names.is_empty() {
+            cells.push(Cell::new("as at the start".to_owned(), 0, CellState::Missing));
+        }
+        // Room for fields that are not used yet, so that the cards stand still.
+        rows = rows.max(ROWS.min(sources.program.fields.len()));
     }
     let size = call.and_then(|call| call.number("rows")).unwrap_or(rows.min(9) as u64);
     (rows > 0).then(|| Part::new(PartKind::Table, "", size, cells))

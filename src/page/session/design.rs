@@ -1,0 +1,154 @@
+//! What a design adds to the stage: the actions that a user may take, the choices that they meet, and
+//! what handlers have printed or recorded.
+
+use serde::Serialize;
+
+use super::{ANSWER_WORK_MAX, ActionRequest, Session, SessionError};
+use crate::model::action::ActionKind;
+use crate::model::command::Command;
+use crate::model::ids::NodeId;
+use crate::model::view::Field;
+use crate::page::fields::Fields;
+use stdx::meter::Meter;
+
+/// How many steps back printed lines are looked for.
+const PRINTED_STEPS: u64 = 32;
+
+/// The present step of a design.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct DesignView {
+    /// Each node's declared role, or an empty text.
+    roles: Vec<String>,
+    /// The node and the command of each action that would have an effect.
+    actions: Vec<(u16, u8)>,
+    /// The outcomes of the last step's calls of `choose`.
+    chosen: Vec<String>,
+    /// The lines that recent steps have printed, each with its step, the oldest first.
+    printed: Vec<(u64, String)>,
+    /// The ghost variables.
+    ghost: Vec<Field>,
+}
+
+/// A call of `choose` whose outcome the user may pick.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct OpenChoice {
+    /// The node that chooses.
+    node: u16,
+    /// The line of the source that has the call.
+    code: String,
+    /// The outcomes to set before this one: those that were picked, and those of `random` between them.
+    earlier: Vec<u16>,
+    /// The first of its outcomes, in words.
+    options: Vec<String>,
+    /// The number of all its outcomes.
+    count: u32,
+}
+
+impl Session {
+    /// The present step of a design.
+    pub(crate) fn design(&self) -> DesignView {
+        let world = self.world();
+        let config = world.config();
+        let role = |node| config.role(NodeId(node)).unwrap_or_default().to_owned();
+        let action = |kind: &ActionKind| match kind {
+            ActionKind::Command { node, command, .. } => Some((node.0, *command)),
+            _ => None,
+        };
+        let chosen = world.choices().iter().filter(|choice| !choice.is_random);
+        DesignView {
+            roles: (0..config.nodes).map(role).collect(),
+            actions: world.possible_actions().iter().filter_map(action).collect(),
+            chosen: chosen.map(|choice| choice.value.clone()).collect(),
+            printed: self.printed(),
+            ghost: {
+                let _meter = Meter::start(ANSWER_WORK_MAX);
+                world.ghost_fields()
+            },
+        }
+    }
+
+    /// From the worlds that the figure of this step was made of, so nothing is replayed.
+    fn printed(&self) -> Vec<(u64, String)> {
+        let now = self.world().step();
+        let is_shown = |step: u64| step < now && now <= step + PRINTED_STEPS;
+        let earlier = self.recent_worlds().iter().filter(|world| is_shown(world.step()));
+        let mut lines = Vec::new();
+        for world in earlier.chain([self.world()]) {
+            lines.extend(world.printed().iter().map(|line| (world.step(), line.clone())));
+        }
+        lines
+    }
+
+    /// The first choice of an action that is still open after the `outcomes` of its `chooser`. The other
+    /// fields are those of the action. `None` also if the action is impossible.
+    pub(crate) fn open_choice(&self, fields: Fields<'_>) -> Option<OpenChoice> {
+        let number = |name| fields.get(name).parse::<u32>().ok();
+        let request = ActionRequest {
+            word: fields.get("type").to_owned(),
+            message: number("message"),
+            node: number("node"),
+            timer: number("timer"),
+            command: number("command"),
+            argument: number("argument"),
+            ..ActionRequest::default()
+        };
+        let (kind, _) = self.requested(&request).ok()?;
+        let (mut world, at_ms) = (self.world().clone(), self.timeline.moment_ms());
+        let mut earlier: Vec<u16> =
+            fields.all("outcomes").iter().filter_map(|it| it.parse().ok()).collect();
+        for outcome in &earlier {
+            let chooser = NodeId(number("chooser")? as u16);
+            world.apply(&Command::Choice(*outcome).at(chooser).at(at_ms)).ok()?;
+        }
+        world.apply(&kind.at(at_ms)).ok()?;
+        for choice in world.choices().iter().filter(|choice| choice.is_drawn) {
+            if choice.is_random || choice.count < 2 {
+                earlier.push(choice.outcome);
+                continue;
+            }
+            let code = self.program()?.lines().nth(choice.line.saturating_sub(1) as usize)?;
+            return Some(OpenChoice {
+                node: choice.node.0,
+                code: code.trim().to_owned(),
+                earlier,
+                options: choice.options.clone(),
+                count: choice.count.into(),
+            });
+        }
+        None
+    }
+
+    /// Sets the outcome of a node's next choice that has none yet.
+    pub(crate) fn choose(&mut self, node: u16, outcome: u16) -> Result<(), SessionError> {
+        Ok(self.timeline.act_now(Command::Choice(outcome).at(NodeId(node)))?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn choices_are_asked_in_turn_and_draws_between_them_are_kept() {
+        let text = "protocol written\nnodes 1\nprogram\nmemory(n=0)\ndef action_roll():\n    \
+            my.n = choose([10, 20]) + random(1, 2)\n    print(choose(['a', 'b', 'c']))\n";
+        let mut session = Session::from_text(text).unwrap();
+        assert_eq!(session.design().actions, [(0, 0)]);
+        let ask = |picked: &str| {
+            let fields = format!("type=command node=0 command=0 argument=0 chooser=0 {picked}");
+            session.open_choice(Fields(&fields.replace(' ', "\0")))
+        };
+        assert_eq!(ask("").unwrap().options, ["10", "20"]);
+        let second = ask("outcomes=1").unwrap();
+        assert_eq!((second.earlier.len(), second.count), (2, 3));
+        assert_eq!(ask("outcomes=1 outcomes=0 outcomes=2"), None);
+        for outcome in [1, 0, 2] {
+            session.choose(0, outcome).unwrap();
+        }
+        session.timeline.act_now(Command::Action(0).at(NodeId(0))).unwrap();
+        assert_eq!(session.design().printed, [(4, "c".to_owned())]);
+    }
+}

@@ -1,0 +1,24 @@
+//! The scenario's expectations at the present step.
+
+use super::{ExpectationView, Session};
+use crate::timeline::{ExpectationResult, Moment};
+
+impl Session {
+    /// The scenario's expectations as far as the present moment has reached them.
+    pub fn expectations(&self) -> Vec<ExpectationView> {
+        self.expectations_within(u64::MAX)
+    }
+
+    /// The same, but those that would take more work are left open until the next call.
+    pub(crate) fn expectations_within(&self, work: u64) -> Vec<ExpectationView> {
+        let Moment { branch, index } = self.timeline.cursor();
+        let reached = index.min(self.timeline.shared_until(branch));
+        let (results, checked) = self.timeline.expectations_within(work);
+        let view = |(place, ExpectationResult { index, text, failure, .. })| {
+            let is_known = place < checked && index <= reached;
+            let ok = is_known.then_some(failure.is_none());
+            ExpectationView { index, text, ok, why: failure.filter(|_| is_known) }
+        };
+        results.into_iter().enumerate().map(view).collect()
+    }
+}

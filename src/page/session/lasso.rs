@@ -1,0 +1,87 @@
+//! A liveness counterexample: a prefix, and a loop that repeats for ever.
+
+use language::Handler;
+use serde::Serialize;
+
+use super::{ANSWER_WORK_MAX, Session};
+use crate::world::World;
+use stdx::meter::Meter;
+
+/// The loop of the present branch.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct Lasso {
+    /// The step at which the loop begins.
+    pub start: u64,
+    /// The step whose state is that of `start` again. It is `start` if nothing can happen any more.
+    pub end: u64,
+    /// The liveness property that fails; empty if none does.
+    pub property: String,
+    /// Its docstring.
+    pub text: String,
+}
+
+impl Session {
+    /// `None` if the scenario has no loop, or the user has left it.
+    pub(crate) fn lasso(&self) -> Option<Lasso> {
+        let (timeline, branch) = (&self.timeline, self.timeline.cursor().branch);
+        let (start, end) = timeline.loop_of(branch)?;
+        let goal = self.failing_goal(start, end);
+        let property = goal.map(|goal| format!("eventually_{}", goal.name)).unwrap_or_default();
+        let words = goal.and_then(|goal| goal.about.as_deref()).unwrap_or_default();
+        let text = words.split_whitespace().collect::<Vec<_>>().join(" ");
+        Some(Lasso { start, end, property, text })
+    }
+
+    /// Of the properties that are false where the loop begins, the one that was last met longest ago. One
+    /// that must stay true is never met.
+    fn failing_goal(&self, start: u64, end: u64) -> Option<&Handler> {
+        let (timeline, branch) = (&self.timeline, self.timeline.cursor().branch);
+        let is_false = |world: &World, goal: &Handler| {
+            let _meter = Meter::start(ANSWER_WORK_MAX / (end + 1));
+            world.reason_against(goal).is_some()
+        };
+        let first = timeline.world_at(branch, start);
+        let goals = self.world().config().code()?.program().goals.iter();
+        let mut met: Vec<_> =
+            goals.filter(|it| is_false(&first, it)).map(|it| (None, it)).collect();
+        let mut world = timeline.world_at(branch, 0);
+        while met.len() > 1 && world.step() < end && world.work() < ANSWER_WORK_MAX {
+            for (step, goal) in &mut met {
+                if !goal.name.starts_with("always_") && !is_false(&world, goal) {
+                    *step = Some(world.step());
+                }
+            }
+            world = timeline.world_from(&world, branch, world.step() + 1);
+        }
+        met.into_iter().min_by_key(|(step, _)| *step).map(|(_, goal)| goal)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SOURCE: &str = "memory(on=False)\ndef action_flip():\n    my.on = not my.on\n\
+        def eventually_once(everyone):\n    return everyone[0].on\n\
+        def eventually_always_on(everyone):\n    return everyone[0].on\n";
+
+    fn flipping(times: usize) -> Session {
+        let steps = "action n1 flip\n".repeat(times);
+        let text =
+            format!("protocol written\nnodes 1\npace by-hand\nloop\n{steps}program\n{SOURCE}");
+        Session::from_text(&text).unwrap()
+    }
+
+    #[test]
+    fn a_loop_is_claimed_only_of_the_run_that_returns_to_its_start() {
+        let mut session = flipping(2);
+        let Lasso { start, end, property, .. } = session.lasso().unwrap();
+        assert_eq!((start, end, &*property), (1, 3, "eventually_always_on"));
+        assert_eq!(flipping(1).lasso(), None);
+        let edited = format!("{SOURCE}def action_stop():\n    pass\n");
+        assert_eq!(session.rewritten(&edited).unwrap().lasso(), None);
+        session.choose(0, 0).unwrap();
+        assert_eq!(session.lasso(), None);
+    }
+}

@@ -1,0 +1,33 @@
+//! Bindings for the actions, choices and loops of designs.
+
+use wasm_bindgen::prelude::*;
+
+use super::{Playground, plain, thrown};
+use crate::page::fields::Fields;
+
+#[wasm_bindgen]
+impl Playground {
+    /// The possible actions, and what handlers have chosen, printed and recorded.
+    #[wasm_bindgen(unchecked_return_type = "DesignView")]
+    pub fn design(&self) -> Result<JsValue, JsValue> {
+        plain(&self.session.design())
+    }
+
+    /// The next choice that an action would meet. Takes the action's fields, with the `outcomes` that
+    /// have been picked and their `chooser`. Nothing changes.
+    #[wasm_bindgen(js_name = openChoice, unchecked_return_type = "OpenChoice | null")]
+    pub fn open_choice(&self, fields: &str) -> Result<JsValue, JsValue> {
+        plain(&self.session.open_choice(Fields(fields)))
+    }
+
+    /// Sets the outcome of a node's next choice that has none yet.
+    pub fn choose(&mut self, node: u16, outcome: u16) -> Result<(), JsValue> {
+        self.session.choose(node, outcome).map_err(thrown)
+    }
+
+    /// The loop of a liveness counterexample.
+    #[wasm_bindgen(unchecked_return_type = "Lasso | null")]
+    pub fn lasso(&self) -> Result<JsValue, JsValue> {
+        plain(&self.session.lasso())
+    }
+}

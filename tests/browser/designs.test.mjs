@@ -1,0 +1,118 @@
+// Designs: actions and choices on the stage, the editor's report, and loops that play round and round.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { Explorer, Playground } from "../../pkg/node.js";
+import { BINARY } from "./files.mjs";
+import { ELEMENT, opened, useHost, visit } from "./host.mjs";
+import { openText, state } from "./internals.mjs";
+import { STILL, browser, open, server } from "./lib.mjs";
+
+useHost();
+
+const SOURCE = `cluster(nodes=["cook", "guest"])
+budget(crashes=0)
+memory(dish=None)
+ghost(orders=0)
+def action_order():
+    if me == 1 and my.dish is None:
+        my.dish = choose(["soup", "rice"])
+        ghost.orders += 1
+        send(me, Served())
+def on_Served(sender):
+    print(f"{choose([1, 2])} {my.dish}")
+    if my.dish == "cake":
+        my.dish = None
+def sometimes_rice(everyone):
+    return everyone[1].dish == "rice"
+`;
+const SCENARIO = `protocol written\npace by-hand\nprogram\n${SOURCE}`;
+
+const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+const linkOf = async (page) => (await page.evaluate(() => probe.link())).replace(/^#?/, "#");
+
+test("a user takes an action and picks its outcome, which a link keeps and undo takes back", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en", STILL);
+  await openText(page, SCENARIO);
+  await page.getByRole("button", { name: "n2: order" }).focus();
+  assert.equal(await page.locator(".design-actions button").count(), 1);
+  assert.match(await page.locator('[data-endpoint="1"]').getAttribute("aria-label"), /guest/);
+  for (const key of ["Enter", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+  await page.getByText("ghost.orders = 1").waitFor();
+  await page.getByText("No action is possible now.").waitFor();
+  const link = await linkOf(page);
+  await press(page, "Undo");
+  await page.getByText("ghost.orders = 0").waitFor();
+  assert.equal((await state(page)).index, 0);
+  calm();
+
+  const embed = await visit("design", `<${ELEMENT} scenario="${link}" height="480"></${ELEMENT}>`);
+  await embed.page.locator('[data-endpoint="1"]').hover();
+  await embed.page.locator(".inbox-chip").click();
+  await embed.page.locator(".inbox-item").click();
+  await embed.page.getByRole("menuitem", { name: "2", exact: true }).click();
+  await embed.page.getByText("2 rice").waitFor();
+  embed.calm();
+});
+
+test("the editor reports on a design, follows its cluster, and shows all errors", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en", STILL);
+  await openText(page, SCENARIO);
+  await press(page, "Edit protocol");
+  await press(page, "Check");
+  await page.locator("#report li.reached", { hasText: "sometimes_rice" }).waitFor();
+  assert.deepEqual(await page.locator(".cm-unreached").allTextContents(), ["        my.dish = None"]);
+  const type = async (text) => {
+    await page.locator(".cm-content").press("Control+a");
+    await page.keyboard.insertText(text);
+  };
+  await type(SOURCE.replace('"guest"', '"guest", "guest"'));
+  await page.waitForFunction(() => probe.frame.nodes.length === 3);
+  assert.equal(await page.locator("#report:visible, .cm-unreached").count(), 0);
+  await type(SOURCE.replace("me == 1", "mee == 1").replace("everyone[1]", "everybody[1]"));
+  await page.locator(".cm-problem").nth(1).waitFor();
+
+  await press(page, "Designs");
+  await page.getByRole("menuitem", { name: /^Duelling/ }).click();
+  await page.locator(".cm-line", { hasText: "Duelling" }).waitFor();
+  await press(page, "Check");
+  await press(page, "Check without “one proposer”");
+  await page.locator(".design-loop", { hasText: /Liveness is violated.*for ever/ }).waitFor();
+  calm();
+
+  const embed = await visit("loop", `<${ELEMENT} scenario="${await linkOf(page)}" speed="8"></${ELEMENT}>`);
+  await opened(embed.page);
+  await embed.page.locator(".design-loop .loop").waitFor();
+  const again = await embed.page.locator(ELEMENT).evaluate(async (element) => {
+    element.seek(element.state.length - 1);
+    element.play();
+    while (element.state.index >= element.state.length - 1) await new Promise(requestAnimationFrame);
+    return element.state;
+  });
+  assert.ok(again.playing && again.index > 0, "it goes back to the start of the loop, not of the run");
+  embed.calm();
+  await embed.page.close();
+});
+
+test("the editor's check of each design that it offers gives the command line's report", () => {
+  const root = new URL("../../", import.meta.url);
+  const { designs } = JSON.parse(readFileSync(new URL("words/terms.json", root), "utf8"));
+  assert.equal(designs.length, 8);
+  for (const { id } of designs) {
+    const run = Playground.fromText(`protocol written ${id}\n`);
+    const search = (off) => {
+      const explorer = Explorer.fromText(run.checkStart(off), run.checkPlan().levels[0].request);
+      while (explorer.advance(10_000) === "running");
+      return explorer;
+    };
+    const file = `src/protocols/written/texts/designs/${id.replace("-", "_")}.py`;
+    const native = JSON.parse(spawnSync(BINARY, ["explore", file, "--json"], { cwd: root }).stdout);
+    const passed = search("");
+    assert.deepEqual([passed.view().distinct, passed.report()], [native.distinct, native.report], id);
+    const failed = search(run.sheet().rules[0].id);
+    const violated = failed.report().properties.find(({ verdict }) => verdict === "violated");
+    const lasso = Playground.fromLink(failed.story().link).lasso();
+    assert.equal(lasso?.property, violated.kind === "liveness" ? violated.name : undefined, id);
+  }
+});

@@ -1,0 +1,146 @@
+// The row at the foot of the stage for designs: a button for each possible action, ghost variables and printed lines,
+// and the prefix and loop of a liveness counterexample. Embedded runs have it too, so it uses no lit-html.
+
+import { fetchPart } from "../core/engine.js";
+import { plain } from "../core/names.js";
+import { activeBeside, fill, h } from "../lib/dom.js";
+import { prefersReducedMotion } from "../lib/theme.js";
+import { offerChoice } from "./choices.js";
+
+/** @import { DesignView, Lasso } from "../../src/page/types.js" */
+
+/** Adds the row to a stage. It shows whenever the run needs it. @param {import("./controls.js").StageControls} controls */
+export async function addDesignBar(controls) {
+  await fetchPart("design");
+  const { app, stage } = controls;
+  const { run, playback } = app;
+  const loop = h("div", { class: "design-loop" });
+  const actions = h("div", { class: "design-actions", role: "group", tabindex: "-1" });
+  const output = h("div", { class: "design-output", role: "group", tabindex: "0" });
+  const root = h("div", { class: "design-bar", hidden: true }, loop, actions, output);
+  stage.host.append(root);
+  /** What each element was last filled from. @type {Map<HTMLElement, string>} */
+  const filled = new Map();
+  /** The run that was last seen. Once it has had output it keeps the room, so that the figure stands still. */
+  let seen = { playground: /** @type {unknown} */ (null), hasOutput: false, branch: "" };
+  /** @type {unknown[]} */
+  let shown = [];
+
+  /** Replacing a button under the pointer would lose a click. @param {HTMLElement} element @param {unknown} from @param {() => void} draw */
+  function whenChanged(element, from, draw) {
+    const key = JSON.stringify([from, app.language]);
+    if (filled.get(element) !== key) draw();
+    filled.set(element, key);
+  }
+
+  /** @param {number} node @param {number} command */
+  function actionButton(node, command) {
+    const { name, text } = run.sheet.commands[command];
+    const words = plain(name, run.sheet);
+    const properties = {
+      type: "button",
+      title: text,
+      "aria-label": `${run.frame.nodes[node].name}${app.t("page.colon")}${words}`,
+      data: { action: `${node} ${command}` },
+      onclick: () => run.act({ type: "command", node, command, argument: node }),
+      onpointerenter: () => stage.hover({ hoveredNode: node }),
+      onpointerleave: () => stage.hover({ hoveredNode: -1 }),
+    };
+    return h("button", properties, words);
+  }
+
+  /** @param {DesignView} design */
+  function showActions({ actions: possible, roles }) {
+    const focused = /** @type {HTMLElement | null} */ (activeBeside(root));
+    const hadFocus = actions.contains(focused);
+    const groups = run.frame.nodes.map(({ name }, node) => {
+      const own = possible.filter(([at]) => at === node).map(([, command]) => actionButton(node, command));
+      return own.length > 0 && h("span", { class: "design-node" }, h("b", null, name), app.say(roles[node]), own);
+    });
+    actions.ariaLabel = app.t("design.actions");
+    fill(actions, h("span", null, app.t(possible.length > 0 ? "design.take" : "design.none")), groups);
+    if (actions.offsetHeight > 0) actions.style.minHeight = `${actions.offsetHeight}px`;
+    if (stage.hoveredNode >= 0) stage.hover({ hoveredNode: -1 });
+    if (!hadFocus) return;
+    const next = actions.querySelector(`[data-action="${focused?.dataset.action}"]`) ?? actions.querySelector("button");
+    /** @type {HTMLElement} */ (next ?? actions).focus({ preventScroll: true });
+  }
+
+  /** @param {DesignView} design */
+  function showOutput({ ghost, printed, chosen }) {
+    const item = (/** @type {string} */ label, /** @type {string} */ text) =>
+      h("span", null, `${label} `, h("code", null, text));
+    output.ariaLabel = app.t("design.output");
+    fill(
+      output,
+      ghost.map(({ name, value }) => item("", `ghost.${name} = ${value}`)),
+      chosen.length > 0 && item(app.t("design.chosen"), chosen.join(", ")),
+      printed.toReversed().map(([step, line]) => item(app.t("design.printed", { step }), line)),
+    );
+  }
+
+  /** @param {Lasso} lasso */
+  function showLoop({ start, end, property, text }) {
+    const part = (/** @type {string} */ name, /** @type {string} */ words) => h("span", { class: name }, words);
+    fill(
+      loop,
+      h(
+        "p",
+        null,
+        property && [
+          h("b", null, app.t("design.fails", { property })),
+          " ",
+          text && app.t("design.requires", { text: app.say(text) }),
+        ],
+      ),
+      start > 1 && part("prefix", app.t("design.prefix", { last: start })),
+      part("loop", start === end ? app.t("design.stuck") : app.t("design.loop", { first: start + 1, last: end })),
+    );
+  }
+
+  function update() {
+    const { playground, frame } = run;
+    const state = [frame, stage.watched, app.language];
+    if (!playground || state.every((value, index) => value === shown[index])) return;
+    shown = state;
+    const isNew = seen.playground !== playground;
+    if (isNew) seen = { playground, hasOutput: false, branch: "" };
+    if (isNew) actions.style.minHeight = "";
+    const branch = `${frame.cursor.branch} ${frame.cursor.length}`;
+    if (branch !== seen.branch) playback.setLoop(playground.lasso());
+    seen.branch = branch;
+    const lasso = playback.loop;
+    caption();
+    root.hidden = !frame.figure?.isDesign && !seen.hasOutput;
+    if (root.hidden) return;
+    const design = playground.design();
+    seen.hasOutput ||= design.ghost.length + design.printed.length + design.chosen.length > 0;
+    loop.hidden = !lasso;
+    actions.hidden = stage.watched || !frame.figure?.commands.includes("action");
+    output.hidden = !seen.hasOutput;
+    if (lasso) whenChanged(loop, lasso, () => showLoop(lasso));
+    loop.classList.toggle("is-looping", lasso !== null && frame.cursor.index >= lasso.start);
+    actions.classList.toggle("invites", !frame.next && frame.messages.length === 0);
+    whenChanged(actions, [design.actions, design.roles, run.sheet.commands], () => showActions(design));
+    whenChanged(output, design, () => showOutput(design));
+  }
+
+  /** The steps of a loop have no notes, so the one at its end stands above them all. */
+  function caption() {
+    const { loop: lasso } = playback;
+    if (!lasso || lasso.start === lasso.end || run.frame.note) return;
+    const last = run.playground.notes().find(({ index }) => index >= lasso.start);
+    if (last) run.showNote(app.words(last));
+  }
+
+  app.on("refresh", () => run.frame.cursor.branch === 0 && caption());
+  run.setChooser((action) => Boolean(run.frame.figure?.isDesign) && offerChoice(controls, action));
+  // A timed run stands still when nothing is left to happen, and an action sets it going again.
+  app.on("refresh", ({ kind, former }) => {
+    const { next, last, figure } = run.frame;
+    if (kind !== "act" || former?.next || !next || !figure?.commands.includes("action")) return;
+    if (!run.byHand && last.violated.length === 0 && !prefersReducedMotion()) playback.play();
+  });
+  app.on("change", () => app.guard(update));
+  app.changed();
+}

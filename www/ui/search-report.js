@@ -1,0 +1,86 @@
+// The report of a search, for the editor and the explorer: each property with its verdict, what was assumed and what
+// was not tried, and how much of the source ran.
+
+import { addStyles } from "../lib/workers.js";
+import { heading, icon, joined, link } from "./components.js";
+import { html } from "./html.js";
+
+addStyles("ui/search-report.css");
+
+/** @typedef {import("../run/app.js").App} App */
+/** @typedef {import("../core/search/search.js").Search} Search */
+
+const ICONS = { holds: "check", reached: "check", violated: "cross", unreached: "cross", undecided: "help" };
+/** The kinds of caveat that nearly every search has. */
+export const ROUTINE = ["cluster", "budget", "liveness", "obsolete"];
+
+/** The caveats that a reader must not miss. @param {App} app @param {Search} search */
+export function caveatList(app, search) {
+  const isOpen = search.reported?.report?.properties.some((it) => it.kind === "liveness" && it.verdict === "undecided");
+  const shown = search.caveats.filter(({ kind }) => !ROUTINE.includes(kind) || (isOpen && kind === "liveness"));
+  const item = (/** @type {(typeof shown)[number]} */ { text, inconclusive }) =>
+    html`<li class=${inconclusive ? "warn" : ""}>${app.say(text)}</li>`;
+  return shown.length > 0 && html`<ul class="explore-caveats">${shown.map(item)}</ul>`;
+}
+
+/** A search's state in a few words. @param {App} app @param {Search} search */
+export function stateWords(app, { state, isRandomised, caveats }) {
+  if (state !== "exhausted") return app.t(`explore.state.${state}`);
+  if (caveats.some(({ kind }) => kind === "unreached")) return app.t("explore.state.unreached");
+  if (caveats.some(({ inconclusive }) => inconclusive)) return app.t("explore.state.inconclusive");
+  return app.t(isRandomised ? "explore.state.randomised" : "explore.state.exhausted");
+}
+
+/**
+ * @param {App} app
+ * @param {Search} search
+ * @param {(line: number) => void} goTo shows a line of the source
+ */
+export function reportView(app, search, goTo) {
+  const { report, view } = search.reported ?? {};
+  if (!report || !view) return null;
+  const { properties, assumptions, notTried, handlers, unreachedLines } = report;
+  const number = (/** @type {number} */ count) => count.toLocaleString(app.language);
+  const named = (/** @type {string} */ name, /** @type {number} */ line) =>
+    line ? link(name, () => goTo(line)) : name;
+  const property = (/** @type {(typeof properties)[number]} */ { name, kind, text, line, verdict }) => {
+    const words = verdict === "holds" && kind === "liveness" ? "holdsFairly" : verdict;
+    return html`
+      <li class=${verdict}>
+        ${icon(ICONS[/** @type {keyof typeof ICONS} */ (verdict)], 26)}
+        <b>${named(name, line)}</b>
+        <strong>${app.t(`report.verdict.${words}`, { states: number(view.distinct) })}</strong>
+        <span>${app.t(`report.kind.${kind}`)} · ${app.say(text)}</span>
+      </li>`;
+  };
+  const chips = (/** @type {"assumed" | "notTried"} */ name, /** @type {string[]} */ texts) =>
+    texts.length > 0 &&
+    html`<dt>${app.t(`report.${name}`)}</dt><dd class=${name}>${texts.map((text) => html`<span>${app.say(text)}</span>`)}</dd>`;
+  const most = Math.max(1, ...handlers.map(({ count }) => count));
+  const handler = (/** @type {(typeof handlers)[number]} */ { name, line, count }) => html`
+    <dt>${named(name, line)}</dt>
+    <dd class=${count === 0 && "never"} .style=${`--share: ${count / most}`}>${count ? number(count) : app.t("report.never")}</dd>`;
+  const lines = joined(
+    unreachedLines.map((line) => named(String(line), line)),
+    app.t("page.and"),
+  );
+  // A search that ends at its first violation says little about what can run.
+  const coverage = html`
+    <section>
+      ${heading(app.t("report.handlers"))}
+      <dl class="report-handlers">${handlers.toSorted((a, b) => b.count - a.count).map(handler)}</dl>
+      ${lines.length > 0 && html`<p class="report-lines">${app.t("report.lines")} ${lines}</p>`}
+    </section>`;
+  return html`
+    <div class="report">
+      <section>
+        ${heading(app.t("report.properties"))}
+        <ul class="report-properties">${properties.map(property)}</ul>
+      </section>
+      <section>
+        ${heading(app.t("report.assumptions"))}
+        <dl class="report-scope">${chips("assumed", assumptions)}${chips("notTried", notTried)}</dl>
+      </section>
+      ${handlers.length > 0 && !search.found && coverage}
+    </div>`;
+}
