@@ -222,7 +222,7 @@ fn setting_out(mut scenario: Scenario, without: &[RuleId], chaos: &mut Chaos) ->
     config.seed = chaos.seed;
     let (low, high) = sheet.nodes_range;
     config.nodes = [3, 4, 5][chaos.below(3) as usize].clamp(low, high);
-    config.clients = if config.clients == 0 { 0 } else { 3 };
+    config.clients = if config.clients == 0 && config.is_design() { 0 } else { 3 };
     config.network.delay_min_ms = 1 + chaos.below(10) as u32;
     config.network.delay_max_ms = config.network.delay_min_ms + chaos.below(40) as u32;
     config.network.loss_permille = chaos.below(100) as u32;
@@ -366,8 +366,9 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
         let records = &timeline.world().history().records()[asked_from..];
         records.iter().any(|record| record.client == client && record.completion.is_some())
     };
-    let mut now_ms = start_ms;
-    while now_ms < start_ms + u64::from(PROGRESS_MS) {
+    let (mut now_ms, mut goals) = (start_ms, design::Goals::new(timeline));
+    let span_ms = u64::from(PROGRESS_MS) + design::patience_ms(timeline.world().config());
+    while now_ms < start_ms + span_ms {
         for client in (0..clients).map(ClientId) {
             let Some(operation) = random_operation(timeline.world(), chaos) else { continue };
             let kind = ActionKind::Invoke { client, node: None, operation };
@@ -383,14 +384,14 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
             return Some(found);
         }
         let mut clients = (0..clients).map(ClientId);
-        if clients.all(|client| answered(timeline, client)) && !timeline.world().is_awaiting() {
+        if clients.all(|client| answered(timeline, client)) && goals.are_met(timeline) {
             return None;
         }
     }
     Some(match timeline.world().awaited() {
-        Some(why) => format!("no progress: {PROGRESS_MS} ms after healing this is not so: {why}"),
+        Some(why) => format!("no progress: {span_ms} ms after healing this is not so: {why}"),
         None => {
-            format!("no progress: {PROGRESS_MS} ms after healing a client still has no answer")
+            format!("no progress: {span_ms} ms after healing a client still has no answer")
         }
     })
 }

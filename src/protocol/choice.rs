@@ -41,9 +41,7 @@ pub(crate) struct Record {
     /// operations and commands.
     pub handler: Option<u16>,
     pub choices: Vec<ChoiceMade>,
-    /// True if a random draw had too many outcomes to be among the choices.
-    pub has_large_draw: bool,
-    /// The same for `choose`.
+    /// True if a choice had too many outcomes to be among those.
     pub has_large_choice: bool,
     pub printed: Vec<String>,
     /// The lines of source code that ran, in a search.
@@ -89,8 +87,7 @@ impl<P: Protocol> Context<'_, P> {
         };
         if count > if is_random { RANDOM_OUTCOMES_MAX } else { OUTCOMES_MAX }.into() {
             if self.oracle.is_searched {
-                self.record().has_large_draw |= is_random;
-                self.record().has_large_choice |= !is_random;
+                self.record().has_large_choice = true;
             }
             return drawn(self);
         }

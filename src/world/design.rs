@@ -98,13 +98,17 @@ impl World {
 
     /// The name of each `sometimes_` function, and whether it is true now.
     pub fn reached(&self) -> Vec<(String, bool)> {
-        let Some(code) = self.config.code() else { return Vec::new() };
+        let all = self.config.design().into_iter().flat_map(|design| &design.sometimes);
+        all.map(|property| (format!("sometimes_{}", property.name), self.is_true(property)))
+            .collect()
+    }
+
+    /// True if a property of source code is true now.
+    pub(crate) fn is_true(&self, property: &Handler) -> bool {
         let (_meter, members) = (Meter::start(super::bounds::ACTION_WORK_MAX), self.members());
-        let verdict = |property: &Handler| {
-            let is_true = code.is_true(property, self.cluster(&members, &[], &[]));
-            (format!("sometimes_{}", property.name), is_true == Ok(true))
-        };
-        code.program().design().sometimes.iter().map(verdict).collect()
+        self.config.code().is_some_and(|code| {
+            code.is_true(property, self.cluster(&members, &[], &[])) == Ok(true)
+        })
     }
 
     /// Why a property of source code is false now.

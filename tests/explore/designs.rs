@@ -1,5 +1,6 @@
 //! The meaning of each declaration of a design, shown by a pair of sources that differ in it alone.
 
+use consensus_playground::experiments::sweep::sweep_seed_of;
 use consensus_playground::explore::{self, Progress, SearchReport};
 use consensus_playground::model::caveat::Caveat;
 use consensus_playground::scenario::{text, transcript};
@@ -100,12 +101,8 @@ def always_other(everyone): return [a.x for a in everyone] != $"
 #[test]
 fn a_range_that_is_too_large_is_named() {
     let source = "cluster(nodes=1)\nbudget(commands=1)\nmemory(x=0)\ndef command_go(): my.x = $";
-    for (draw, is_gap) in [
-        ("random(1, 17)", false),
-        ("choose(range(1025))", true),
-        ("choose(range(33)) + choose(range(32))", true),
-    ] {
-        assert_eq!(search(&source.replace('$', draw), "").caveat("sampled").inconclusive, is_gap);
+    for draw in ["random(1, 17)", "choose(range(1025))", "choose(range(33)) + choose(range(32))"] {
+        assert!(search(&source.replace('$', draw), "").caveat("sampled").inconclusive);
     }
     let small = search(&source.replace('$', "random(1, 16)"), "");
     assert_eq!((small.states, small.report.is_sampled), (17, false));
@@ -135,9 +132,12 @@ def on_start():
   send(0, Go())
 def timeout_t(): pass
 def on_Go(sender): assert now() < 5000";
-    verdicts(source, &[("timers=1", "violated"), ("waits=1", "violated"), ("jumps=1", "violated")]);
-    verdicts(source, &[("drops=1", "undecided")]);
-    verdicts(&source.replace("< 5000", "<= 5000"), &[("timers=1", "holds")]);
+    verdicts(
+        source,
+        &[("timers=1, waits=0", "violated"), ("", "violated"), ("jumps=1, waits=0", "violated")],
+    );
+    verdicts(source, &[("waits=0", "undecided")]);
+    verdicts(&source.replace("< 5000", "<= 5000"), &[("timers=1, waits=0", "holds")]);
 }
 
 #[test]
@@ -257,5 +257,71 @@ fn gossip_reaches_each_partner_in_one_round() {
         assert_eq!(search.advance(10_000), Progress::Found, "{node}");
         let story = explore::tell(search.scenario(), &search.run().unwrap().unwrap()).unwrap();
         assert_eq!(transcript::report(&story.scenario).failures, [""; 0]);
+    }
+}
+
+#[test]
+fn time_goes_on_after_the_faults() {
+    let source = "cluster(nodes=1)\nmemory(until=0, round=0)
+def action_expire():
+  if now() >= my.until and my.round < 9: my.until, my.round = now() + 5 * 60 * 1000, my.round + 1
+def eventually_last(nodes): return nodes[0].round == $";
+    verdicts(source, &[("9", "holds"), ("10", "violated")]);
+}
+
+#[test]
+fn a_sender_may_give_up_or_fail_beyond_the_budget() {
+    let source = "cluster(nodes=1)\nbudget(timers=1)\nmemory(tries=0, ok=False)
+def on_start(): timeout_t()
+def timeout_t():
+  my.tries = min(my.tries + 1, 6)
+  send(0, Ping())
+  set_timer('t', 100)
+def on_Ping(sender):
+  stop_timer('t')
+  my.ok = True
+  $
+def eventually_ok(nodes): return nodes[0].ok";
+    verdicts(source, &[("pass", "holds"), ("my.ok = my.tries < 6", "violated")]);
+    let late = search(&source.replace('$', "assert my.tries < 6"), "");
+    assert_eq!(late.report.properties[0].verdict, "violated");
+    assert!(!late.caveat("beyond-budget").inconclusive);
+}
+
+#[test]
+fn retries_allow_more_copies() {
+    let source = "cluster(nodes=1)\nbudget(retries=$)
+def action_send(): send(0, Job())
+def on_Job(sender): pass
+def always_few(messages): return len(messages) < 4";
+    verdicts(source, &[("1", "holds"), ("2", "violated")]);
+}
+
+#[test]
+fn initial_values_follow_settings_and_the_number_of_nodes() {
+    let scenario = text::parse(
+        "protocol written\nnodes 4\nset jobs 2\ncrash n1\nexpect all hold\nprogram
+settings(jobs=1)\ncluster(nodes=2)\nmemory(left=jobs)\nghost(seen=[0] * node_count())
+def always_so(everyone): return sum(a.left for a in everyone) == 8 and len(ghost.seen) == 4",
+    );
+    assert_eq!(transcript::report(&scenario.unwrap()).failures, [""; 0]);
+}
+
+#[test]
+fn a_sweep_sees_a_short_moment_after_a_long_timeout() {
+    for (moment, fails) in [(1, false), (2, true)] {
+        let scenario = text::parse(&format!(
+            "protocol written\nprogram\ncluster(nodes=1)\nbudget(timers=1)\nmemory(x=0)
+def on_start(): set_timer('t', 30 * 1000)
+def timeout_t():
+  my.x = 1
+  send(0, Back())
+def on_Back(sender): my.x = 0
+def eventually_so(nodes): return nodes[0].x == {moment}"
+        ))
+        .unwrap();
+        for seed in 0..4 {
+            assert_eq!(sweep_seed_of(&scenario, seed, &[]).unwrap().failure.is_some(), fails);
+        }
     }
 }

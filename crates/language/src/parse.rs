@@ -35,7 +35,7 @@ const DESIGN_DECLARATIONS: [&str; 3] = ["budget", "cluster", "ghost"];
 /// The most constants of one line, and the most defaults of one function. Their code is copied for each.
 const COPIES_MAX: usize = 32;
 
-/// Words and marks that version 0.2 refuses wherever they stand.
+/// Words and marks that the first release refuses wherever they stand.
 const EXTENSIONS: [&str; 19] = [
     "while", "lambda", "assert", "del", "is", "match", "print", "open", "float", "exec", "from",
     "**", "<<", ">>", "**=", "<<=", ">>=", ":=", "~",
@@ -60,7 +60,7 @@ const REFUSED: [(&str, &str); 12] = [
 /// A source as the parser has read it.
 pub(crate) struct Parsed {
     pub lines: Vec<Line>,
-    /// True if it has syntax that version 0.2 refuses.
+    /// True if it has syntax that the first release refuses.
     pub is_extended: bool,
     pub largest_number: i64,
 }
@@ -70,14 +70,23 @@ pub(crate) fn parse(source: &str, fields: &mut Vec<Arc<str>>, problems: &mut Pro
     let source = source.trim_start_matches('\u{feff}');
     let words = split(source);
     let (mut defined, mut is_extended, mut largest_number) = (Vec::new(), false, 0);
+    let mut factor = 1;
     for pair in words.windows(2) {
+        if !matches!(pair[0].0, Token::Int(_) | Token::Mark("*")) {
+            factor = 1;
+        }
         match (&pair[0].0, &pair[1].0) {
             (Token::Name(word), Token::Name(name)) if **word == *"def" => {
                 defined.push(Arc::clone(name))
             }
             (Token::Name(word), _) => is_extended |= EXTENSIONS.contains(&&**word),
             (Token::Mark(mark), _) => is_extended |= EXTENSIONS.contains(mark),
-            (Token::Int(number), _) => largest_number = largest_number.max(*number),
+            (Token::Int(number), next) => {
+                // A duration is often written as `5 * 60 * 1000`.
+                let product = number.saturating_mul(factor);
+                largest_number = largest_number.max(product);
+                factor = if *next == Token::Mark("*") { product.max(1) } else { 1 };
+            }
             _ => {}
         }
     }
@@ -136,7 +145,7 @@ impl Parser<'_> {
         self.words.get(self.next + 1).is_some_and(|(token, _)| *token == Token::Mark(mark))
     }
 
-    /// As [`Parser::has`], where version 0.2 does not accept the word.
+    /// As [`Parser::has`], where the first release does not accept the word.
     fn has_extension(&mut self, word: &str) -> bool {
         let has = self.has(word);
         self.is_extended |= has;

@@ -9,8 +9,8 @@ use std::sync::Arc;
 use crate::problem::{Checked, Problems, Spot, follow_on, perhaps, problem};
 use crate::program::{Mentions, Program};
 use crate::tree::{
-    Block, Builtin, Comprehension, Ends, Expression, Field, Function, Name, Place, Statement,
-    Target,
+    Block, Builtin, Comprehension, Ends, Expression, Field, Function, Method, Name, Operator,
+    Place, Statement, Target,
 };
 pub(crate) use call::unknown_keyword;
 use stdx::worded;
@@ -328,6 +328,18 @@ impl Scope<'_, '_> {
                 self.names.pop();
                 result
             }
+            Expression::Binary(
+                Operator::Or | Operator::And | Operator::Either | Operator::Subtract,
+                one,
+                other,
+                _,
+            ) => {
+                self.expression(one)?;
+                self.expression(other)?;
+                keys_as_set(one);
+                keys_as_set(other);
+                Ok(())
+            }
             Expression::Item(one, other, _)
             | Expression::Binary(_, one, other, _)
             | Expression::Compare(_, one, other, _)
@@ -374,5 +386,12 @@ impl Scope<'_, '_> {
         }
         self.names.truncate(before);
         Ok(())
+    }
+}
+
+/// The keys of a dictionary are a set to the operators of sets.
+fn keys_as_set(operand: &mut Expression) {
+    if let Expression::Method(_, Method::Keys, _, spot) = *operand {
+        *operand = Expression::Set(vec![Expression::Star(Box::new(operand.clone()), spot)], spot);
     }
 }

@@ -276,7 +276,7 @@ words!(
 );
 
 impl Builtin {
-    /// True if version 0.2 lacks it, so that a source may use its name for something else.
+    /// True if the first release lacks it, so that a source may use its name for something else.
     pub fn is_extension(self) -> bool {
         self as u8 > Builtin::Random as u8
     }
@@ -323,7 +323,7 @@ impl Target {
 }
 
 impl Method {
-    /// True if version 0.2 lacks it.
+    /// True if the first release lacks it.
     pub fn is_extension(self) -> bool {
         self as u8 > Method::Values as u8
     }

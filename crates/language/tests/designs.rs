@@ -1,4 +1,4 @@
-//! What designs add to the language, and that sources of version 0.2 keep their meaning beside it.
+//! What designs add to the language, and that sources of the first release keep their meaning beside it.
 
 use language::{
     Effect, Environment, Event, Graph, Message, Program, Snapshot, Step, Surroundings, Value,

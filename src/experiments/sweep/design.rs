@@ -8,10 +8,8 @@ use crate::timeline::{BranchId, Timeline};
 use crate::world::{Config, Status, World};
 
 /// The declared budget for a kind of event; `None` without `budget(…)`.
-fn budget(config: &Config, kind: Surprise) -> Option<i64> {
-    let mut declared = config.design()?.budget.as_ref()?.iter();
-    let found = declared.find(|(word, ..)| Surprise::of_word(word) == Some(kind));
-    Some(found.map_or(0, |(_, number, _)| *number))
+fn budget(config: &Config, kind: Surprise) -> Option<u8> {
+    Some(config.source()?.declarations.budget?.of(kind))
 }
 
 /// Takes back what a seed has chosen against the declarations.
@@ -38,7 +36,7 @@ pub(super) fn allows(world: &World, kind: &ActionKind) -> bool {
         ActionKind::Crash(node) => {
             let down = (0..config.nodes).filter(|node| world.status(NodeId(*node)) == Status::Down);
             config.may_crash(*node)
-                && (down.count() as i64) < budget(config, Surprise::Crash).unwrap_or(1)
+                && down.count() < budget(config, Surprise::Crash).unwrap_or(1).into()
         }
         ActionKind::Restart(_) => config.restarts(),
         ActionKind::Pause(_) => !design.has_ordered_timers,
@@ -49,6 +47,46 @@ pub(super) fn allows(world: &World, kind: &ActionKind) -> bool {
         ActionKind::HoldDisk(_) => has(Surprise::Hold),
         ActionKind::Corrupt(_) => has(Surprise::Liar),
         _ => true,
+    }
+}
+
+/// The time that a design gets beyond the usual to make progress: its longest timeout may pass a few times.
+pub(super) fn patience_ms(config: &Config) -> u64 {
+    const MOST_MS: i64 = 100_000;
+    let design = config.design().filter(|design| design.is_declared);
+    design.map_or(0, |design| 3 * design.largest_number.clamp(0, MOST_MS) as u64 / 1000 * 1000)
+}
+
+/// The `eventually_` functions that have not been true since a moment. In a design, one true step is enough
+/// for each.
+pub(super) struct Goals {
+    world: World,
+    left: Vec<language::Handler>,
+}
+
+impl Goals {
+    pub fn new(timeline: &Timeline) -> Self {
+        let world = timeline.world().clone();
+        Goals {
+            left: world.config().code().map_or_else(Vec::new, |code| code.program().goals.clone()),
+            world,
+        }
+    }
+
+    /// Follows the run to its end.
+    pub fn are_met(&mut self, timeline: &Timeline) -> bool {
+        if !self.world.config().is_design() {
+            return !timeline.world().is_awaiting();
+        }
+        loop {
+            self.left.retain(|goal| !self.world.is_true(goal));
+            let next = timeline
+                .action(BranchId(0), self.world.step() as _)
+                .filter(|_| !self.left.is_empty());
+            if next.is_none_or(|action| self.world.apply(action).is_err()) {
+                return self.left.is_empty();
+            }
+        }
     }
 }
 

@@ -6,19 +6,21 @@ mod graph;
 mod growth;
 mod property;
 
+use std::sync::atomic::Ordering::Relaxed;
+
 use language::Handler;
 
-use crate::explore::request::{CONVERGED, LIVENESS};
 use crate::explore::search::{Counts, Finding, Limits, Progress, Search, Space};
 use crate::explore::states::{Liveness, Move, Situation, Worlds};
-use property::{Lasso, PropertySearch, Room, is_stability};
-use stdx::worded;
+use property::{PropertySearch, Room};
 
 /// The states at which a search is asked whether it can end, and those at which it ends if it cannot.
 const PROBED_AT: u64 = 1_000_000;
 const GROWING_STATES_MAX: u64 = 50_000;
 /// Source code that declares no design has been checked on one schedule already, and gets a short search.
 const UNDECLARED_STATES_MAX: u64 = 5_000;
+/// If timers had to wait for copies, a second search allows more: a sender may give up after some attempts.
+const WIDE_STATES_MAX: u64 = 20_000;
 
 /// A search that goes on with fair cycles when it has found nothing else.
 pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn Search<Worlds>> {
@@ -109,32 +111,26 @@ impl Cycles {
                 .map(|goal| PropertySearch::new(self.first.space(), goal, self.room()));
         }
         let (worlds, Some(present)) = (self.first.space(), &mut self.present) else { return };
-        let Some(verdict) = present.go_on(worlds) else { return };
-        if let Some(lasso) = present.lasso.take().filter(|_| verdict == Liveness::Violated) {
-            let finding = finding(worlds, &present.property, &lasso);
-            self.found = Some((lasso.steps, finding));
+        let verdict = present.go_on(worlds);
+        self.found = present.found.take();
+        let Some(mut verdict) = verdict else { return };
+        let copies = &worlds.copies;
+        if copies.is_wide.load(Relaxed) && verdict != Liveness::Violated {
+            // The verdict of the complete search stands, with its caveat.
+            copies.is_wide.store(false, Relaxed);
+            verdict = Liveness::Holds;
+        } else if verdict == Liveness::Holds
+            && worlds.is_design()
+            && copies.has_held_timer.load(Relaxed)
+        {
+            copies.is_wide.store(true, Relaxed);
+            let room = Room { states: WIDE_STATES_MAX, if_growing: None };
+            *present = PropertySearch::new(worlds, present.property.clone(), room);
+            return;
         }
         worlds.cycle_evidence().verdicts.push(verdict);
         self.present = None;
     }
-}
-
-fn finding(worlds: &Worlds, property: &Handler, lasso: &Lasso) -> Finding {
-    let name = format!("eventually_{}", property.name);
-    let reason = lasso.state.world().reason_against(property).unwrap_or_default();
-    let why = match (lasso.is_dead_end, is_stability(property)) {
-        (true, _) => worded!("Nothing can happen any more, and {0} is false: {1}", name, reason),
-        (false, false) => {
-            worded!("The loop can repeat for ever, and {0} is never true in it: {1}", name, reason)
-        }
-        (false, true) => worded!(
-            "The loop can repeat for ever, and {0} is false at each start of it: {1}",
-            name,
-            reason
-        ),
-    };
-    let property = if worlds.plan().properties.converged { CONVERGED } else { LIVENESS };
-    Finding::Violation { property: property.to_owned(), why }
 }
 
 impl Search<Worlds> for Cycles {

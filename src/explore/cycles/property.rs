@@ -11,11 +11,13 @@ use language::Handler;
 
 use super::graph::{Cycle, Edge, Graph, NOWHERE, OUTSIDE};
 use super::growth::{RUN_STEPS, growing};
-use crate::explore::search::{Space, Visited};
+use crate::explore::request::{CONVERGED, LIVENESS};
+use crate::explore::search::{Finding, Space, Visited};
 use crate::explore::states::{END_OF_FAULTS, Liveness, Move, Situation, Worlds, loop_mark};
 use crate::model::action::ActionKind;
 use crate::protocol::TimerChange;
 use stdx::fingerprint_table::FingerprintTable;
+use stdx::worded;
 
 /// The factor by which the graph grows between two examinations.
 const GROWTH: usize = 4;
@@ -25,14 +27,6 @@ const GROWTH: usize = 4;
 pub(super) struct Room {
     pub states: u64,
     pub if_growing: Option<u64>,
-}
-
-/// A counterexample.
-pub(super) struct Lasso {
-    pub steps: Vec<Move>,
-    /// The state in which its loop begins.
-    pub state: Situation,
-    pub is_dead_end: bool,
 }
 
 pub(super) struct PropertySearch {
@@ -48,11 +42,12 @@ pub(super) struct PropertySearch {
     graph: Graph,
     examined_at: usize,
     growing: Option<String>,
-    pub lasso: Option<Lasso>,
+    /// A counterexample: to the property, or to an invariant on the way.
+    pub found: Option<(Vec<Move>, Finding)>,
 }
 
 /// True if a property must stay true, too.
-pub(super) fn is_stability(property: &Handler) -> bool {
+fn is_stability(property: &Handler) -> bool {
     property.name.starts_with("always_")
 }
 
@@ -69,7 +64,7 @@ impl PropertySearch {
             graph: Graph::default(),
             examined_at: RUN_STEPS,
             growing: None,
-            lasso: None,
+            found: None,
         };
         for state in worlds.initial() {
             let fingerprint = worlds.fingerprint(&state);
@@ -95,8 +90,12 @@ impl PropertySearch {
         } else {
             self.expand(worlds, &state, (own, depth + 1));
         }
+        if self.found.is_some() {
+            return None;
+        }
         let states =
-            self.graph.len().max(self.parents.len() as usize - self.fingerprints.len()) as u64;
+            self.fingerprints.len().max(self.parents.len() as usize - self.fingerprints.len())
+                as u64;
         let is_hopeless =
             |most| self.growing.is_some() && (states >= most || depth >= 2 * RUN_STEPS);
         let is_full = states > self.room.states || self.room.if_growing.is_some_and(is_hopeless);
@@ -150,6 +149,7 @@ impl PropertySearch {
             return *known;
         }
         let (state, mut vertex) = (make(), OUTSIDE);
+        let violation = worlds.late_violation(&state);
         if self.is_vertex(worlds, &state) {
             vertex = self.fingerprints.len() as u32;
             self.fingerprints.push(fingerprint);
@@ -157,6 +157,10 @@ impl PropertySearch {
             self.waiting.push_back((fingerprint, depth, state));
         }
         self.vertices.insert(fingerprint, vertex);
+        if let Some(finding) = violation.filter(|_| self.found.is_none()) {
+            self.parents.insert(fingerprint, parent);
+            self.found = self.run_to(worlds, fingerprint).map(|(steps, _)| (steps, finding));
+        }
         vertex
     }
 
@@ -205,9 +209,9 @@ impl PropertySearch {
             Cycle::None => None,
             Cycle::Blocked => Some(Liveness::Blocked),
             Cycle::Found(first, transitions) => {
-                self.lasso = self.lasso_of(worlds, self.fingerprints[first as usize], &transitions);
+                self.found = self.lasso_of(worlds, self.fingerprints[first as usize], &transitions);
                 assert!(
-                    self.lasso.is_some(),
+                    self.found.is_some(),
                     "what was possible in a state is possible in it again"
                 );
                 Some(Liveness::Violated)
@@ -215,9 +219,10 @@ impl PropertySearch {
         }
     }
 
-    fn lasso_of(&self, worlds: &Worlds, first: u64, transitions: &[u32]) -> Option<Lasso> {
+    /// The steps to the state of a fingerprint, and that state.
+    fn run_to(&self, worlds: &Worlds, last: u64) -> Option<(Vec<Move>, Situation)> {
         let parent = |child: &u64| self.parents.parent(*child).filter(|parent| parent != child);
-        let path: Vec<u64> = std::iter::successors(Some(first), parent).collect();
+        let path: Vec<u64> = std::iter::successors(Some(last), parent).collect();
         let (mut state, mut steps) = (worlds.initial().pop()?, Vec::new());
         for wanted in path.into_iter().rev().skip(1) {
             let step;
@@ -228,6 +233,16 @@ impl PropertySearch {
             }
             steps.push(step);
         }
+        Some((steps, state))
+    }
+
+    fn lasso_of(
+        &self,
+        worlds: &Worlds,
+        first: u64,
+        transitions: &[u32],
+    ) -> Option<(Vec<Move>, Finding)> {
+        let (mut steps, mut state) = self.run_to(worlds, first)?;
         steps.push(loop_mark());
         for transition in transitions {
             let step;
@@ -237,10 +252,25 @@ impl PropertySearch {
             steps.push(step);
         }
         let is_dead_end = transitions.is_empty();
-        Some(Lasso {
-            steps,
-            state: if is_dead_end { state.stuttered() } else { state },
-            is_dead_end,
-        })
+        let state = if is_dead_end { state.stuttered() } else { state };
+        Some((steps, finding(worlds, &self.property, &state, is_dead_end)))
     }
+}
+
+fn finding(worlds: &Worlds, property: &Handler, state: &Situation, is_dead_end: bool) -> Finding {
+    let name = format!("eventually_{}", property.name);
+    let reason = state.world().reason_against(property).unwrap_or_default();
+    let why = match (is_dead_end, is_stability(property)) {
+        (true, _) => worded!("Nothing can happen any more, and {0} is false: {1}", name, reason),
+        (false, false) => {
+            worded!("The loop can repeat for ever, and {0} is never true in it: {1}", name, reason)
+        }
+        (false, true) => worded!(
+            "The loop can repeat for ever, and {0} is false at each start of it: {1}",
+            name,
+            reason
+        ),
+    };
+    let property = if worlds.plan().properties.converged { CONVERGED } else { LIVENESS };
+    Finding::Violation { property: property.to_owned(), why }
 }

@@ -152,8 +152,7 @@ fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<String>
     outlook.missed |= later.coverage().missed().0;
     if awaits && let Some(awaited) = later.awaited() {
         let mut goals = later.config().code().into_iter().flat_map(|code| &code.program().goals);
-        outlook.late =
-            goals.find(|goal| later.reason_against(goal).is_some()).map(|goal| goal.line);
+        outlook.late = goals.find(|goal| !later.is_true(goal)).map(|goal| goal.line);
         return Some(awaited);
     }
     let Difference { key, sides: [(one, _), (other, _)] } = difference?;

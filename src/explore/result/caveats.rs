@@ -4,9 +4,9 @@
 use super::counterexample::FoundRun;
 use crate::explore::request::{LIVENESS, Plan, Properties};
 use crate::explore::search::Finding;
-use crate::explore::states::{Evidence, Liveness, Worlds};
+use crate::explore::states::{ACTION_COPIES_MAX, Evidence, Liveness, Worlds};
 use crate::model::action::ActionKind;
-use crate::model::budget::Budget;
+use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
 use crate::model::command::OUTCOMES_MAX;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
@@ -125,6 +125,14 @@ fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
         let name = format!("eventually_{}", goal.name);
         let (kind, text) = match evidence.cycles.verdicts.get(place) {
             Some(Liveness::Holds | Liveness::Violated) => continue,
+            Some(Liveness::Unbounded(growing)) if growing.ends_with("now()") => (
+                "unbounded",
+                worded!(
+                    "{0} is undecided: no state repeats in some runs, since now() grows without bound. Use \
+                     timers for deadlines to get a verdict.",
+                    name
+                ),
+            ),
             Some(Liveness::Unbounded(growing)) => (
                 "unbounded",
                 worded!(
@@ -173,24 +181,42 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
         );
         caveats.push(Caveat::gap("unbounded", text));
     }
-    if evidence.has_large_draw || evidence.has_large_choice {
+    if evidence.has_large_choice {
         let text = worded!(
             "A range was too large to try every outcome. The limits are {0} outcomes of a random draw, and \
              {1} of all choices in one step.",
             RANDOM_OUTCOMES_MAX,
             OUTCOMES_MAX
         );
-        caveats.push(Caveat { kind: "sampled", text, inconclusive: evidence.has_large_choice });
+        caveats.push(Caveat {
+            kind: "sampled",
+            text,
+            inconclusive: evidence.lacks_outcomes(origin),
+        });
     }
-    if evidence.has_postponed {
-        let text = "A retransmission that no budget bounds waited while copies of a message were in flight.";
+    if evidence.has_held_action {
+        let text = worded!(
+            "An action that only sends was limited to {0} equal messages in flight. Each of the budget's \
+             retries allows one more.",
+            ACTION_COPIES_MAX
+        );
+        caveats.push(Caveat::note("copies", text));
+    }
+    if evidence.has_held_timer {
+        let text = "For liveness, a timer did not send again while earlier copies were piling up.";
         caveats.push(Caveat::note("copies", text.to_owned()));
     }
-    if origin.config().declares(|it| it.reads_clock) {
-        caveats.push(match evidence.has_time_passed {
-true => Caveat::note("clock", worded!("now() advanced only to the due times of timers, and by waits and jumps of {0} ms.", plan.wait_ms)),
-false => Caveat::gap("clock", "now() never advanced. Give the budget timers, waits or jumps.".to_owned()),
-});
+    let reads_clock = origin.config().declares(|it| it.reads_clock);
+    if reads_clock && evidence.has_time_passed {
+        let text = worded!(
+            "now() advanced only to the due times of timers, and by {0} ms for each of the budget's waits \
+             and jumps.",
+            plan.wait_ms
+        );
+        caveats.push(Caveat::note("clock", text));
+    } else if reads_clock {
+        let text = "now() never advanced. Give the budget timers, waits or jumps.";
+        caveats.push(Caveat::gap("clock", text.to_owned()));
     }
     caveats
 }
@@ -238,6 +264,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
     let Some(program) = worlds.origin().config().code().map(|code| code.program()) else {
         return caveats;
     };
+    let mut left = Some(worlds.plan().budget);
     // The running timers, in the order in which they were started.
     let mut started: Vec<(NodeId, TimerId)> = Vec::new();
     for action in &run.actions {
@@ -251,6 +278,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
             }
         }
         if let ActionKind::Fire { node, timer } = action.kind {
+            left = left.and_then(|left| left.less(Surprise::Timer));
             if caveats.is_empty() && !program.design().has_ordered_timers {
                 caveats.extend(overtaken_timer(&world, &started, (node, timer)));
             }
@@ -265,8 +293,12 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         .filter(|node| world.status(*node) == Status::Down)
         .map(|node| node.to_string())
         .collect();
+    if left.is_none() && worlds.is_design() && run.loop_start().is_none() {
+        let text = "This run has more timers than the budget: the check of liveness came upon it.";
+        caveats.push(Caveat::note("beyond-budget", text.to_owned()));
+    }
     let sees_running_alone = |it: &language::Handler| {
-        !it.inputs.is_empty() && !(it.reads_everyone() || it.reads_messages() || it.reads_before())
+        !(it.inputs.is_empty() || it.reads_everyone() || it.reads_messages() || it.reads_before())
     };
     let mut own = world.sheet().invariants.iter().zip(&program.invariants);
     if let Finding::Violation { property, .. } = &run.finding

@@ -23,12 +23,12 @@ pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
         return Ok(None);
     };
     let worlds = search.space();
-    let is_lasso = steps.contains(&END_OF_FAULTS);
-    if worlds.is_design() && !is_lasso {
+    let is_of_cycles = steps.contains(&END_OF_FAULTS);
+    if worlds.is_design() && !is_of_cycles {
         steps = fewer_steps(worlds, &initial, steps, finding);
     }
     let mut actions = worlds.actions(&steps).ok_or(UNREPEATABLE)?;
-    if is_lasso {
+    if is_of_cycles {
         return Ok(Some(FoundRun { actions, finding: finding.clone(), goal: Vec::new() }));
     }
     if let Finding::Violation { property, .. } = finding

@@ -84,7 +84,7 @@ pub fn search_report(
         properties: properties(
             worlds,
             evidence,
-            is_complete && !evidence.has_large_choice,
+            is_complete && !evidence.lacks_outcomes(origin),
             finding,
         ),
         assumptions: assumptions(worlds),
@@ -147,7 +147,7 @@ fn properties(
     for function in program.iter().flat_map(|program| &program.design().sometimes) {
         let verdict = match evidence.reached.contains(&function.line) {
             true => "reached",
-            false if is_complete && !evidence.has_large_draw => "unreached",
+            false if is_complete => "unreached",
             false => "undecided",
         };
         all.push(of_function("sometimes_", function, "reachability", verdict));
@@ -210,6 +210,10 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
             !worlds.goals().is_empty(),
             "Fairness: after the faults end, each message arrives, each timer fires, and each action that \
             stays possible is taken.",
+        ),
+        (
+            !worlds.goals().is_empty() && design.is_some_and(|it| it.has_choices),
+            "choose may take the same outcome for ever; random may not.",
         ),
     ];
     all.extend(sentences.into_iter().filter(|(is_so, _)| *is_so).map(|(_, text)| text.to_owned()));

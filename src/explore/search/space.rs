@@ -31,7 +31,7 @@ pub trait Space {
         })
     }
 
-    /// Says whether transitions count for the space's own statistics: not while another worker takes the same.
+    /// Says whether transitions count for the space's statistics: not while another worker takes the same.
     fn set_counting(&self, _is_counting: bool) {}
 
     /// The state as 64 bits, equal natively and in WebAssembly. Two states of one fingerprint are

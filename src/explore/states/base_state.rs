@@ -36,7 +36,7 @@ use crate::world::{
     Envelope, GhostState, HandlerResult, Remainder, RenamedParts, SplitWorld, World,
 };
 use stdx::fingerprint_table::FingerprintTable;
-use stdx::stable_hash::hash_of;
+use stdx::stable_hash::{hash_of, scramble};
 
 /// A world without messages in flight.
 pub(super) struct BaseState {
@@ -70,6 +70,7 @@ struct Table {
     sweep_at: usize,
     /// Messages that were sent, by their hashes.
     messages: FingerprintTable<Arc<Flying>>,
+    lists: FingerprintTable<Arc<[Arc<Flying>]>>,
     /// Irrelevant messages of receivers, by the hashes of the receivers.
     lost: FingerprintTable<Arc<LostMessages>>,
     /// The results of clients' moves, by the address of the rest of the world and the move.
@@ -133,7 +134,10 @@ impl BaseStates {
             let make = || Arc::new(self.renamings.flying(Arc::clone(&envelope)));
             Arc::clone(table.messages.get_or_make(envelope.hash, make))
         });
-        known.collect()
+        let known: Vec<_> = known.collect();
+        // Many handlers send the same.
+        let key = known.iter().fold(0, |key, flying| scramble(key ^ flying.hash));
+        Arc::clone(table.lists.get_or_make(key, || known.into()))
     }
 
     /// The change of a base state's sums by a handler's result.
@@ -157,8 +161,8 @@ impl BaseStates {
         Arc::clone(locked(&self.table).lost.get_or_make(hash, Arc::default))
     }
 
-    /// Appends the effect of each branch of a move on a base state; none if it is impossible. `message` is the
-    /// message that the move is about. Returns the base states that were made, which would be dropped.
+    /// Appends the effect of each branch of a move on a base state; none if it is impossible. `message` is
+    /// the message that the move is about. Returns the base states that were made, which would be dropped.
     pub fn effects(
         &self,
         base: &BaseState,

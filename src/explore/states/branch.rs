@@ -73,9 +73,7 @@ impl Branches {
             self.count += 1;
             self.next = record.choices.get(fixed..).and_then(next_outcomes);
             if self.count == OUTCOMES_MAX && self.next.take().is_some() {
-                let is_random = record.choices.iter().all(|choice| choice.is_random);
-                evidence.has_large_draw |= is_random;
-                evidence.has_large_choice |= !is_random;
+                evidence.has_large_choice = true;
             }
         }
         Branch::new(record, fixed)

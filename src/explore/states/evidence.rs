@@ -25,12 +25,11 @@ pub struct Evidence {
     pub(in crate::explore) reached: Vec<u32>,
     /// The first failure of each property's function, by its line.
     pub(in crate::explore) failures: Vec<(u32, String)>,
-    /// True if `random` had too many outcomes to try them all.
-    pub(in crate::explore) has_large_draw: bool,
-    /// The same for `choose`.
+    /// True if a choice had too many outcomes to try them all.
     pub(in crate::explore) has_large_choice: bool,
-    /// True if a retransmission had to wait for earlier copies.
-    pub(in crate::explore) has_postponed: bool,
+    /// True if an action had to wait for earlier copies of its message; the same for a timer.
+    pub(in crate::explore) has_held_action: bool,
+    pub(in crate::explore) has_held_timer: bool,
     pub(in crate::explore) has_time_passed: bool,
     pub(in crate::explore) cycles: CycleEvidence,
 }
@@ -76,9 +75,10 @@ impl Evidence {
         self.add_lines(&other.lines);
         self.reached.extend(other.reached);
         other.failures.into_iter().for_each(|(line, why)| self.add_failure(line, why));
-        self.has_large_draw |= other.has_large_draw;
+
         self.has_large_choice |= other.has_large_choice;
-        self.has_postponed |= other.has_postponed;
+        self.has_held_action |= other.has_held_action;
+        self.has_held_timer |= other.has_held_timer;
         self.has_time_passed |= other.has_time_passed;
         if other.cycles != CycleEvidence::default() {
             self.cycles = other.cycles;
@@ -86,7 +86,6 @@ impl Evidence {
     }
 
     pub(super) fn add_record(&mut self, record: &Record) {
-        self.has_large_draw |= record.has_large_draw;
         self.has_large_choice |= record.has_large_choice;
         self.add_lines(&record.lines);
     }
@@ -105,10 +104,15 @@ impl Evidence {
         }
     }
 
+    /// True if outcomes were left out that a verdict needs. Other source code never had its draws searched.
+    pub(in crate::explore) fn lacks_outcomes(&self, origin: &World) -> bool {
+        self.is_sampled(origin) && origin.config().is_design()
+    }
+
     /// True if some outcomes of a choice were not tried. A program's own protocol draws without naming any.
     pub(in crate::explore) fn is_sampled(&self, origin: &World) -> bool {
         let is_native = origin.config().definition.is_some() && origin.config().source().is_none();
-        self.has_large_draw || self.has_large_choice || (is_native && origin.is_randomised())
+        self.has_large_choice || (is_native && origin.is_randomised())
     }
 
     /// The number of different histories that were judged.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::annex::Annex;
-use super::base_state::{BaseState, locked};
+use super::base_state::BaseState;
 use super::branch::Branch;
 use super::effect::{Consequence, LostMessages, Memory};
 use super::enabled::EnabledMoves;
@@ -151,6 +151,10 @@ impl<'a> Expansion<'a> {
             for &(ref step, key) in &self.enabled.fair {
                 self.act(caches, &Step { step, key, message: None, left, called });
             }
+            if let Some(left) = left.less(Surprise::Wait) {
+                let step = &Move::Wait;
+                self.act(caches, &Step { step, key: step.key(), message: None, left, called });
+            }
             return self.pruned;
         }
         self.calls(caches);
@@ -213,11 +217,16 @@ impl<'a> Expansion<'a> {
         let (space, state) = (self.space, self.state);
         let (bases, plan) = (&space.bases, space.plan());
         let is_allowed = state.annex.as_ref().is_none_or(|annex| annex.allows(like));
-        if is_allowed
-            && space.is_direct
-            && self.act_directly(caches.reactions, step, like, envelope).is_some()
-        {
-            return;
+        if is_allowed && space.is_direct {
+            let known = &mut *caches.reactions;
+            let done = self.act_directly(known, step, like, envelope).or_else(|| {
+                let reactions = known.of(bases, &state.base, (like, envelope), plan)?;
+                reactions.iter().try_for_each(|it| known.observed(&state.base, it).map(drop))?;
+                self.act_directly(known, step, like, envelope)
+            });
+            if done.is_some() {
+                return;
+            }
         }
         let mut _kept_alive = Vec::new();
         let places = match is_allowed {
@@ -261,10 +270,9 @@ impl<'a> Expansion<'a> {
         let (key, _) = known.key(base, (like, envelope))?;
         let reactions = known.known(key)?;
         // No branch may be taken unless all can.
-        reactions
-            .iter()
-            .skip(1)
-            .try_for_each(|reaction| known.known_view(base, reaction).map(drop))?;
+        if !reactions.iter().skip(1).all(|reaction| known.known_view(base, reaction).is_some()) {
+            return None;
+        }
         for reaction in reactions {
             let checked = known.known_view(base, reaction)?;
             let mut sum = base.sums[0].wrapping_add(reaction.change[0]);
@@ -293,10 +301,16 @@ impl<'a> Expansion<'a> {
         let (bases, plan) = (&space.bases, space.plan());
         let Consequence { sums, branch, sent, .. } = *effect;
         let is_same_core = sums[0] == state.base.sums[0];
-        if copies_max(state, like, is_same_core).is_some_and(|most| is_crowded(state, sent, most)) {
-            self.pruned.budget += 1;
-            locked(&bases.evidence).has_postponed = true;
-            return tell(&mut self.transitions, step, branch, false);
+        let mut left = step.left;
+        if space.copies.are_exceeded(state, like, sent, !is_same_core) {
+            let Some(less) = self.price(Surprise::Retry) else {
+                space.copies.hold(like);
+                return tell(&mut self.transitions, step, branch, false);
+            };
+            left = less;
+        }
+        if state.is_fair && !is_same_core && *like != Move::Wait {
+            left = state.fair_budget();
         }
         if let Some(handler) = branch.handler
             && (state.is_fair || self.transitions.is_none())
@@ -324,19 +338,19 @@ impl<'a> Expansion<'a> {
         };
         self.pruned.dead += (effect.lost + lost.len()) as u64;
         let change = Change { without: step.message, lost, sent };
-        let is_same = step.left == state.left && step.called == state.called;
+        let is_same = left == state.left && step.called == state.called;
         let other;
         let rest = if is_same {
             &self.rest
         } else {
-            other = bases.renamings.rest(&step.left, step.called);
+            other = bases.renamings.rest(&left, step.called);
             &other
         };
         let least = change.least_sum(state, [&self.network, rest], sums);
         let annex =
             state.annex.as_ref().map(|it| it.after(&state.base, like, branch, space.origin()));
         let fingerprint = state.fingerprint(least.wrapping_add(order(self, &change)), &annex);
-        let mut make = || change.situation(state, base(), step.left, step.called, annex.clone());
+        let mut make = || change.situation(state, base(), left, step.called, annex.clone());
         tell(&mut self.transitions, step, branch, true);
         self.goes_on = (self.visit)(
             branch.step(step.step).as_ref().unwrap_or(step.step),
@@ -478,24 +492,6 @@ fn is_orphan(state: &Situation, envelope: &Envelope) -> bool {
     !state.is_fair
         && world.config().crash_loses_messages() == Some(true)
         && envelope.from.node().is_some_and(|node| world.status(node) == Status::Down)
-}
-
-/// The most copies of a message that a move may bring about, if no budget bounds it. Otherwise a protocol
-/// that retransmits would have infinitely many states.
-fn copies_max(state: &Situation, step: &Move, changes_no_node: bool) -> Option<usize> {
-    match step {
-        Move::Act(_) if step.is_action() => changes_no_node.then_some(2),
-        Move::Act(_) if state.is_fair => Some(if changes_no_node { 1 } else { 2 }),
-        _ => None,
-    }
-}
-
-/// True if one of these messages has so many copies in flight, or another one, such as an answer, has more.
-fn is_crowded(state: &Situation, sent: &[Arc<Flying>], most: usize) -> bool {
-    let copies = |of: &Flying| state.messages.iter().filter(|it| it.hash == of.hash).count();
-    let piles_up = |it: &Arc<Flying>| copies(it) > most;
-    !sent.is_empty()
-        && (sent.iter().any(|it| copies(it) >= most) || state.messages.iter().any(piles_up))
 }
 
 /// The order of messages after a step, where a link keeps it.

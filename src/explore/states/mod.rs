@@ -4,6 +4,7 @@
 mod annex;
 mod base_state;
 mod branch;
+mod copies;
 mod effect;
 mod enabled;
 mod evidence;
@@ -20,6 +21,7 @@ mod verdicts;
 mod worlds;
 mod zone;
 
+pub(super) use copies::ACTION_COPIES_MAX;
 pub use evidence::Evidence;
 pub(super) use evidence::Liveness;
 pub use moves::Move;

@@ -9,7 +9,7 @@ use super::effect::Reaction;
 use super::moves::Move;
 use super::sharing::Sharing;
 use crate::explore::request::Plan;
-use crate::world::{Envelope, GhostState, Stimulus};
+use crate::world::{Envelope, GhostState, KnownNodes, Stimulus};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::scramble;
 
@@ -30,6 +30,7 @@ pub(super) struct Reactions {
     handling_keys: Vec<Option<u64>>,
     observing_key: OnceCell<Option<u64>>,
     pub sharing: Sharing,
+    nodes: KnownNodes,
 }
 
 impl Reactions {
@@ -119,7 +120,8 @@ impl Reactions {
         }
         let (mut all, mut branches) = (Vec::new(), Branches::new());
         while let Some(outcomes) = branches.take() {
-            let (mut handled, sent) = base.split.handled(key, stimulus, &outcomes)?;
+            let (mut handled, sent) =
+                base.split.handled(key, stimulus, &outcomes, &mut self.nodes)?;
             let sent = bases.known(sent);
             let lost = plan.loses_any().then(|| bases.lost_at(base.split.hash_after(&handled)));
             let change = bases.node_change(base, &handled);

@@ -22,6 +22,7 @@ use language::Handler;
 use super::annex::Annex;
 use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::{Branch, Branches};
+use super::copies::Copies;
 use super::evidence::{CycleEvidence, Evidence};
 use super::expand::{Caches, Expansion, Transition};
 use super::moves::Move;
@@ -32,7 +33,7 @@ use crate::explore::request::liveness;
 use crate::explore::request::{Goal, Plan};
 use crate::explore::search::{Finding, Pruned, Space, Visit};
 use crate::history::promise::is_telling;
-use crate::model::budget::Budget;
+use crate::model::budget::{Budget, Surprise};
 use crate::model::ids::{Endpoint, NodeId};
 use crate::protocol::Sheet;
 use crate::world::{SplitWorld, Violation, World};
@@ -76,7 +77,15 @@ impl Situation {
 
     /// The same world, in which only messages, timers, retries and actions happen from now on.
     pub(in crate::explore) fn without_faults(self) -> Self {
-        Situation { left: Budget::default(), called: 0, is_fair: true, ..self }
+        Situation { left: self.fair_budget(), called: 0, is_fair: true, ..self }
+    }
+
+    /// The budget after the end of faults, and after each change of a node from then on. Time passes until it
+    /// has outlasted all deadlines; if it went on, no state would repeat.
+    pub(super) fn fair_budget(&self) -> Budget {
+        const WAITS: u8 = 4;
+        let reads_clock = self.base.split.config().declares(|it| it.reads_clock);
+        Budget::default().with(Surprise::Wait, if reads_clock { WAITS } else { 0 })
     }
 
     pub(in crate::explore) fn is_fair(&self) -> bool {
@@ -128,8 +137,9 @@ pub struct Worlds {
     /// The transitions of each handler, within the budget and after the end of faults.
     handlers: Vec<[AtomicU64; 2]>,
     is_counting: AtomicBool,
+    pub(in crate::explore) copies: Copies,
     cycles: Mutex<CycleEvidence>,
-    /// The evidence before the search for cycles, which checks no invariant.
+    /// The evidence before the search for cycles, which goes beyond the budget only in part.
     within_budget: OnceLock<Evidence>,
 }
 
@@ -155,6 +165,7 @@ impl Worlds {
             handlers: (0..handlers).map(|_| Default::default()).collect(),
             is_counting: AtomicBool::new(true),
             cycles: Mutex::default(),
+            copies: Copies::default(),
             within_budget: OnceLock::new(),
             keeps_order,
             origin,
@@ -280,6 +291,8 @@ impl Worlds {
     pub fn liveness_evidence(&self) -> Evidence {
         let mut evidence = locked(&self.bases.evidence).clone();
         evidence.cycles = self.cycle_evidence().clone();
+        evidence.has_held_action = self.copies.has_held_action.load(Relaxed);
+        evidence.has_held_timer = self.copies.has_held_timer.load(Relaxed);
         match self.within_budget.get() {
             Some(within) => {
                 evidence.outlook.missed |= evidence.coverage.missed().0;
@@ -340,6 +353,14 @@ impl Worlds {
             return judged;
         }
         liveness::finding(world, properties, &mut locked(&self.bases.evidence).outlook)
+    }
+
+    /// The invariant of a design that is false in a state after the end of faults.
+    pub(in crate::explore) fn late_violation(&self, state: &Situation) -> Option<Finding> {
+        let is_bad = || {
+            self.violated(state.base.split.violations()).is_some() || self.has_bad_messages(state)
+        };
+        (self.is_design() && is_bad()).then(|| self.violated(state.world().violations()))?
     }
 
     /// The first invariant that is false, if they are looked for.

@@ -79,7 +79,7 @@ fn messages<'a>(
 impl<'a> Checked<'a> {
     pub fn new(code: &'a Code, cluster: &Cluster<'a, Written>, property: &'a Handler) -> Self {
         let setup = Setup::new(cluster.node_count(), cluster.settings);
-        let sees_all = property.reads_everyone() || code.program.design().detects_failures;
+        let sees_all = property.reads_everyone();
         let now = |id| match cluster.node(id) {
             Some(node) => (sees_all || !node.is_liar).then(|| Member::new(code, &setup, id, node)),
             None => sees_all.then(|| Member::new(code, &setup, id, cluster.disk(id))),
@@ -161,8 +161,11 @@ impl<'a> Checked<'a> {
         if meter.stop() >= BLAME_WORK_MAX {
             blamed.clear();
         }
-        let has_culprit = !blamed.is_empty() || states.len() == 1;
-        let blamed = if blamed.is_empty() { (0..states.len()).collect() } else { blamed };
+        let is_read =
+            |place: &usize| code.program.reads_node(self.members[*place].id.0, self.setup.nodes);
+        let read: Vec<usize> = (0..states.len()).filter(is_read).collect();
+        let has_culprit = !blamed.is_empty() || read.len() == 1;
+        let blamed = if blamed.is_empty() { read } else { blamed };
         let facts = |place: &usize| facts(code, &fields, self.members[*place].id, states[*place]);
         let mut nodes: Vec<String> = blamed.iter().take(NAMED_MAX).map(facts).collect();
         if blamed.len() > NAMED_MAX {
@@ -179,7 +182,7 @@ impl<'a> Checked<'a> {
             false => phrase!("{0} This is false, and no single node is to blame.", promise),
         };
         // The page knows this template (www/features/rules/violation.js), and folds the state away.
-        Some(match fields.is_empty() {
+        Some(match fields.is_empty() || nodes.is_empty() {
             true => sentence,
             false => phrase!("{0} State: {1}.", sentence, nodes.join("; ")),
         })

@@ -8,7 +8,7 @@ use language::{Problem, Program, VERSION, perhaps};
 use super::comments::is_word_in;
 use super::sheet::{self, SETTING_MAX};
 use super::state::{Code, Disk};
-use crate::model::budget::Budget;
+use crate::model::budget::{Budget, Surprise};
 use crate::model::operation::{OPERATION_KINDS, OperationKind};
 use crate::protocol::definition::Declarations;
 use crate::protocol::{Definition, Fault, Name, Source};
@@ -140,7 +140,10 @@ fn misfits(program: &Program, text: &str) -> Vec<Fault> {
 /// The value of `budget(…)`.
 fn budget(program: &Program) -> Result<Option<Budget>, Fault> {
     let Some(kinds) = &program.design().budget else { return Ok(None) };
-    let (mut text, mut budget) = (String::new(), Budget::default());
+    // Unless time passes, no deadline is ever reached.
+    let mut budget =
+        Budget::default().with(Surprise::Wait, 2 * u8::from(program.design().reads_clock));
+    let mut text = format!("{budget},");
     for (kind, number, spot) in kinds {
         text += &format!("{}={number},", kind.replace('_', "-"));
         let fault =

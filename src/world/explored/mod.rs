@@ -7,6 +7,6 @@ mod renamed;
 mod split_world;
 mod state_hash;
 
-pub(crate) use reaction::{HandlerResult, Stimulus};
+pub(crate) use reaction::{HandlerResult, KnownNodes, Stimulus};
 pub(crate) use renamed::RenamedParts;
 pub(crate) use split_world::{GhostState, Remainder, SplitWorld};

@@ -20,6 +20,7 @@ use crate::protocol::{Effects, Execution, Reply, Surroundings};
 use crate::world::members::{ReadTracker, WorldMembers};
 use crate::world::network::{Envelope, Payload};
 use crate::world::{Coverage, NodeSlot, World};
+use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::{hash_of, scramble};
 
 /// An event that changes one node, and nothing else.
@@ -86,6 +87,10 @@ pub(crate) struct HandlerResult {
     pub record: Option<Arc<Record>>,
 }
 
+/// States of nodes by all that a handler can see of them.
+#[derive(Default)]
+pub(crate) struct KnownNodes(FingerprintTable<Arc<NodeSlot>>);
+
 impl World {
     /// The part of an action that is its node's. What the node asks for is left in `effects`.
     fn stimulate(
@@ -151,6 +156,7 @@ impl SplitWorld {
         key: u64,
         stimulus: Stimulus<'_>,
         outcomes: &[(NodeId, u16)],
+        known: &mut KnownNodes,
     ) -> Option<(HandlerResult, Vec<Arc<Envelope>>)> {
         let (node, _) = stimulus.identity()?;
         let (mut world, mut effects) = (self.whole(), Effects::default());
@@ -162,7 +168,14 @@ impl SplitWorld {
         let decided = (world.last.applied, world.last.missed);
         let record = world.record.take();
         let sent = world.take_messages();
-        let slot = world.nodes.swap_remove(node.index());
+        let mut slot = world.nodes.swap_remove(node.index());
+        if self.config().is_design() {
+            // Many handlers lead to one state, and one copy of it stays in the processor's caches.
+            let part = world.node_part(node, &slot, slot.hash(world.machine));
+            slot = Arc::clone(
+                known.0.get_or_make(hash_of(&(part, slot.boots, world.now_ms)), || slot),
+            );
+        }
         let (coverage, variables) = (world.coverage, world.variables);
         let observing_key = match self.config().code() {
             Some(_) => self
@@ -201,9 +214,8 @@ impl SplitWorld {
         handled.slot.hash(self.rest.world.machine)
     }
 
-    /// With that of a handler's result added, all that decides what checkers make of it: of source code in any
-    /// case, and else as long as they look at no other node. `None` where what they remember is not all in its
-    /// hash.
+    /// With that of a handler's result added, all that decides what checkers make of it. Those of a built-in
+    /// protocol must look at no other node. `None` where what they remember is not all in its hash.
     pub fn observing_key(&self) -> Option<u64> {
         if self.config().code().is_some() {
             let all = self.projection();
@@ -345,7 +357,9 @@ mod tests {
         assert_eq!(whole.apply(&arrival).is_ok(), could_arrive);
         let Some(node) = envelope.to.node().filter(|_| could_arrive) else { return };
         let key = apart.handling_key(node) ^ envelope.hash;
-        let Some((handled, sent)) = apart.handled(key, Stimulus::Message(envelope), &[]) else {
+        let Some((handled, sent)) =
+            apart.handled(key, Stimulus::Message(envelope), &[], &mut KnownNodes::default())
+        else {
             return;
         };
         let hashes = |sent: &[Arc<Envelope>]| sent.iter().map(|it| it.hash).collect::<Vec<_>>();

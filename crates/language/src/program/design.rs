@@ -54,7 +54,7 @@ pub struct Design {
     pub ghost: Option<Graph>,
     /// Their names.
     pub ghost_fields: Vec<Arc<str>>,
-    /// The largest integer literal, constant or setting.
+    /// The largest integer literal, product of literals, constant or setting.
     pub largest_number: i64,
 }
 

@@ -49,7 +49,7 @@ pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
     }
     let has_collection = program.constants.iter().any(|it| matches!(it.1, Value::Object(_)));
     program.settle_inputs(parsed.is_extended || reading.is_extended || has_collection);
-    // Version 0.2 computes a constant once, for one node and the source's own settings.
+    // the first release computes a constant once, for one node and the source's own settings.
     for computed in &mut program.computed {
         computed.take_if(|it| {
             it.may_vary &= program.design.is_declared;
@@ -261,7 +261,7 @@ struct Reading {
     budget: Vec<(Name, Function)>,
     has_budget: bool,
     is_design: bool,
-    /// True if version 0.2 would refuse them.
+    /// True if the first release would refuse them.
     is_extended: bool,
     functions: Vec<Function>,
     /// The place at which each name outside the functions was defined.

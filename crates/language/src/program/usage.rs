@@ -24,7 +24,7 @@ pub(crate) struct Mentions {
     pub has_assert: bool,
     /// True if it reads a field such as `up` that the source does not declare.
     pub has_implied_field: bool,
-    /// True if it has a call that version 0.2 refuses.
+    /// True if it has a call that the first release refuses.
     pub is_extended: bool,
 }
 
