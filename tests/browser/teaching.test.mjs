@@ -109,21 +109,21 @@ test("two measurements of a thousand runs are named by the setting in which they
   await page.close();
 });
 
-test("verdicts on a text that calls random() say that they cover one outcome", async () => {
+test("verdicts on a text that draws from a large range say that they do not cover every outcome", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en&lesson=write-a-counter", LAPTOP);
   await shows(page, ".task-verdict", "Not passed");
   assert.doesNotMatch(await page.locator(".task").innerText(), /random/);
   await page.locator(".cm-task-gap").click();
   await page.keyboard.press("Enter");
-  await page.keyboard.insertText("my.others[sender] = max(my.others.get(sender, random(-1, 0)), count)");
+  await page.keyboard.insertText("my.others[sender] = max(my.others.get(sender, random(-5000, 0)), count)");
   await shows(page, ".task-verdict", "Passed.");
-  await shows(page, ".task", "Only one outcome of each call is checked.");
+  await shows(page, ".task", "too large to check every outcome.");
   const text =
-    "protocol written\nnodes 1\nprogram\nmemory(x = 0)\ndef on_start():\n    my.x = random(1, 6)\n" +
-    "def always_a_side(nodes):\n    return nodes[0].x <= 6\n";
+    "protocol written\nnodes 1\nprogram\nmemory(x = 0)\ndef on_start():\n    my.x = random(1, 6000)\n" +
+    "def always_a_side(nodes):\n    return nodes[0].x <= 6000\n";
   await openText(page, text);
   await press(page, "Break it");
-  await shows(page, ".explore-progress", /Nothing found with these random choices.*only one outcome of each/);
+  await shows(page, ".explore-progress", /Nothing found with these random choices.*too many outcomes/);
   calm();
   await page.close();
 });

@@ -47,7 +47,7 @@ export default {
   "task.row.undecided": "Undecided after {states} states.",
   "task.showRun": "Show the run",
   "task.scope": "Task {checksum}: {nodes} nodes, at most {budget}.",
-  "task.randomised": "The code calls random(). Only one outcome of each call is checked.",
+  "task.randomised": "The code draws from a range that is too large to check every outcome.",
   "task.link": "Link for students",
   "task.copy": "Copy for students",
   "protocol.check": "Check",

@@ -133,7 +133,7 @@ export default {
   "explore.notCopied": "The browser does not allow copying; the text is selected.",
   "explore.covered": "Every run within these budgets was looked at, and nothing was found:",
   "explore.coveredRandomised":
-    "This protocol makes random choices, and only one outcome of each was tried. With those outcomes, nothing was found within these budgets:",
+    "Some random choices had too many outcomes to try them all. With those that were tried, nothing was found within these budgets:",
   "explore.searched": "These budgets were searched:",
   "explore.coveredNothing": "No budget was searched to its end.",
   "explore.notCovered": "Not searched to the end:",

@@ -48,7 +48,7 @@ export default {
   "task.row.undecided": "检查了 {states} 个状态后仍无法判定。",
   "task.showRun": "查看运行",
   "task.scope": "任务 {checksum}：{nodes} 个节点，至多{budget}。",
-  "task.randomised": "代码调用了 random()。每次调用只检查一种结果。",
+  "task.randomised": "代码随机抽取的范围太大，无法检查每一种结果。",
   "task.link": "给学生的链接",
   "task.copy": "复制给学生",
   "protocol.check": "检查",

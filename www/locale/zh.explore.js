@@ -131,7 +131,7 @@ export default {
   "explore.copied": "已复制。",
   "explore.notCopied": "浏览器不允许复制；文本已选中。",
   "explore.covered": "以下预算之内的所有运行均已查看，未发现问题：",
-  "explore.coveredRandomised": "该协议会做随机选择，每次选择只尝试了一种结果。在这些结果下，以下预算之内未发现问题：",
+  "explore.coveredRandomised": "有些随机选择的结果太多，无法全部尝试。在已尝试的结果下，以下预算之内未发现问题：",
   "explore.searched": "已搜索以下预算：",
   "explore.coveredNothing": "没有任何预算被完整搜索。",
   "explore.notCovered": "未完整搜索：",

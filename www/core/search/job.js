@@ -5,7 +5,8 @@ import { searchWorker } from "../../lib/workers.js";
 
 /**
  * @typedef {{view?: import("./search.js").View, story?: import("./search.js").Story | null,
- *   survey?: import("../../../src/page/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: string}} Result
+ *   survey?: import("../../../src/page/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: string,
+ *   isSampled?: boolean}} Result
  */
 
 /**
@@ -31,7 +32,15 @@ export function runJob(job, signal) {
     worker.onmessage = ({ data }) => {
       learn(data);
       if (data.kind === "progress") view = data.view;
-      else end({ view, story: data.story, survey: data.survey, grade: data.grade, problem: data.why });
+      else
+        end({
+          view,
+          story: data.story,
+          survey: data.survey,
+          grade: data.grade,
+          problem: data.why,
+          isSampled: data.report?.isSampled,
+        });
     };
     worker.postMessage(job);
     worker.postMessage({ kind: "caption", caption: { language: "en", title: "", note: "" } });

@@ -40,7 +40,6 @@ export function createCheck(app, code, onChange) {
   async function start(without) {
     await fetchPart("explore");
     clear();
-    app.playback.pause();
     const { playground, sheet, about } = app.run;
     const text = playground.checkStart(without.join(" "));
     const from = { sheet, title: about.title, index: 0 };
@@ -86,6 +85,7 @@ export function createCheck(app, code, onChange) {
   /** @param {boolean} shown */
   function setShown(shown) {
     const hadFocus = root.contains(document.activeElement);
+    if (shown) app.playback.pause();
     isShown = shown;
     refresh();
     if (shown) root.focus();

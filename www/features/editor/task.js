@@ -136,7 +136,7 @@ export function createTask(app) {
     const view = html`
       ${task && html`<p>${app.words(task.about)}</p>`}
       <p role="status" class="task-verdict ${verdict}">${words}</p>
-      ${task?.isRandomised && !problem && html`<p>${app.t("task.randomised")}</p>`}
+      ${grading.results.some(({ isSampled }) => isSampled) && !problem && html`<p>${app.t("task.randomised")}</p>`}
       ${address && copyField(app, field, app.t("task.copy"), { look: "strong" })}
       ${task && !problem && html`<ul>${task.requirements.map(row)}</ul>`}
       ${task && quiet(app.t("task.scope", { nodes: task.nodes, budget, checksum: task.checksum }))}`;
