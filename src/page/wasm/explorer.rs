@@ -82,8 +82,8 @@ impl Playground {
     }
 
     /// The result of an action that would happen now; nothing changes. Takes its word as in
-    /// [`Playground::act`], the message, node or client that it is about, its timer or command, its operation. What
-    /// belongs to a part takes no JavaScript object.
+    /// [`Playground::act`], the message, node or client that it is about, its timer or command, its
+    /// operation. What belongs to a part takes no JavaScript object.
     #[wasm_bindgen(unchecked_return_type = "After")]
     pub fn after(
         &self,

@@ -62,5 +62,4 @@ export { openOverflowMenu } from "./overflow-menu.js";
 export { openSpeedMenu } from "./speed-menu.js";
 export { createTabs } from "./tabs.js";
 export { togglePresentation } from "./presentation.js";
-export { actByKey, nextBranch } from "./acting-keys.js";
 export { actionWords } from "../../run/action-words.js";
