@@ -134,6 +134,11 @@ impl<'a, S: Space> Worker<'a, S> {
         let room = limits.states.saturating_sub(self.report.counts.distinct);
         let (quota, deadline) = (room.div_ceil(self.workers as u64), Instant::now() + SLICE);
         for count in 1.. {
+            if count % CLOCK_EVERY == 1 {
+                let queue = frontier.of(self.index);
+                let (next, _) = queue.as_slices();
+                space.prefetch(next.get(..CLOCK_EVERY).unwrap_or(next));
+            }
             let first = frontier.of(self.index).pop_front();
             let Some((parent, state)) = first else {
                 if !self.is_common && frontier.steal(self.index) {

@@ -13,6 +13,9 @@ use super::Search;
 use super::space::{Finding, Pruned, Space};
 use super::visited::Visited;
 
+/// The states that are read ahead together.
+const PREFETCHED: usize = 16;
+
 /// The limits at which a search ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
@@ -186,6 +189,10 @@ impl<S: Space> Breadth<S> {
     fn begin_next(&mut self) -> Option<(u64, S::State)> {
         let waiting = self.frontier.len() as u64;
         self.counts.frontier_max = self.counts.frontier_max.max(waiting);
+        if self.left_in_level.is_multiple_of(PREFETCHED) {
+            let (next, _) = self.frontier.as_slices();
+            self.space.prefetch(next.get(..PREFETCHED).unwrap_or(next));
+        }
         let next = self.frontier.pop_front();
         self.left_in_level = self.left_in_level.saturating_sub(1);
         next

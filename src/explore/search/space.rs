@@ -34,6 +34,10 @@ pub trait Space {
     /// Says whether transitions count for the space's statistics: not while another worker takes the same.
     fn set_counting(&self, _is_counting: bool) {}
 
+    /// Reads states that are about to be expanded. These loads do not wait for each other, so the processor
+    /// fetches them from memory together; later each would wait alone.
+    fn prefetch(&self, _states: &[(u64, Self::State)]) {}
+
     /// The state as 64 bits, equal natively and in WebAssembly. Two states of one fingerprint are
     /// taken for one.
     fn fingerprint(&self, state: &Self::State) -> u64;

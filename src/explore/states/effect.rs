@@ -121,8 +121,7 @@ impl Effect {
 }
 
 impl Memory {
-    /// Reads what an expansion is about to read. These loads do not wait for each other, so the processor
-    /// fetches them from memory together; later each would wait alone.
+    /// Reads what an expansion is about to read; see [`crate::explore::Space::prefetch`].
     pub fn prefetch(&self) {
         let first = self.keys.first().map_or(0, |(key, _)| *key);
         let word = |effect: &Effect| {
@@ -130,6 +129,14 @@ impl Memory {
             sums[0] ^ sums[sums.len() - 1] ^ (sent.len() + effect.base.strong_count()) as u64
         };
         std::hint::black_box(self.effects.iter().fold(first, |sum, effect| sum ^ word(effect)));
+    }
+
+    /// Makes room for the first moves, which saves growing step by step.
+    pub fn expect(&mut self, moves: usize) {
+        if self.keys.is_empty() {
+            self.keys.reserve_exact(moves);
+            self.effects.reserve_exact(moves);
+        }
     }
 
     /// The places of what a move made of the base state.

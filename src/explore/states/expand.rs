@@ -77,6 +77,12 @@ impl Change<'_> {
         kept.map(|(_, flying)| flying).chain(self.sent)
     }
 
+    /// The same in pieces, if none is lost: by far the most.
+    fn pieces<'a>(&'a self, state: &'a Situation) -> [&'a [Arc<Flying>]; 3] {
+        let (before, after) = state.messages.split_at(self.without.unwrap_or(state.messages.len()));
+        [before, after.get(1..).unwrap_or_default(), self.sent]
+    }
+
     /// The least sum of the state after it, from those of the messages before, of the rest and of the base.
     #[inline]
     fn least_sum(&self, state: &Situation, [network, rest]: [&Sums; 2], base: &[u64]) -> u64 {
@@ -104,12 +110,7 @@ impl Change<'_> {
         let gone = usize::from(self.without.is_some()) + self.lost.len();
         let mut messages = Vec::with_capacity(state.messages.len() + self.sent.len() - gone);
         if self.lost.is_empty() {
-            // By far the most: copied in pieces.
-            let place = self.without.unwrap_or(state.messages.len());
-            let (before, after) = state.messages.split_at(place);
-            messages.extend_from_slice(before);
-            messages.extend_from_slice(after.get(1..).unwrap_or_default());
-            messages.extend_from_slice(self.sent);
+            self.pieces(state).into_iter().for_each(|piece| messages.extend_from_slice(piece));
         } else {
             messages.extend(self.messages(state).cloned());
         }
@@ -497,7 +498,8 @@ fn is_orphan(state: &Situation, envelope: &Envelope) -> bool {
 /// The order of messages after a step, where a link keeps it.
 fn order(turn: &Expansion<'_>, change: &Change<'_>) -> u64 {
     match turn.space.keeps_order() {
-        true => turn.space.order_of(change.messages(turn.state)),
+        true if change.lost.is_empty() => turn.space.order_of(&change.pieces(turn.state)),
+        true => turn.space.order_of(&[&change.messages(turn.state).cloned().collect::<Vec<_>>()]),
         false => 0,
     }
 }

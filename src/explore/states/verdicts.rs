@@ -50,7 +50,7 @@ impl Worlds {
         let mut key =
             state.base.split.projection_with_rest() ^ scramble(earlier ^ u64::from(property.line));
         key = messages.iter().fold(key, |key, flying| key.wrapping_add(flying.projection));
-        key = scramble(key ^ self.order_of(messages.iter()));
+        key = scramble(key ^ self.order_of(&[messages]));
         *locked(&self.verdicts.known).get_or_make(key, || {
             let messages: Vec<&Envelope> = messages.iter().map(|it| &*it.envelope).collect();
             state.base.split.is_true(property, before, &messages).unwrap_or_else(|why| {

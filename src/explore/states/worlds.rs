@@ -244,6 +244,9 @@ impl Worlds {
             }
         };
         memory.prefetch();
+        if !self.is_direct {
+            memory.expect(state.messages.len() + 2);
+        }
         reactions.enter(self.origin.config().nodes);
         Expansion::new(self, state, visit, transitions).take(&mut Caches { memory, reactions })
     }
@@ -374,13 +377,14 @@ impl Worlds {
 
     /// A hash of the order in which messages stand, where a link
     /// keeps the order.
-    pub(super) fn order_of<'a>(&self, messages: impl Iterator<Item = &'a Arc<Flying>>) -> u64 {
+    pub(super) fn order_of(&self, pieces: &[&[Arc<Flying>]]) -> u64 {
         if !self.keeps_order {
             return 0;
         }
         // Each message counts with the number of those before it on its link.
         let (mut counts, mut others) = ([[0_u16; 8]; 8], SortedMap::new());
-        messages.filter(|flying| flying.is_ordered).fold(0, |sum: u64, flying| {
+        let mut sum = 0_u64;
+        for flying in pieces.iter().copied().flatten().filter(|flying| flying.is_ordered) {
             let before = match (flying.from, flying.to) {
                 (Endpoint::Node(from @ NodeId(..8)), Endpoint::Node(to @ NodeId(..8))) => {
                     let count = &mut counts[from.index()][to.index()];
@@ -393,8 +397,9 @@ impl Worlds {
                     before
                 }
             };
-            sum.wrapping_add(scramble(!flying.hash ^ u64::from(before)))
-        })
+            sum = sum.wrapping_add(scramble(!flying.hash ^ u64::from(before)));
+        }
+        sum
     }
 
     pub(super) fn keeps_order(&self) -> bool {
@@ -420,12 +425,26 @@ impl Space for Worlds {
         self.expand(state, visit, None)
     }
 
+    fn prefetch(&self, states: &[(u64, Situation)]) {
+        let read = |word: &dyn Fn(&Situation) -> u64| {
+            std::hint::black_box(states.iter().fold(0, |sum, (_, state)| sum ^ word(state)));
+        };
+        read(&|state| {
+            let last = state.messages.last().map_or(0, |flying| Arc::as_ptr(flying).addr());
+            (last + Arc::strong_count(&state.base)) as u64
+                ^ u64::from(state.base.memory.is_poisoned())
+                ^ state.base.split.checked().hash()
+                ^ state.base.sums.len() as u64
+        });
+        read(&|state| state.base.split.first_address() as u64 ^ state.base.sums[0]);
+    }
+
     fn set_counting(&self, is_counting: bool) {
         self.is_counting.store(is_counting, Relaxed);
     }
 
     fn fingerprint(&self, state: &Situation) -> u64 {
-        let order = self.order_of(state.messages.iter());
+        let order = self.order_of(&[&state.messages]);
         let mut sums = state.network();
         sums.add(&state.base.sums);
         let rest = self.bases.renamings.rest(&state.left, state.called);

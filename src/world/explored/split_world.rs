@@ -150,6 +150,11 @@ impl SplitWorld {
         self.decided.1
     }
 
+    /// The address of its first node, by which its list of nodes is prefetched.
+    pub fn first_address(&self) -> usize {
+        self.nodes.first().map_or(0, |slot| Arc::as_ptr(slot).addr())
+    }
+
     /// What checkers remember.
     pub fn checked(&self) -> &GhostState {
         &self.checked
