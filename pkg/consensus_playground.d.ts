@@ -2960,8 +2960,8 @@ export class Playground {
     act(action: {type: string, [name: string]: unknown}): void;
     /**
      * The result of an action that would happen now; nothing changes. Takes its word as in
-     * [`Playground::act`], the message, node or client that it is about, its timer or command, its operation. What
-     * belongs to a part takes no JavaScript object.
+     * [`Playground::act`], the message, node or client that it is about, its timer or command, its
+     * operation. What belongs to a part takes no JavaScript object.
      */
     after(word: string, about: number, timer: number, operation?: string | null): After;
     /**

@@ -461,8 +461,8 @@ export class Playground {
     }
     /**
      * The result of an action that would happen now; nothing changes. Takes its word as in
-     * [`Playground::act`], the message, node or client that it is about, its timer or command, its operation. What
-     * belongs to a part takes no JavaScript object.
+     * [`Playground::act`], the message, node or client that it is about, its timer or command, its
+     * operation. What belongs to a part takes no JavaScript object.
      * @param {string} word
      * @param {number} about
      * @param {number} timer

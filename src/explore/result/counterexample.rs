@@ -94,7 +94,7 @@ pub fn tell_with(
         .map(|step| text::print_step(scenario.sheet(), step))
         .collect();
     if let Some(Caption { language, title, note }) = caption {
-        let (title, note) = (one_line(title), one_line(note));
+        let (title, note) = (one_line(title), note_of(run, note));
         if told.title.is_empty() && !title.is_empty() {
             told.title.insert(*language, title);
         }
@@ -118,9 +118,9 @@ pub fn tell_with(
         Goal::Leaders(_) | Goal::Candidates(_) => None,
     }));
     match finding {
-        Finding::Violation { why, .. } if run.loop_start().is_some() => {
-            told.steps.extend(caption.is_none().then(|| Step::Note(Language::En, one_line(why))))
-        }
+        Finding::Violation { why, .. } if run.loop_start().is_some() => told
+            .steps
+            .extend(caption.is_none().then(|| Step::Note(Language::En, note_of(run, why)))),
         Finding::Violation { property, .. } => {
             told.steps.extend(afterwards(&timeline, end, property, caption.is_some()))
         }
@@ -132,6 +132,18 @@ pub fn tell_with(
         .map(|told| told.record(Moment { branch: BranchId(0), index: told.length(BranchId(0)) }));
     let link = link::encode(&Link { scenario: told.clone(), recorded });
     Ok(Story { text: text::print(&told), link, lines, scenario: told })
+}
+
+/// A reason as a note. Of that for a loop the first clause is enough: the page and the transcript show the
+/// failing property by themselves.
+fn note_of(run: &FoundRun, why: &str) -> String {
+    let is_end =
+        |(_, letter): &(usize, char)| run.loop_start().is_some() && [':', '：'].contains(letter);
+    match why.char_indices().find(is_end) {
+        Some((end, ':')) => one_line(&format!("{}.", &why[..end])),
+        Some((end, _)) => one_line(&format!("{}。", &why[..end])),
+        None => one_line(why),
+    }
 }
 
 /// As many of the words as a line of a scenario can hold.

@@ -94,8 +94,8 @@ impl Program {
         Ok(())
     }
 
-    /// Takes `action_…` and `sometimes_…`. The first release gave those names no meaning, so a function that the
-    /// source uses itself, or whose inputs do not fit, stays a helper.
+    /// Takes `action_…` and `sometimes_…`. The first release gave those names no meaning, so a function
+    /// that the source uses itself, or whose inputs do not fit, stays a helper.
     pub(super) fn take_unused(&mut self, problems: &mut Problems) {
         for (number, function) in (0..).zip(&self.functions) {
             let is_unused = |_: &Handler| {
@@ -125,8 +125,8 @@ impl Program {
         self.invariants.iter().chain(&self.goals).chain(&self.design.sometimes)
     }
 
-    /// the first release gives the running nodes to the one input of a property, whatever its name. That stays so
-    /// in a source that uses nothing newer, except for `messages` of which no field of a node is read.
+    /// The first release gives the running nodes to the one input of a property, whatever its name. That
+    /// stays so in a source that uses nothing newer, except for `messages` of which no node's field is read.
     pub(super) fn settle_inputs(&mut self, is_extended: bool) {
         let is_released = !is_extended
             && !self.design.is_declared
