@@ -3,7 +3,7 @@ import{a as B}from"./shared-editor-explore-open-share.js";import{c as A,d as T}f
         ${$(F[m],26)}
         <b>${g(a,R)}</b>
         <strong>${i.t(`report.verdict.${E}`,{states:x(s.distinct)})}</strong>
-        <span>${i.t(`report.kind.${p}`)} · ${i.say(c)}</span>
+        <span>${i.t(`report.kind.${p}`)} ${c&&`· ${i.say(c)}`}</span>
       </li>`},v=(a,p)=>p.length>0&&d`<dt>${i.t(`report.${a}`)}</dt><dd class=${a}>${p.map(c=>d`<span>${i.say(c)}</span>`)}</dd>`,N=Math.max(1,...h.map(({count:a})=>a)),H=({name:a,line:p,count:c})=>d`
     <dt>${g(a,p)}</dt>
     <dd class=${c===0&&"never"} .style=${`--share: ${c/N}`}>${c?x(c):i.t("report.never")}</dd>`,k=S(u.map(a=>g(String(a),a)),i.t("page.and")),W=d`

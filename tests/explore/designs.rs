@@ -54,6 +54,8 @@ pub fn search(source: &str, request: &str) -> Searched {
             None => assert!(!world.violations().is_empty(), "{}", story.text),
         }
         lines = story.lines;
+        let initial = lines.iter().filter(|line| line.ends_with("at start")).count();
+        assert_eq!(story.scenario.open_at as usize, initial);
     }
     Searched {
         states: search.view().distinct,

@@ -4,7 +4,7 @@ export default {
   "new.own": "A protocol of your own",
   "new.yours": "Yours",
   "new.own.present": "The source code of the open run. You change it beside the run.",
-  "new.own.about": "A short election in Python to start from. You change it beside the run.",
+  "new.own.about": "Start from an election in Python, or check one of the editor’s designs.",
   "new.title": "New run",
   "new.protocol": "Protocol",
   "new.start": "Start",

@@ -20,6 +20,7 @@ export default {
   "step.end": "The final state needs this.",
   "step.last": "This is the state that the search looked for.",
   "step.action": "{node} takes the action “{action}”.",
+  "step.choose.start": "The run starts anew, with a choice in {node}’s on_start set instead of drawn.",
   "step.choose": "The outcome of {node}’s next choice is set.",
   "step.loop": "From here on the run repeats for ever.",
 };

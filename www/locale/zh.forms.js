@@ -5,7 +5,7 @@ export default {
   "new.own": "自己的协议",
   "new.yours": "自定义",
   "new.own.present": "当前运行的源代码，可以在运行旁边修改。",
-  "new.own.about": "从一个简短的 Python 选举协议开始，可以在运行旁边修改。",
+  "new.own.about": "从一个 Python 选举协议开始，或检查编辑器里的一个设计。",
   "new.title": "新的运行",
   "new.protocol": "协议",
   "new.start": "开始",

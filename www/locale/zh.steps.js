@@ -21,6 +21,7 @@ export default {
   "step.end": "最终状态需要这一步。",
   "step.last": "这就是要寻找的状态。",
   "step.action": "{node} 执行动作“{action}”。",
+  "step.choose.start": "运行重新开始，{node} 启动时的一次选择改为指定，不再随机。",
   "step.choose": "{node} 下一次选择的结果已确定。",
   "step.loop": "运行从这里开始永远重复。",
 };

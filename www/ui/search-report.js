@@ -50,7 +50,7 @@ export function reportView(app, search, goTo) {
         ${icon(ICONS[/** @type {keyof typeof ICONS} */ (verdict)], 26)}
         <b>${named(name, line)}</b>
         <strong>${app.t(`report.verdict.${words}`, { states: number(view.distinct) })}</strong>
-        <span>${app.t(`report.kind.${kind}`)} · ${app.say(text)}</span>
+        <span>${app.t(`report.kind.${kind}`)} ${text && `· ${app.say(text)}`}</span>
       </li>`;
   };
   const chips = (/** @type {"assumed" | "notTried"} */ name, /** @type {string[]} */ texts) =>

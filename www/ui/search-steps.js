@@ -26,6 +26,7 @@ const FORMS = [
 export function eventWords(app, line) {
   const parts = FORMS.map((form) => form.exec(line)?.groups).find(Boolean);
   if (!parts) return app.t("step.other", { line: app.say(line) });
+  if (parts.verb === "choose" && line.endsWith(" at start")) return app.t("step.choose.start", parts);
   return app.t(`step.${parts.verb}`, { ...parts, timer: app.say(parts.timer ?? "") });
 }
 

@@ -203,7 +203,8 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
         caveats.push(Caveat::note("copies", text));
     }
     if evidence.has_held_timer {
-        let text = "For liveness, a timer did not send again while earlier copies were piling up.";
+        let text =
+            "Liveness was checked with a limit on the copies of a retransmitted message in flight.";
         caveats.push(Caveat::note("copies", text.to_owned()));
     }
     let reads_clock = origin.config().declares(|it| it.reads_clock);

@@ -89,7 +89,10 @@ pub fn tell_with(
     let end = timeline.cursor();
     let end = Moment { branch: end.branch, index: timeline.length(end.branch) };
     let mut told = timeline.export(end);
-    told.open_at = 0;
+    // Before these, the cluster is as the seed would have started it.
+    let is_initial =
+        |it: &&Action| matches!(Command::of(&it.kind), Some(Command::InitialChoice(_)));
+    told.open_at = actions.iter().take_while(is_initial).count() as _;
     let lines = (told.steps.iter().skip(own_steps))
         .map(|step| text::print_step(scenario.sheet(), step))
         .collect();

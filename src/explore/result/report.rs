@@ -89,7 +89,9 @@ pub fn search_report(
         ),
         assumptions: assumptions(worlds),
         not_tried,
-        handlers: code.map_or_else(Vec::new, |code| handlers(code.program(), evidence)),
+        handlers: code.map_or_else(Vec::new, |code| {
+            handlers(code.program(), origin.config().nodes, evidence)
+        }),
         unreached_lines,
         is_sampled: evidence.is_sampled(origin),
     }
@@ -221,7 +223,7 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
 }
 
 /// In the order of [`crate::protocol::choice::Record::handler`], then sorted.
-fn handlers(program: &Program, evidence: &Evidence) -> Vec<HandlerReport> {
+fn handlers(program: &Program, nodes: u16, evidence: &Evidence) -> Vec<HandlerReport> {
     let mut named = vec![("on_start".to_owned(), program.start_line().unwrap_or(0))];
     named.extend(program.messages.iter().map(|kind| (format!("on_{}", kind.name), kind.line)));
     let (commands, actions) =
@@ -241,8 +243,8 @@ fn handlers(program: &Program, evidence: &Evidence) -> Vec<HandlerReport> {
             0 => count(&evidence.cycles.handlers),
             count => count,
         };
-        // The first start is no transition.
-        HandlerReport { name, line, count: count + u64::from(place == 0) }
+        // A node's first start is no transition.
+        HandlerReport { name, line, count: count + if place == 0 { nodes.into() } else { 0 } }
     };
     let mut all: Vec<_> =
         named.into_iter().enumerate().map(report).filter(|it| it.line > 0).collect();

@@ -173,7 +173,7 @@ impl<'a> Checked<'a> {
         }
         let words = why.split_whitespace().collect::<Vec<_>>().join(" ");
         let promise = match property.about {
-            None => phrase!("“{0}” must hold.", words),
+            None => phrase!("“{0}” must hold.", words.strip_prefix("always_").unwrap_or(&words)),
             Some(_) if words.ends_with('.') => Phrase::Plain(words),
             Some(_) => Phrase::Plain(words + "."),
         };

@@ -49,7 +49,7 @@ pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
     }
     let has_collection = program.constants.iter().any(|it| matches!(it.1, Value::Object(_)));
     program.settle_inputs(parsed.is_extended || reading.is_extended || has_collection);
-    // the first release computes a constant once, for one node and the source's own settings.
+    // The first release computes a constant once, for one node and the source's own settings.
     for computed in &mut program.computed {
         computed.take_if(|it| {
             it.may_vary &= program.design.is_declared;
