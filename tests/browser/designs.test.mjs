@@ -48,6 +48,8 @@ test("a user takes an action and picks its outcome, which a link keeps and undo 
   calm();
 
   const embed = await visit("design", `<${ELEMENT} scenario="${link}" height="480"></${ELEMENT}>`);
+  // The row of actions comes later than the figure, and moves it.
+  await embed.page.getByText("ghost.orders = 1").waitFor();
   await embed.page.locator('[data-endpoint="1"]').hover();
   await embed.page.locator(".inbox-chip").click();
   await embed.page.locator(".inbox-item").click();

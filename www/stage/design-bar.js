@@ -53,6 +53,7 @@ export async function addDesignBar(controls) {
   function showActions({ actions: possible, roles }) {
     const focused = /** @type {HTMLElement | null} */ (activeBeside(root));
     const hadFocus = actions.contains(focused);
+    const hadPointer = actions.matches(":hover");
     const groups = run.frame.nodes.map(({ name }, node) => {
       const own = possible.filter(([at]) => at === node).map(([, command]) => actionButton(node, command));
       return own.length > 0 && h("span", { class: "design-node" }, h("b", null, name), app.say(roles[node]), own);
@@ -60,7 +61,7 @@ export async function addDesignBar(controls) {
     actions.ariaLabel = app.t("design.actions");
     fill(actions, h("span", null, app.t(possible.length > 0 ? "design.take" : "design.none")), groups);
     if (actions.offsetHeight > 0) actions.style.minHeight = `${actions.offsetHeight}px`;
-    if (stage.hoveredNode >= 0) stage.hover({ hoveredNode: -1 });
+    if (hadPointer) stage.hover({ hoveredNode: -1 });
     if (!hadFocus) return;
     const next = actions.querySelector(`[data-action="${focused?.dataset.action}"]`) ?? actions.querySelector("button");
     /** @type {HTMLElement} */ (next ?? actions).focus({ preventScroll: true });
