@@ -1,17 +1,8 @@
 //! The limits of a verdict, as every command prints them.
 
-use consensus_playground::explore::SearchReport;
 use consensus_playground::model::caveat::Caveat;
 
 use super::say;
-
-/// The kind of caveat, and the verdict, for a `sometimes_` function that was never true.
-pub(super) const UNREACHED: &str = "unreached";
-
-/// True if a search has shown that a `sometimes_` function is never true.
-pub(super) fn is_unreached(report: &SearchReport) -> bool {
-    report.properties.iter().any(|property| property.verdict == UNREACHED)
-}
 
 /// True if finding nothing is no pass.
 pub(super) fn is_inconclusive(caveats: &[Caveat]) -> bool {

@@ -8,8 +8,8 @@ use std::time::Instant;
 use consensus_playground::explore::spec::{Model, ModelSpace, PaxosModel, TwoPhaseCommitModel};
 use consensus_playground::explore::{
     Budget, Counts, Evidence, Finding, Hints, Limits, Progress, Request, Search, SearchReport,
-    Space, Story, Strategy, Way, Worlds, begin, run_caveats, run_of, search_caveats, search_report,
-    tell, with_cycles, worlds_after,
+    Space, Story, Strategy, Way, Worlds, begin, is_endless, run_caveats, run_of, search_caveats,
+    search_report, tell, with_cycles, worlds_after,
 };
 use consensus_playground::model::caveat::Caveat;
 use consensus_playground::scenario::{Scenario, Step, text, transcript};
@@ -71,6 +71,9 @@ pub(super) fn explore(arguments: &ExploreArguments) -> Result<Outcome, BadInput>
 /// The result of one search.
 struct Explored {
     outcome: Outcome,
+    /// `Running` if it was interrupted.
+    progress: Progress,
+    distinct: u64,
     /// What `--json` prints.
     value: Value,
     report: Option<SearchReport>,
@@ -172,6 +175,7 @@ fn explore_model<M: Model + 'static>(
     let task = Task {
         space: Box::new(move || ModelSpace(Box::new(model().expect("it was made before")))),
         evidence: |_| Evidence::default(),
+        is_endless: |_, _, _| false,
         identity: format!("{what} {nodes:?} {ballots:?} {values:?}"),
     };
     let (search, waited, _) =
@@ -181,8 +185,16 @@ fn explore_model<M: Model + 'static>(
     value["actions"] = json!(actions);
     let numbered = (1..).zip(actions.unwrap_or_default());
     let transcript = numbered.map(|(number, line)| format!("{number:>3}  {line}")).collect();
-    let outcome = outcome(search.progress());
-    Ok(Explored { outcome, value, report: None, transcript, caveats: Vec::new() })
+    let (progress, distinct) = (search.progress(), search.counts().distinct);
+    Ok(Explored {
+        outcome: outcome(progress),
+        progress,
+        distinct,
+        value,
+        report: None,
+        transcript,
+        caveats: Vec::new(),
+    })
 }
 
 fn search_worlds(
@@ -201,6 +213,7 @@ fn search_worlds(
     let task = Task {
         space: Box::new(move || worlds_after(&origin, plan.clone()).expect("it was opened before")),
         evidence: Worlds::evidence,
+        is_endless,
         identity,
     };
     let (search, waited, evidence) =
@@ -249,12 +262,13 @@ fn search_worlds(
         None => search_caveats(worlds, &evidence),
     };
     value["caveats"] = json!(caveats);
-    let outcome = match outcome(search.progress()) {
-        _ if caveats::is_unreached(&report) => Outcome::Found,
+    let (progress, distinct) = (search.progress(), search.counts().distinct);
+    let outcome = match outcome(progress) {
+        _ if !report.unreached(&caveats).is_empty() => Outcome::Found,
         Outcome::Exhausted if caveats::is_inconclusive(&caveats) => Outcome::Limited,
         outcome => outcome,
     };
-    Ok(Explored { outcome, value, report: Some(report), transcript, caveats })
+    Ok(Explored { outcome, progress, distinct, value, report: Some(report), transcript, caveats })
 }
 
 /// The lines that follow a found run and show that liveness fails: the repairs, and the time that passes.

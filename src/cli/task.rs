@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, value_parser};
-use consensus_playground::explore::Evidence;
+use consensus_playground::explore::{Counts, Evidence, Limits};
 
 /// The most threads of a process, and the most processes.
 const WORKERS_MAX: i64 = 256;
@@ -13,6 +13,9 @@ pub(super) struct Task<S> {
     /// Makes the space, once for each worker.
     pub space: Box<dyn Fn() -> S + Send + Sync>,
     pub evidence: fn(&S) -> Evidence,
+    /// True if workers should give up after these counts.
+    #[cfg_attr(not(feature = "parallel"), expect(dead_code))]
+    pub is_endless: fn(&S, &Counts, Limits) -> bool,
     /// All that decides the space, as text: processes make sure that they search the same.
     #[cfg_attr(not(feature = "parallel"), expect(dead_code))]
     pub identity: String,

@@ -234,7 +234,7 @@ fn setting_out(mut scenario: Scenario, without: &[RuleId], chaos: &mut Chaos) ->
     }
     design::restrict(config);
     // The settings of a design are assumptions, like its cluster.
-    if config.design().is_none_or(|design| !design.is_declared) {
+    if !config.is_design() {
         numbers::vary(entry, sheet, config);
     }
     for rule in without {

@@ -28,7 +28,7 @@ pub mod spec;
 mod states;
 
 pub use crate::model::budget::{Budget, Surprise};
-pub use cycles::with_cycles;
+pub use cycles::{is_endless, with_cycles};
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) use request::kind_of_offer;
 pub use request::{

@@ -28,6 +28,8 @@ pub(crate) trait SourceCode: Send + Sync {
     fn faults(&self, text: &str) -> Vec<super::Fault>;
     /// The lines that a search can reach.
     fn handler_lines(&self) -> Vec<u32>;
+    /// See [`Program::untested_asserts`].
+    fn untested_asserts(&self, ran: &[u32]) -> Vec<u32>;
     /// Whether a property is true, or why its function failed.
     fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, String>;
     /// Why a property is false, with the nodes to blame.

@@ -241,7 +241,7 @@ pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) 
         }
     };
     let sheet = scenario.sheet();
-    let is_design = scenario.config.design().is_some_and(|design| design.is_declared);
+    let is_design = scenario.config.is_design();
     let mut writer = Writer::new(sim, is_design);
     let mut impossible: Option<(usize, StepError)> = None;
     for (place, step) in scenario.steps.iter().enumerate() {

@@ -135,7 +135,14 @@ impl Coverage {
         let is_source = config.source().is_some();
         let (idle, count) = self.idle_handlers(sheet, config);
         let names = idle.join(", ");
-        if idle.len() == count && count > 0 && is_source {
+        if count == 0 && config.code().is_some_and(|code| code.program().start_line().is_none()) {
+            let text = "The source code has no handler, so nothing can happen.";
+            caveats.push(Caveat {
+                kind: "handlers",
+                text: text.to_owned(),
+                inconclusive: config.is_design(),
+            });
+        } else if idle.len() == count && count > 0 && is_source {
             caveats.push(Caveat::gap("handlers", worded!("No handler ran: {0}.", names)));
         } else if !idle.is_empty() {
             caveats

@@ -22,7 +22,7 @@ impl Config {
     }
 
     /// True if source code uses anything that only a design has.
-    pub(crate) fn is_design(&self) -> bool {
+    pub fn is_design(&self) -> bool {
         self.design().is_some_and(|design| design.is_declared)
     }
 

@@ -371,3 +371,11 @@ fn no_reduction_hides_a_waiting_message_a_late_or_copied_request_or_a_second_cli
         assert!(output.contains("\nviolated small: "), "{output}");
     }
 }
+
+#[test]
+fn threads_give_up_early_on_a_counter_without_a_bound() {
+    let text = "cluster(nodes=2)\nmemory(n=0)\ndef action_count(): my.n += 1\n";
+    let result = source(3, "explore", text, "--threads 2");
+    assert!(caveat(&result, "unbounded").contains("my.n"), "{result}");
+    assert!(result["distinct"].as_u64().unwrap() < 60_000, "{result}");
+}

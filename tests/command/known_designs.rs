@@ -104,7 +104,8 @@ fn a_state_that_is_never_reached_fails_a_search_and_leaves_a_sweep_open() {
         "failed: ",
     ];
     has_in_order(&output(1, "explore", TICKS), &parts);
-    output(0, "explore --budget timers=2", TICKS);
+    assert!(output(3, "explore --budget timers=2", TICKS).contains("No assert ran (lines: 11)."));
+    output(0, "explore --budget timers=3", TICKS);
     output(3, "explore --budget timers=2 --states 1", TICKS);
     output(0, "sweep --seeds 1", TICKS);
     for (code, command) in [(1, "check"), (1, "run"), (3, "sweep --seeds 1")] {

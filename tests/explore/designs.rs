@@ -327,3 +327,36 @@ def eventually_so(nodes): return nodes[0].x == {moment}"
         }
     }
 }
+
+#[test]
+fn nothing_holds_that_nothing_has_tested() {
+    let source = "cluster(nodes=1)\nmemory(x=0)\ndef always_small(nodes): return nodes[0].x < 5\n$";
+    verdicts(
+        source,
+        &[
+            ("", "undecided"),
+            ("def on_start(): my.x = choose([1, 2])", "holds"),
+            ("def on_start(): assert my.x == 0", "holds"),
+            ("def on_start(): pass\ndef uncalled(): assert False", "undecided"),
+            ("def on_start(): pass\ndef always_too():\n  assert True\n  return True", "holds"),
+        ],
+    );
+    let source = "cluster(nodes=1)\nmemory(x=0)\ndef action_go():\n  my.x = 1\n  if $";
+    verdicts(
+        source,
+        &[
+            ("my.x == 1:\n    assert my.x > 0", "holds"),
+            ("my.x == 2:\n    assert my.x > 0", "undecided"),
+            ("my.x == 1:\n    assert False", "violated"),
+            ("my.x == 2:\n    assert False", "holds"),
+        ],
+    );
+}
+
+#[test]
+fn errors_of_declarations_are_shown_with_those_of_the_language() {
+    let source = "budget(timer=1)\ncluster(nodes=900)\ndef client_gett(client, key): pass
+def client_put(client): pass\ndef on_start(): unknown()\nx = = 1\npromises = 'fast'\n";
+    let faults = consensus_playground::protocols::written::faults(source);
+    assert!(faults.iter().map(|it| it.line).eq(1..=7), "{faults:?}");
+}

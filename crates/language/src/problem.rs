@@ -54,7 +54,7 @@ impl Problems {
         result.map_err(|problem| self.add(*problem)).ok()
     }
 
-    fn add(&mut self, problem: Problem) {
+    pub fn add(&mut self, problem: Problem) {
         if let Err(place) = self.all.binary_search_by_key(&problem.spot.line, |it| it.spot.line)
             && !problem.text.is_empty()
         {

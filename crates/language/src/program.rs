@@ -149,8 +149,15 @@ impl Program {
 
     /// Everything that is wrong with a text, in order: at most one problem a line, and 50 in all.
     pub fn problems(source: &str) -> Vec<Problem> {
+        Self::problems_with(source, &|_| Vec::new())
+    }
+
+    /// The same, with those that `check` finds in the declarations. Its program lacks what could not be read,
+    /// and must not be run.
+    pub fn problems_with(source: &str, check: &dyn Fn(&Program) -> Vec<Problem>) -> Vec<Problem> {
         let mut problems = Problems::default();
-        read::read(source, &mut problems);
+        let program = read::read(source, &mut problems);
+        check(&program).into_iter().for_each(|problem| problems.add(problem));
         problems.all
     }
 

@@ -12,6 +12,7 @@ use crate::tree::{
     Block, Builtin, Comprehension, Ends, Expression, Field, Function, Method, Name, Operator,
     Place, Statement, Target,
 };
+use crate::value::Value;
 pub(crate) use call::unknown_keyword;
 use stdx::worded;
 
@@ -140,6 +141,10 @@ impl Scope<'_, '_> {
     fn block(&mut self, block: &mut Block) {
         for (line, statement) in block {
             self.known.mentions.lines.push(*line);
+            if let Statement::Assert(test, ..) = statement {
+                let is_false = matches!(test, Expression::Constant(Value::Bool(false)));
+                self.known.mentions.asserts.push((*line, is_false));
+            }
             let before = self.position();
             let result = self.statement(statement).and_then(|()| self.seal(statement, before));
             if self.known.problems.note(result).is_none() {
@@ -181,7 +186,6 @@ impl Scope<'_, '_> {
             }
             Statement::Delete(target, _) => self.target(target),
             Statement::Assert(test, reason, _) => {
-                self.known.mentions.has_assert = true;
                 self.expression(test)?;
                 self.expression(reason)
             }

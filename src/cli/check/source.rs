@@ -41,7 +41,7 @@ pub(in crate::cli) fn properties(scenario: &Scenario, time_limit: Duration) -> V
         false => Ok(()),
     };
     let checked = match config.definition.as_ref().and_then(Definition::promised) {
-        _ if config.design().is_some_and(|design| design.is_declared) => design(scenario, &in_time),
+        _ if config.is_design() => design(scenario, &in_time),
         Some(_) => sweep(scenario, &in_time),
         None => without_faults(scenario, &in_time),
     };
@@ -83,9 +83,7 @@ fn design(
         };
         return Err((why, Verdict::Undecided));
     }
-    if let Some(unreached) = limits.iter().find(|caveat| caveat.kind == caveats::UNREACHED)
-        && search.report().is_some_and(|report| caveats::is_unreached(&report))
-    {
+    if let Some(unreached) = search.report().and_then(|it| it.unreached(&limits).first().copied()) {
         return Err((unreached.text.clone(), Verdict::Failed));
     }
     let method = format!(

@@ -6,8 +6,7 @@ use consensus_playground::explore::{HandlerReport, PropertyReport, SearchReport}
 use serde_json::Value;
 
 use super::rising::{LARGEST, SATURATED};
-use super::{Explored, MEMORY_REACHED, Outcome, PROCESS_LOST, STOPPED, TIME_REACHED};
-use crate::cli::caveats::UNREACHED;
+use super::{Explored, MEMORY_REACHED, PROCESS_LOST, STOPPED, TIME_REACHED};
 use crate::cli::{caveats, memory, say};
 
 /// The kinds of caveat that a report restates.
@@ -23,7 +22,7 @@ const LEFT_OUT: [(&str, &str); 6] = [
 ];
 
 /// Prints a result. The link comes last, where it is easy to find.
-pub(super) fn print(Explored { value, report, transcript, mut caveats, outcome }: Explored) {
+pub(super) fn print(Explored { value, report, transcript, mut caveats, .. }: Explored) {
     counts(&value);
     if let Some(until) = value.get("until") {
         levels(until);
@@ -46,9 +45,8 @@ pub(super) fn print(Explored { value, report, transcript, mut caveats, outcome }
     for line in value["afterwards"].as_array().into_iter().flatten() {
         say!("then {}", text(line));
     }
-    let is_failed = outcome == Outcome::Found;
-    let failures: Vec<_> =
-        caveats.extract_if(.., |caveat| is_failed && caveat.kind == UNREACHED).collect();
+    let failures: Vec<_> = report.iter().flat_map(|it| it.unreached(&caveats)).cloned().collect();
+    caveats.retain(|caveat| !failures.contains(caveat));
     caveats::print(&caveats);
     failures.iter().for_each(|caveat| say!("failed: {}", caveat.text));
     if let Some(link) = value["link"].as_str() {

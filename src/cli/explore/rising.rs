@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use consensus_playground::explore::Progress;
 use consensus_playground::model::budget::{Budget, MOST};
 use serde_json::json;
 
@@ -27,14 +28,17 @@ pub(super) fn explore(
     let mut exhausted = None;
     let (mut result, end) = loop {
         let explored = search_worlds(arguments, asked, budget, Some(deadline))?;
-        let (end, distinct) = (explored.value["result"].clone(), &explored.value["distinct"]);
+        let (end, distinct) = (explored.value["result"].clone(), explored.distinct);
         levels.push(json!({ "budget": budget.to_string(), "result": end, "distinct": distinct }));
-        if end != "exhausted" {
-            break (largest.filter(|_| end != "found").unwrap_or(explored), end);
+        if explored.progress != Progress::Exhausted {
+            break (
+                largest.filter(|_| explored.progress != Progress::Found).unwrap_or(explored),
+                end,
+            );
         }
         exhausted = Some(budget.to_string());
         let is_beyond = budget.numbers().zip(given.numbers()).any(|(now, given)| now > given);
-        let is_same = largest.is_some_and(|last| last.value["distinct"] == *distinct);
+        let is_same = largest.is_some_and(|last| last.distinct == distinct);
         unchanged = if is_beyond && is_same { unchanged + 1 } else { 0 };
         budget = match raised(budget, given) {
             None => break (explored, json!(LARGEST)),

@@ -72,7 +72,8 @@ impl<S: Space<State: Send> + 'static> Parallel<S> {
             // The process ends after the search; freeing millions of states would only delay the result.
             let space = ManuallyDrop::new((task.space)());
             let mut worker = ManuallyDrop::new(Worker::new(&*space, &shared, peers));
-            worker.search(peers, &|report| send(Event::Round(report.clone())));
+            let is_endless = |counts: &Counts| (task.is_endless)(&space, counts, limits);
+            worker.search(peers, &is_endless, &|report| send(Event::Round(report.clone())));
             let mut evidence = Evidence::default();
             peers.gather(&(task.evidence)(&space)).into_iter().for_each(|part| evidence.add(part));
             send(Event::Evidence(worker.trace(peers), evidence));

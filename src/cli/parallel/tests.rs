@@ -28,7 +28,12 @@ impl Model for Fragile {
 
 fn search(fails_at: Packed, threads: usize) -> (Progress, u64) {
     let space = Box::new(move || ModelSpace(Box::new(Fragile(fails_at))));
-    let task = Task { space, evidence: |_| Evidence::default(), identity: String::new() };
+    let task = Task {
+        space,
+        evidence: |_| Evidence::default(),
+        is_endless: |_, _, _| false,
+        identity: String::new(),
+    };
     let layout = Layout { threads, process: 0, addresses: Vec::new(), task: 0 };
     let mut search = Parallel::start(task, Limits::default(), &layout).unwrap();
     search.finish(None);

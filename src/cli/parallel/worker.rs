@@ -114,9 +114,18 @@ impl<'a, S: Space> Worker<'a, S> {
     }
 
     /// Searches with the other workers to the end, and calls `tell` after each round.
-    pub fn search(&mut self, peers: &mut Peers<'_>, tell: &dyn Fn(&Report)) {
+    pub fn search(
+        &mut self,
+        peers: &mut Peers<'_>,
+        is_endless: &dyn Fn(&Counts) -> bool,
+        tell: &dyn Fn(&Report),
+    ) {
         loop {
             self.agree(peers);
+            // All workers have the same counts, and so give up in the same round.
+            if self.report.progress == Progress::Running && is_endless(&self.report.counts) {
+                self.report.progress = Progress::StatesReached;
+            }
             tell(&self.report);
             if self.report.progress != Progress::Running || self.report.interruption.is_some() {
                 return;

@@ -33,13 +33,11 @@ impl Grade {
         let view = search.view();
         let is_found = view.progress == Progress::Found.word();
         let is_exhausted = view.progress == Progress::Exhausted.word();
-        let unreached = search.caveats().into_iter().find(|caveat| caveat.kind == "unreached");
-        if let Some(caveat) = unreached.filter(|_| is_exhausted)
-            && search
-                .report()
-                .is_some_and(|it| it.properties.iter().any(|it| it.verdict == "unreached"))
+        if is_exhausted
+            && let Some(report) = search.report()
+            && let Some(caveat) = report.unreached(&search.caveats()).first()
         {
-            return (Grade::Failed(caveat.text), None);
+            return (Grade::Failed(caveat.text.clone()), None);
         }
         let doubt = (is_exhausted && !is_goal).then(|| Self::missing_evidence(search)).flatten();
         let grade = match is_goal {

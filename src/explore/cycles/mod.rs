@@ -29,17 +29,25 @@ pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn S
         return search;
     }
     let goals = worlds.goals().iter().rev().cloned().collect();
-    let mut search = Cycles {
-        first: search,
-        limits,
-        ended: None,
-        is_growing: None,
-        goals,
-        present: None,
-        found: None,
-    };
+    let mut search =
+        Cycles { first: search, limits, ended: None, goals, present: None, found: None };
     search.watch_first();
     Box::new(search)
+}
+
+/// True if a search that has come so far should end as if at its limit of states, because values seem to grow
+/// without bound. Never if that limit is not the default.
+pub fn is_endless(worlds: &Worlds, counts: &Counts, limits: Limits) -> bool {
+    let is_long = counts.distinct >= PROBED_AT || counts.depth as usize >= growth::RUN_STEPS / 8;
+    is_long
+        && growing_within_budget(worlds).is_some()
+        && counts.distinct >= GROWING_STATES_MAX
+        && limits.states == Limits::default().states
+}
+
+fn growing_within_budget(worlds: &Worlds) -> Option<&String> {
+    let probe = || growth::growing(worlds, &worlds.initial().pop()?, &|_| true);
+    worlds.is_design().then(|| worlds.growing.get_or_init(probe).as_ref())?
 }
 
 struct Cycles {
@@ -47,8 +55,7 @@ struct Cycles {
     limits: Limits,
     /// The end of the first search.
     ended: Option<Progress>,
-    /// True if values seem to grow without bound within the budget; `None` until that was asked.
-    is_growing: Option<bool>,
+
     /// The properties that are left, the next one last.
     goals: Vec<Handler>,
     present: Option<PropertySearch>,
@@ -56,35 +63,17 @@ struct Cycles {
 }
 
 impl Cycles {
-    /// True if somebody has said how long to search.
-    fn has_own_limit(&self) -> bool {
-        self.limits.states != Limits::default().states
-    }
-
     /// Notices the end of the first search, or that it would have none.
     fn watch_first(&mut self) {
-        let (worlds, counts, mut progress) =
-            (self.first.space(), self.first.counts(), self.first.progress());
-        let is_long =
-            counts.distinct >= PROBED_AT || counts.depth as usize >= growth::RUN_STEPS / 8;
-        let is_asked =
-            progress == Progress::StatesReached || (progress == Progress::Running && is_long);
-        if worlds.is_design() && is_asked && self.is_growing.is_none() {
-            let growing =
-                worlds.initial().pop().and_then(|it| growth::growing(worlds, &it, &|_| true));
-            self.is_growing = Some(growing.is_some());
-            worlds.cycle_evidence().growing = growing;
-        }
-        let is_growing = self.is_growing == Some(true);
+        let worlds = self.first.space();
+        let progress = match self.first.progress() {
+            Progress::Running if !is_endless(worlds, &self.first.counts(), self.limits) => return,
+            Progress::Running => Progress::StatesReached,
+            progress => progress,
+        };
         match progress {
-            Progress::Running
-                if is_growing && counts.distinct >= GROWING_STATES_MAX && !self.has_own_limit() =>
-            {
-                progress = Progress::StatesReached;
-            }
-            Progress::Running => return,
-            Progress::Exhausted => worlds.cycle_evidence().growing = None,
-            Progress::StatesReached if is_growing => {}
+            Progress::Exhausted => {}
+            Progress::StatesReached if growing_within_budget(worlds).is_some() => {}
             _ => self.goals.clear(),
         }
         worlds.end_first_search(progress == Progress::Exhausted);

@@ -15,6 +15,9 @@ use crate::scenario::{Step, text};
 use crate::world::{Status, World};
 use stdx::worded;
 
+/// The kind of caveat, and the verdict, for a `sometimes_` function that was never true.
+pub(super) const UNREACHED: &str = "unreached";
+
 /// The limits of a search that has found nothing, given the evidence of all its workers.
 pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let (origin, plan) = (worlds.origin(), worlds.plan());
@@ -22,6 +25,7 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     if plan.goal.is_empty() {
         caveats.extend(without_evidence(origin, plan.properties, evidence));
         caveats.extend(unreached(origin, evidence));
+        caveats.extend(untested_asserts(origin, evidence).filter(|_| plan.properties.invariants));
         caveats.extend(open_liveness(worlds, evidence));
     }
     let mut coverage = evidence.coverage;
@@ -87,6 +91,13 @@ fn without_evidence(origin: &World, properties: Properties, evidence: &Evidence)
     caveats
 }
 
+fn untested_asserts(origin: &World, evidence: &Evidence) -> Option<Caveat> {
+    let lines = origin.config().code()?.untested_asserts(&evidence.lines);
+    let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
+    let text = || worded!("No assert ran (lines: {0}).", lines.join(", "));
+    (!lines.is_empty()).then(|| Caveat::gap("assertions", text()))
+}
+
 /// The allowed operations and actions that were possible in no state.
 fn idle_offers(origin: &World, plan: &Plan, happened: u32) -> Option<Caveat> {
     let act = |kind: &ActionKind| text::print_step(origin.sheet(), &Step::Act(kind.clone()));
@@ -106,7 +117,7 @@ fn unreached(origin: &World, evidence: &Evidence) -> Vec<Caveat> {
     let caveat = |property: &language::Handler| {
         let name = format!("sometimes_{}", property.name);
         Caveat::gap(
-            "unreached",
+            UNREACHED,
             match evidence.failures.iter().find(|(line, _)| *line == property.line) {
                 Some((_, why)) => {
                     worded!("{0} was true in no state, and failed in some: {1}.", name, why)

@@ -3,12 +3,13 @@
 use language::{Handler, Program};
 use serde::Serialize;
 
-use super::caveats::{absent_kinds, cluster_size};
+use super::caveats::{UNREACHED, absent_kinds, cluster_size};
 use crate::explore::request::LIVENESS;
 use crate::explore::request::liveness::is_liveness;
 use crate::explore::search::{Finding, Progress};
 use crate::explore::states::{Evidence, Liveness, Worlds};
 use crate::model::budget::Surprise;
+use crate::model::caveat::Caveat;
 use crate::model::ids::NodeId;
 use stdx::worded;
 
@@ -30,6 +31,15 @@ pub struct SearchReport {
     pub unreached_lines: Vec<u32>,
     /// True if a choice had too many outcomes to try them all.
     pub is_sampled: bool,
+}
+
+impl SearchReport {
+    /// Of the search's caveats, those of `sometimes_` functions that it has shown to be never true. These are
+    /// failures; after an incomplete search the same caveats only leave the verdict open.
+    pub fn unreached<'a>(&self, caveats: &'a [Caveat]) -> Vec<&'a Caveat> {
+        let is_shown = self.properties.iter().any(|it| it.verdict == UNREACHED);
+        caveats.iter().filter(|it| is_shown && it.kind == UNREACHED).collect()
+    }
 }
 
 /// A property and its verdict.
@@ -140,8 +150,14 @@ fn properties(
     };
     for (place, invariant) in origin.sheet().invariants.iter().enumerate() {
         let was_violated = worlds.ignored().iter().any(|it| usize::from(it.invariant) == place);
-        let verdict = verdict(was_violated || is_found(invariant.id), plan.properties.invariants);
-        all.push(match program.and_then(|program| program.invariants.get(place)) {
+        let function = program.and_then(|program| program.invariants.get(place));
+        let is_untested =
+            function.is_none() && invariant.id == "assertions" && has_gap("assertions");
+        let verdict = verdict(
+            was_violated || is_found(invariant.id),
+            plan.properties.invariants && !is_untested,
+        );
+        all.push(match function {
             Some(function) => of_function("always_", function, "invariant", verdict),
             None => of_id(invariant.id, invariant.text, "invariant", verdict),
         });
@@ -149,7 +165,7 @@ fn properties(
     for function in program.iter().flat_map(|program| &program.design().sometimes) {
         let verdict = match evidence.reached.contains(&function.line) {
             true => "reached",
-            false if is_complete => "unreached",
+            false if is_complete => UNREACHED,
             false => "undecided",
         };
         all.push(of_function("sometimes_", function, "reachability", verdict));

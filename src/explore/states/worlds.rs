@@ -139,6 +139,8 @@ pub struct Worlds {
     is_counting: AtomicBool,
     pub(in crate::explore) copies: Copies,
     cycles: Mutex<CycleEvidence>,
+    /// What seems to grow without bound within the budget, once that has been asked.
+    pub(in crate::explore) growing: OnceLock<Option<String>>,
     /// The evidence before the search for cycles, which goes beyond the budget only in part.
     within_budget: OnceLock<Evidence>,
 }
@@ -165,6 +167,7 @@ impl Worlds {
             handlers: (0..handlers).map(|_| Default::default()).collect(),
             is_counting: AtomicBool::new(true),
             cycles: Mutex::default(),
+            growing: OnceLock::new(),
             copies: Copies::default(),
             within_budget: OnceLock::new(),
             keeps_order,
@@ -294,6 +297,9 @@ impl Worlds {
     pub fn liveness_evidence(&self) -> Evidence {
         let mut evidence = locked(&self.bases.evidence).clone();
         evidence.cycles = self.cycle_evidence().clone();
+        if !evidence.cycles.follows_complete_search {
+            evidence.cycles.growing = self.growing.get().cloned().flatten();
+        }
         evidence.has_held_action = self.copies.has_held_action.load(Relaxed);
         evidence.has_held_timer = self.copies.has_held_timer.load(Relaxed);
         match self.within_budget.get() {

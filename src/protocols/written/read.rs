@@ -3,7 +3,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use language::{Problem, Program, VERSION, perhaps};
+use language::{Handler, Problem, Program, Spot, VERSION, perhaps};
 
 use super::comments::is_word_in;
 use super::sheet::{self, SETTING_MAX};
@@ -61,10 +61,10 @@ pub const DESIGNS: [(&str, &str); 8] = [
 
 /// All that is wrong with source code, by line.
 pub fn faults(text: &str) -> Vec<Fault> {
-    match Program::read(text) {
-        Ok(program) => misfits(&program, text),
-        Err(_) => Program::problems(text).into_iter().map(fault_of).collect(),
-    }
+    let problem =
+        |Fault { line, column, message }| Problem { spot: Spot { line, column }, text: message };
+    let check = |program: &Program| misfits(program, text).into_iter().map(problem).collect();
+    Program::problems_with(text, &check).into_iter().map(fault_of).collect()
 }
 
 fn fault_of(Problem { spot, text }: Problem) -> Fault {
@@ -106,8 +106,9 @@ pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
 
 /// What the language accepts and the playground does not.
 fn misfits(program: &Program, text: &str) -> Vec<Fault> {
-    let firsts = [operations(program).err(), promised(program, text).err(), budget(program).err()];
-    let mut faults: Vec<Fault> = firsts.into_iter().flatten().collect();
+    let mut faults: Vec<Fault> =
+        program.operations.iter().filter_map(|it| operation(it).err()).collect();
+    faults.extend([promised(program, text).err(), budget(program).err()].into_iter().flatten());
     for kind in &program.messages {
         if ["Request", "Reply"].contains(&&*kind.name) {
             let message = format!(
@@ -158,7 +159,7 @@ fn read(text: &str) -> Result<Definition, Fault> {
     if let Some(first) = misfits(&program, text).into_iter().next() {
         return Err(first);
     }
-    let operations = operations(&program)?;
+    let operations = program.operations.iter().map(operation).collect::<Result<_, _>>()?;
     let promised = promised(&program, text)?;
     let source: Arc<str> = text.into();
     let sheet = sheet::of(&program, text, operations, promised);
@@ -237,29 +238,25 @@ fn names(program: &Program) -> Arc<[Name]> {
         .collect()
 }
 
-/// The operations that clients may call; their inputs are the parts that clients give.
-fn operations(program: &Program) -> Result<Vec<OperationKind>, Fault> {
-    let mut operations = Vec::new();
-    for handler in &program.operations {
-        let fault = |message| Fault { line: handler.line, column: 1, message };
-        let Some(kind) = OPERATION_KINDS.iter().find(|kind| *kind.name == *handler.name) else {
-            let names: Vec<&str> = OPERATION_KINDS.iter().map(|kind| kind.name).collect();
-            let near = perhaps(&handler.name, names.iter().copied());
-            let (name, names) = (&handler.name, names.join(", "));
-            return Err(fault(near.after(worded!(
-                "no client calls “{0}”; expected one of: {1}",
-                name,
-                names
-            ))));
-        };
-        if handler.inputs.len() != kind.parts.len() + 1 {
-            let inputs: Vec<&str> = ["client"].iter().chain(kind.parts).copied().collect();
-            let inputs = inputs.join(", ");
-            return Err(fault(worded!("expected “def client_{0}({1}):”", kind.name, inputs)));
-        }
-        operations.push(*kind);
+/// The operation of a `client_` function, whose inputs are the parts that clients give.
+fn operation(handler: &Handler) -> Result<OperationKind, Fault> {
+    let fault = |message| Fault { line: handler.line, column: 1, message };
+    let Some(kind) = OPERATION_KINDS.iter().find(|kind| *kind.name == *handler.name) else {
+        let names: Vec<&str> = OPERATION_KINDS.iter().map(|kind| kind.name).collect();
+        let near = perhaps(&handler.name, names.iter().copied());
+        let (name, names) = (&handler.name, names.join(", "));
+        return Err(fault(near.after(worded!(
+            "no client calls “{0}”; expected one of: {1}",
+            name,
+            names
+        ))));
+    };
+    if handler.inputs.len() != kind.parts.len() + 1 {
+        let inputs: Vec<&str> = ["client"].iter().chain(kind.parts).copied().collect();
+        let inputs = inputs.join(", ");
+        return Err(fault(worded!("expected “def client_{0}({1}):”", kind.name, inputs)));
     }
-    Ok(operations)
+    Ok(*kind)
 }
 
 fn promised(program: &Program, text: &str) -> Result<Option<Model>, Fault> {

@@ -33,6 +33,10 @@ impl SourceCode for Code {
         self.program.handler_lines()
     }
 
+    fn untested_asserts(&self, ran: &[u32]) -> Vec<u32> {
+        self.program.untested_asserts(ran)
+    }
+
     fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, String> {
         let verdict = Checked::new(self, &Cluster::new(cluster), property).verdict();
         verdict.map(|verdict| verdict == Verdict::Holds).map_err(|problem| problem.to_string())

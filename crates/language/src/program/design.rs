@@ -62,7 +62,7 @@ impl Program {
     pub(super) fn note_features(&mut self) {
         let calls = |builtin| self.mentions.iter().any(|it| it.calls(builtin));
         let design = &mut self.design;
-        design.has_asserts = self.mentions.iter().any(|it| it.has_assert);
+        design.has_asserts = self.mentions.iter().any(|it| !it.asserts.is_empty());
         design.has_choices = calls(Builtin::Choose);
         design.reads_clock = calls(Builtin::Now);
         design.detects_failures = calls(Builtin::IsUp);

@@ -21,7 +21,8 @@ pub(crate) struct Mentions {
     /// The history variables and the functions that it names outside `Ghostly` statements.
     pub open_ghosts: Vec<Spot>,
     pub open_calls: Vec<u16>,
-    pub has_assert: bool,
+    /// The line of each `assert`, and whether it is `assert False`.
+    pub asserts: Vec<(u32, bool)>,
     /// True if it reads a field such as `up` that the source does not declare.
     pub has_implied_field: bool,
     /// True if it has a call that the first release refuses.
@@ -78,6 +79,19 @@ impl Program {
             self.mentions_from(self.handlers()).flat_map(|it| &it.lines).copied().collect();
         lines.dedup();
         lines
+    }
+
+    /// The lines of all asserts, unless one was tested by runs that reached the lines `ran`. One in a
+    /// property always is, and so is `assert False` in a handler: it claims that its line is never reached.
+    pub fn untested_asserts(&self, ran: &[u32]) -> Vec<u32> {
+        let mut in_handlers = self.mentions_from(self.handlers()).flat_map(|it| &it.asserts);
+        let mut properties = self.mentions_from(self.properties().map(|it| it.function));
+        if in_handlers.any(|(line, is_false)| *is_false || ran.contains(line))
+            || properties.any(|it| !it.asserts.is_empty())
+        {
+            return Vec::new();
+        }
+        self.mentions.iter().flat_map(|it| &it.asserts).map(|(line, _)| *line).collect()
     }
 
     /// The line on which `on_start` begins.
