@@ -1,14 +1,17 @@
 //! The events of the present branch around the present step, for a space-time diagram.
 
+mod looping;
+
 use super::Session;
 use crate::model::action::ActionKind;
 use crate::model::command::Command;
 use crate::model::figure::{Cell, CellState};
 use crate::model::ids::{Endpoint, MessageId, NodeId};
 use crate::model::lanes::{Arrow, LaneEvent, LaneMark, LaneMarkKind, Lanes};
-use crate::model::view::NodeView;
+use crate::model::view::{Field, NodeView};
 use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::{Status, World};
+use looping::Looping;
 use stdx::meter::Meter;
 use stdx::worded;
 
@@ -40,7 +43,11 @@ impl Session {
             first.checked_sub(known_first).map_or(0, |turned| known.saturating_sub(turned));
         let known = if overlap <= last - first + 1 { overlap } else { 0 };
         let is_turned = known > 0 && known_first < first;
-        let opening = is_turned.then(|| event(None, &timeline.world_at(cursor.branch, first)));
+        let has_news = is_turned || first + known <= last;
+        let looping = has_news.then(|| Looping::of(self, span)).flatten();
+        let looping = looping.as_ref();
+        let opening =
+            is_turned.then(|| event(None, &timeline.world_at(cursor.branch, first), looping));
         let cycle = timeline.loop_of(cursor.branch);
         let mut lanes = Lanes { first, known, opening, cycle, events: Vec::new() };
         if first + known > last {
@@ -48,13 +55,13 @@ impl Session {
         }
         let mut before = timeline.world_at(cursor.branch, first + known.saturating_sub(1));
         if known == 0 {
-            lanes.events.push(event(None, &before));
+            lanes.events.push(event(None, &before, looping));
         }
         while let Some(action) = timeline.action(cursor.branch, before.step())
             && before.step() < last
         {
             let after = timeline.world_from(&before, cursor.branch, before.step() + 1);
-            lanes.events.push(event(Some((&before, &action.kind)), &after));
+            lanes.events.push(event(Some((&before, &action.kind)), &after, looping));
             before = after;
         }
         lanes
@@ -62,7 +69,11 @@ impl Session {
 }
 
 /// The step that led to a world; without the one before, all that the world holds.
-fn event(step: Option<(&World, &ActionKind)>, world: &World) -> LaneEvent {
+fn event(
+    step: Option<(&World, &ActionKind)>,
+    world: &World,
+    looping: Option<&Looping>,
+) -> LaneEvent {
     let _meter = Meter::start(ACTION_WORK_MAX);
     let before = step.map(|(before, _)| before);
     let mut event = LaneEvent {
@@ -93,6 +104,9 @@ fn event(step: Option<(&World, &ActionKind)>, world: &World) -> LaneEvent {
         let has_acted = before.is_none() || event.at == Some(id.0);
         if additions.is_none() && has_acted {
             usual_marks(before, world, id, &mut event.marks);
+            if let Some(looping) = looping {
+                looping.mark(before, world, id, &mut event);
+            }
         }
     }
     if let Some(additions) = additions {
@@ -170,6 +184,15 @@ fn span(kind: LaneMarkKind, id: NodeId, text: String, colour: u64) -> LaneMark {
     LaneMark::new(kind, id.0, 0, Cell::new(text, colour, state))
 }
 
+fn fields(view: &NodeView) -> impl Iterator<Item = &Field> {
+    view.durable.iter().chain(&view.volatile)
+}
+
+/// The first field that has another value now.
+fn changed_field<'a>(earlier: &NodeView, now: &'a NodeView) -> Option<&'a Field> {
+    Some(fields(now).zip(fields(earlier)).find(|(field, former)| field != former)?.0)
+}
+
 /// The marks of a protocol that has none of its own: a node's role in its period, and what it has newly
 /// stored or else what it does now.
 fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Vec<LaneMark>) {
@@ -208,9 +231,7 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
         let brief = brief.map(|cell| cell.text).filter(|text| !text.is_empty());
         marks.push(stamp(brief.unwrap_or(text), colour));
     } else if world.config().is_design() {
-        let fields = now.durable.iter().chain(&now.volatile);
-        let mut pairs = fields.zip(earlier.durable.iter().chain(&earlier.volatile));
-        if let Some((field, _)) = pairs.find(|(field, former)| field != former) {
+        if let Some(field) = changed_field(&earlier, &now) {
             let mut mark = stamp(field.value.clone(), 0);
             mark.cell.note.clone_from(&field.name);
             marks.push(mark);

@@ -112,8 +112,9 @@ function zigzag(from, to) {
  * @param {Way[]} ways
  * @param {number} now
  * @param {number} [planned] the number of arrows for which the figure keeps room, with those still to come
+ * @param {boolean} [namesAll] true if no label may be left to another that reads alike
  */
-export function addArrows(board, ways, now, planned = 0) {
+export function addArrows(board, ways, now, planned = 0, namesAll = false) {
   const ended = ways.filter(({ arrow }) => arrow.ended <= now);
   const isCrowd = Math.max(ended.length, planned) > (ended[0]?.isNamed ? (board.plot.isDown ? 0.5 : 2) : 1) * FEW;
   const areLiesMany = ended.filter(({ arrow }) => arrow.isForged).length > FORGED_FEW;
@@ -126,7 +127,7 @@ export function addArrows(board, ways, now, planned = 0) {
     (way, place) =>
       !isMuted(way) && !way.isLate && (!isCrowd || way.arrow.isForged || place >= ended.length - CROWD_LABELS),
   );
-  addLabels(board, labelled, now);
+  addLabels(board, labelled, now, namesAll);
 }
 
 /**
@@ -185,9 +186,11 @@ function passes(way, at, { w, h }) {
  * @param {Board} board
  * @param {Way[]} ended
  * @param {number} now
+ * @param {boolean} namesAll
  */
-function addLabels(board, ended, now) {
+function addLabels(board, ended, now, namesAll) {
   const { isDown } = board.plot;
+  const isSparing = isDown && !namesAll;
   /** Among many, one label names all that a node sent in one step; on a phone, all that read alike. @type {Set<string>} */
   const named = new Set();
   const rank = (/** @type {Way} */ { arrow, crossing, isRefused, isStressed }) =>
@@ -204,10 +207,11 @@ function addLabels(board, ended, now) {
   const said = new Set();
   const label = (/** @type {Way} */ way, /** @type {boolean} */ mayHide) => {
     const { arrow, isNamed, crossing } = way;
-    const isOneOfMany = ended.length > ALL_LABELLED;
-    const key = isDown && isOneOfMany ? arrow.text : `${arrow.sent} ${arrow.text} ${isOneOfMany || arrow.to}`;
+    const isOneOfMany = ended.length > ALL_LABELLED && !namesAll;
+    const key =
+      isDown && isOneOfMany ? arrow.text : `${arrow.sent} ${arrow.from} ${arrow.text} ${isOneOfMany || arrow.to}`;
     if (named.has(key) || ((isNamed || way.isPlain) && !arrow.isForged)) return;
-    if (rank(way) > 0 && (arrow.isMain === false ? arrow.ended < now : isDown && named.size >= PHONE_LABELS)) return;
+    if (rank(way) > 0 && (arrow.isMain === false ? arrow.ended < now : isSparing && named.size >= PHONE_LABELS)) return;
     const words = way.label ?? arrow.text;
     const size = { w: board.width(words, 700) + board.small, h: 1.65 * board.small };
     const reach = arrow.isLost ? lostReach(board, way) * 0.8 : 1;
@@ -223,7 +227,9 @@ function addLabels(board, ended, now) {
     const atCut = crossing ? AT_CUT.map((by) => pointOn(way, crossing + by)) : [];
     const roomy = { w: size.w + (board.hasCoins ? COIN_ROOM + 1 : 1) * board.small, h: size.h + board.small };
     const apart = atCut.filter((at) => !ended.some((other) => other !== way && passes(other, at, roomy)));
-    const points = mayHide ? [...apart, ...atCut, ...off, ...all] : [...off, ...aside].filter(isClear);
+    const points = mayHide
+      ? [...apart, ...atCut, ...off, ...(namesAll ? aside : []), ...all]
+      : [...off, ...aside].filter(isClear);
     /** @type {Parameters<Board["say"]>[2]} */
     const style =
       arrow.isForged || way.isOrphan
@@ -237,6 +243,8 @@ function addLabels(board, ended, now) {
               colour: arrow.isLost ? "bad" : "ink",
             };
     const texts = way.isOrphan ? [`${words} · ${board.t("lanes.orphan")}`, words] : [words];
+    // Without room for its fields, a message keeps its kind.
+    if (namesAll && mayHide) texts.push(words.split(/[:：]/)[0]);
     const say = () => texts.some((text) => board.say(text, points, { ...style, yields: true }));
     if (board.about(`label ${arrow.id}`, say)) {
       named.add(key);
@@ -247,5 +255,5 @@ function addLabels(board, ended, now) {
     } else if (!mayHide) crowded.push(way);
   };
   for (const way of ranked) label(way, avoided.length === 0 || Boolean(way.crossing));
-  for (const way of crowded) if (!said.has(way.arrow.text) || rank(way) === 0) label(way, true);
+  for (const way of crowded) if (namesAll || !said.has(way.arrow.text) || rank(way) === 0) label(way, true);
 }

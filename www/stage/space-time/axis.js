@@ -9,7 +9,7 @@ import { roomsOf, rowsOf, spanLength, sumOf } from "./stamps.js";
  * @typedef {import("./record.js").Mark} Mark
  */
 
-/** The least distances, in em: between any two events, the same around a cut, two on one lane, and the ends of a message. */
+/** The least distances, in em: between any two events, the same around a cut or down a loop, two on one lane, and the ends of a message. */
 const LEAST = { step: 0.45, aroundCut: 1.5, lane: 0.9, flight: 3.4 };
 /** The same for a message that carries the figure's idea, and for one that leaves that to others. */
 const FLIGHT = { main: 8, minor: 1.2 };
@@ -67,7 +67,7 @@ export function axis(board, record) {
   const perMs = (0.9 * room) / Math.max(SPAN_LEAST_MS, spanMs);
   // A steep cut leaves the room to the messages that cross or follow it.
   const cuts = new Set(plot.isDown ? [] : marks.flatMap(({ kind, step }) => (kind === "cut" ? step : [])));
-  const least = (cuts.size > 0 ? LEAST.aroundCut : LEAST.step) * em;
+  const least = (cuts.size > 0 || (record.loop && plot.isDown) ? LEAST.aroundCut : LEAST.step) * em;
   const flightOf = (/** @type {import("./record.js").Arrow} */ { isMain, ended }) =>
     isMain === false || cuts.has(ended) ? FLIGHT.minor : isMain && !plot.isDown ? FLIGHT.main : LEAST.flight;
   // What does not depend on the weight of time is found once.

@@ -1,6 +1,7 @@
 // The space-time figure of one step, composed once: only the messages in flight move between two steps.
 
 import { Board } from "./board.js";
+import { coloured } from "./loop.js";
 import { alongPhases } from "./phases.js";
 import { recordOf } from "./record.js";
 import { alongSteps } from "./steps.js";
@@ -69,7 +70,7 @@ export function compose(layout, viewer, obstacles, isManual) {
   addSum(board, record, now);
   const composed =
     alongPhases(board, record, now, source.frame) ??
-    alongSteps(board, record, now, { focus: node, sheet: source.sheet, isManual });
+    alongSteps(board, coloured(record), now, { focus: node, sheet: source.sheet, isManual });
   const { start, end, nodes, clients } = board.plot;
   for (const v of [...nodes, ...clients]) {
     // A node that a figure in lanes singles out has its colour along its lane.

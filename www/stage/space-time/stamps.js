@@ -81,15 +81,16 @@ function lookOf({ state, colour }) {
  * @param {Mark} mark
  * @param {number} u
  * @param {{away?: number, side?: number, chosen?: number[], isTerse?: boolean, starts?: boolean,
- *   corners?: number[][]}} [how]
+ *   corners?: number[][], isSmall?: boolean}} [how]
  *   `isTerse` leaves out the note; `starts` is true for the first point of a cut; `corners` has
  *   the signs of `u` and `v` of the corners of its box that its lines leave free;
+ *   `isSmall` is for a refusal that is one of many;
  *   `away` keeps it off a bar, on that `side`; `chosen` is the vector that all are
  *   compared with
  * @returns {import("../place.js").Rect | undefined} its room, if that is on the lane
  */
-export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, starts, corners = [] } = {}) {
-  if (isRefusal(mark)) return refusal(board, mark, u, side);
+export function stamp(board, mark, u, { away = 0, side, chosen, isTerse, isSmall, starts, corners = [] } = {}) {
+  if (isRefusal(mark)) return refusal(board, mark, u, side, isSmall);
   const [size, v, letters] = [boxSize(board, mark), board.lane(mark.node), lettersOf(board, mark)];
   const hasRoomBeside = board.plot.apart > 2 * board.across(size) + 2 * away;
   const beside = hasRoomBeside
@@ -173,15 +174,21 @@ export function remark(board, { node, cell: { note, colour } }, u, side, away) {
  * @param {Mark} mark
  * @param {number} u
  * @param {number} [side]
+ * @param {boolean} [isSmall]
  */
-function refusal(board, mark, u, side) {
+function refusal(board, mark, u, side, isSmall) {
   const [v, { text }] = [board.lane(mark.node), mark.cell];
   const rect = board.take(boxSize(board, mark), [board.point(u, v)]);
   if (!rect) return undefined;
   board.layers.boxes.push({ rect, radius: rect.w, fill: "bad" }, { rect, icon: "cross", stroke: "bg" });
-  [1.1 * sizeIn(board), board.small].slice(board.plot.isDown ? 1 : 0).some((size) => {
+  [1.1 * sizeIn(board), board.small].slice(board.plot.isDown || isSmall ? 1 : 0).some((size) => {
     const points = board.beside(u, v, rect.w / 2 + 2, { w: board.width(text, 700, size), h: 1.2 * size }, side);
-    return board.say(text, points, { colour: "bad", weight: 700, fill: "bg", size });
+    return board.say(text, points, {
+      colour: "bad",
+      weight: 700,
+      fill: isSmall && !board.plot.isDown ? undefined : "bg",
+      size,
+    });
   });
   return rect;
 }

@@ -153,8 +153,10 @@ export function waysOf(board, record, now, { us, flight, isManual, boxes, barAt 
       board.dot(at, 4.5, { fill: "ink" });
       return toEdge(other, at, undefined);
     }
-    const box = boxes.get(spotOf(step, node));
-    if (box || !barAt(node, Math.min(step, now)) || (step > now && !meetsFault)) return toEdge(other, at, box);
+    // The bar around a cross would hide the tip.
+    const box = record.loop && !plot.isDown && barAt(node, step) ? undefined : boxes.get(spotOf(step, node));
+    if (box || !barAt(node, Math.min(step, now)) || (step > now && !meetsFault && !record.loop))
+      return toEdge(other, at, box);
     const side = (Math.sign(plot.isDown ? other.x - at.x : other.y - at.y) * (barThickness(board) + 2)) / 2;
     return plot.isDown ? { x: at.x + side, y: at.y } : { x: at.x, y: at.y + side };
   };

@@ -5,7 +5,7 @@ import { addArrows } from "./arrows.js";
 import { axis } from "./axis.js";
 import { spotOf } from "./board.js";
 import { addAlarm, addEvenTimes, addEventTimes, addFaults } from "./guides.js";
-import { addLoop } from "./loop.js";
+import { addLaneNames, addLoop } from "./loop.js";
 import { addCone, addCut, chosenVector, freeCorners } from "./regions.js";
 import { bar, barThickness, barWords, remark, roomsOf, rowsOf, spanLength, stamp, sumOf } from "./stamps.js";
 import { waysOf } from "./step-ways.js";
@@ -46,15 +46,18 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   const { plot, em } = board;
   const { us, flight, tail, perMs, firstMs = 0 } = axis(board, record);
   addLoop(board, record, us);
+  const hasLoop = Boolean(record.loop);
   const past = record.events.slice(0, now + 1);
   const marks = record.marks.filter(({ step }) => step <= now);
   const chosen = chosenVector(record, now, focus);
   const spans = record.marks.filter(({ kind }) => kind === "span" || kind === "fault");
   const aboutOf = (/** @type {Mark} */ { kind, step, node, slot }) => `${kind} ${record.first + step} ${node} ${slot}`;
+  // What holds at the end of a loop goes on into the next round.
+  const reached = hasLoop && now === us.length - 1 && !plot.isDown ? plot.end - 4 : us[now] + 0.6 * em;
   const bars = spans
     .filter(({ step }) => step <= now)
     .map((mark) => {
-      const open = Math.max(us[now] + 0.6 * em, us[mark.step] + spanLength(board, mark));
+      const open = Math.max(reached, us[mark.step] + spanLength(board, mark));
       const end = Math.min(mark.until <= now ? us[mark.until] : open, us[mark.until] ?? plot.end);
       const goesFirst = (/** @type {Mark} */ other) =>
         other.kind === "span" && (mark.kind === "fault" || other.slot < mark.slot);
@@ -86,7 +89,7 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
       // On a phone a note is written once, and a row leaves no room for any.
       const isTerse = plot.isDown && (row.length > 1 || noted.has(mark.cell.note)) && kind !== "cut";
       if (!isTerse) noted.add(mark.cell.note);
-      return board.about(aboutOf(mark), () => stamp(board, mark, u, { ...how, isTerse, corners }));
+      return board.about(aboutOf(mark), () => stamp(board, mark, u, { ...how, isTerse, corners, isSmall: hasLoop }));
     });
     const [first, last] = [rects[0], rects.at(-1)];
     if (first && last)
@@ -113,7 +116,7 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
     const away = barAt(mark.node, mark.step) && barThickness(board) / 2;
     board.about(aboutOf(mark), () => remark(board, mark, us[mark.step], freeSide(board, record, mark.step), away));
   }
-  addArrows(board, ways, now, record.arrows.size);
+  addArrows(board, ways, now, record.arrows.size, hasLoop);
 
   const r = Math.max(1.5, Math.min(4.5, (plot.end - plot.start) / us.length / 2));
   // A figure that names its events needs no names of commands.
@@ -130,7 +133,7 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
     // Where events are compared with a chosen one, a ring would pass for that choice.
     if (step === now && !box && !onBar && !chosen) board.dot(point, r + 4, { stroke: "ink", width: 1.5 });
     // The end of a bar says enough of its timer.
-    if (!id || (box && hasNames) || (step < now && (us.length > 48 || isQuiet || plot.isDown))) return;
+    if (!id || (box && hasNames) || (step < now && (us.length > 48 || isQuiet || (plot.isDown && !hasLoop)))) return;
     // The messages that a command has sent say more than its name.
     const isCommand = sheet.commands.some(({ name }) => name === id);
     if (isCommand && sent.length > 0 && (step < now || box)) return;
@@ -142,9 +145,10 @@ export function alongSteps(board, record, now, { focus, sheet, isManual }) {
   };
   past.forEach((event, step) => {
     // Most events of a long run lie on a bar, and leave nothing to be drawn.
-    if (step === 0 || (step < now && event.at !== null && barAt(event.at, step))) return;
+    if (step === 0 || (!hasLoop && step < now && event.at !== null && barAt(event.at, step))) return;
     board.about(`event ${record.first + step}`, () => addEvent(event, step));
   });
+  if (hasLoop && plot.isDown) addLaneNames(board);
   if (perMs) addEvenTimes(board, firstMs, us[0], perMs);
   else if (past.length > 0) addEventTimes(board, past, us);
   const cutSince = past.findLastIndex(({ isCut }) => !isCut) + 1;

@@ -90,6 +90,7 @@ fn arranged(sources: &Sources<'_>) -> Figure {
             }
         }
         "circle" => {
+            centre_hub(sources, &mut figure.tiles);
             let matrix = sources.calls("matrix").next();
             panel.extend(matrix.map(|(call, source)| panel::matrix(sources, call, source)));
         }
@@ -119,6 +120,18 @@ fn arranged(sources: &Sources<'_>) -> Figure {
     figure.parts.extend(across::track(sources, authority));
     figure.summary = summary::summary(sources, &figure.tiles);
     figure
+}
+
+/// A node whose role stands alone among equals gets the middle lane, so that its messages cross fewer others.
+fn centre_hub(sources: &Sources<'_>, tiles: &mut [Tile]) {
+    let (count, role) = (tiles.len(), |node| view::declared_role(sources.program, node));
+    let odd: Vec<usize> = (0..count).filter(|node| role(*node) != role(count / 2)).collect();
+    let (&[hub], 3..) = (&odd[..], count) else { return };
+    // Lanes are in the order of tiers, and within a tier in that of nodes.
+    for (node, tile) in tiles.iter_mut().enumerate() {
+        let is_early = if hub < count / 2 { node <= count / 2 } else { node < count / 2 };
+        tile.tier = (is_early == (node == hub)).into();
+    }
 }
 
 fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) -> Tile {
