@@ -279,7 +279,7 @@ test("a history that is not linearizable, and a client that nobody answers, are 
   assert.match(text, /^expect .*linearizable/m);
   await looked.selectOption("property answered");
   await panel(page).getByRole("button", { name: "Explore", exact: true }).click();
-  await result(page, /all was seen/);
+  await result(page, /within this budget/);
   calm();
   await page.close();
 });
@@ -391,7 +391,7 @@ test("with every rule on nothing is found, and what was covered is said", async 
   const { page, calm } = await exploring(SMALL);
   await budget(page, { operations: 0, timers: 1, crashes: 1 });
   await panel(page).getByRole("button", { name: "Explore", exact: true }).click();
-  await result(page, /all was seen/);
+  await result(page, /within this budget/);
   assert.match(await panel(page).locator(".explore-covered").innerText(), /^1 timer firing, 1 crash$/);
   assert.equal(await panel(page).locator(".explore-open").count(), 0);
   await panel(page).getByText("What such a search does not show").click();
@@ -399,7 +399,7 @@ test("with every rule on nothing is found, and what was covered is said", async 
   // The numbers equal those of the native library.
   const distinct = await panel(page).locator('.explore-facts [data-key="states"] dd').innerText();
   assert.match(distinct, /^\d[\d,]*$/);
-  assert.match(await panel(page).locator("[role=status]").first().textContent(), /all was seen/);
+  assert.match(await panel(page).locator("[role=status]").first().textContent(), /within this budget/);
   calm();
   await page.close();
 });
@@ -549,7 +549,7 @@ test("nothing overflows on a phone", async () => {
   });
   await budget(page, { operations: 0, timers: 1, crashes: 0 });
   await panel(page).getByRole("button", { name: "Explore", exact: true }).click();
-  await result(page, /all was seen/);
+  await result(page, /within this budget/);
   const [content, width] = await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth]);
   assert.ok(content <= width, `${content} px in ${width} px`);
   // The found run is played where it can be seen.

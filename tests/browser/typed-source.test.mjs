@@ -149,7 +149,7 @@ test("no panel passes off the last code that ran as the editor's, or its invaria
   await openText(page, `protocol written\nnodes 2\nprogram\n${source}def always_few(nodes):\n    return True\n`);
   await edit(page);
   await page.getByRole("button", { name: "Break it" }).click();
-  await page.getByText("Nothing found: all was seen", { exact: true }).waitFor();
+  await page.getByText("Nothing found within this budget", { exact: true }).waitFor();
   await edit(page);
   await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.insertText(

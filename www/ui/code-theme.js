@@ -40,7 +40,7 @@ export const THEME = EditorView.theme({
     textIndent: "0",
     font: "650 12px/18px system-ui, sans-serif",
   },
-  ".cm-reached::after": { color: "var(--append)" },
+  ".cm-counts :not(:empty)": { paddingRight: "5px", color: "var(--append)", fontWeight: "700", textAlign: "right" },
   ".cm-wrong": { textDecoration: "underline wavy var(--bad) 1.5px", textUnderlineOffset: "3px" },
   ".cm-figure": {
     display: "inline-block",

@@ -4,6 +4,7 @@
 import { addStyles } from "../lib/workers.js";
 import { heading, icon, joined, link } from "./components.js";
 import { html } from "./html.js";
+import { budgetWords, kindWords } from "./search-words.js";
 
 addStyles("ui/search-report.css");
 
@@ -23,20 +24,35 @@ export function caveatList(app, search) {
   return shown.length > 0 && html`<ul class="explore-caveats">${shown.map(item)}</ul>`;
 }
 
-/** A search's state in a few words. @param {App} app @param {Search} search */
-export function stateWords(app, { state, isRandomised, caveats }) {
-  if (state !== "exhausted") return app.t(`explore.state.${state}`);
-  if (caveats.some(({ kind }) => kind === "unreached")) return app.t("explore.state.unreached");
-  if (caveats.some(({ inconclusive }) => inconclusive)) return app.t("explore.state.inconclusive");
-  return app.t(isRandomised ? "explore.state.randomised" : "explore.state.exhausted");
+/** The core's sentences on the budget have the words of the command line, so the page has chips in their place. */
+const [BUDGET, ABSENT] = [/^A run has at most: /, /^The budget has no (.*)\.$/];
+
+/** A search's state, or the core's verdict if it is complete. Only `exhausted` is a pass. @param {Search} search */
+export function outcomeOf({ state, isRandomised, caveats, reported }) {
+  const verdicts = reported?.report?.properties.map(({ verdict }) => verdict) ?? [];
+  if (state !== "exhausted") return state;
+  if (verdicts.includes("unreached")) return "unreached";
+  if (caveats.some(({ inconclusive }) => inconclusive)) return "inconclusive";
+  return isRandomised ? "randomised" : state;
+}
+
+/** The same in a few words. @param {App} app @param {Search} search */
+export const stateWords = (app, search) => app.t(`explore.state.${outcomeOf(search)}`);
+
+/** The budget that the report is about, kind by kind. @param {App} app @param {Search} search */
+export function budgetParts(app, { reported }) {
+  const kinds = [...(reported?.view?.budget ?? "").matchAll(/([\w-]+)=(\d+)/g)];
+  const parts = kinds.map(([, kind, count]) => budgetWords(app, [[kind, Number(count)]]));
+  return parts.length > 0 ? parts : [app.t("report.noFaults")];
 }
 
 /**
  * @param {App} app
  * @param {Search} search
  * @param {(line: number) => void} goTo shows a line of the source
+ * @param {ReturnType<typeof outcomeOf>} [outcome]
  */
-export function reportView(app, search, goTo) {
+export function reportView(app, search, goTo, outcome = outcomeOf(search)) {
   const { report, view } = search.reported ?? {};
   if (!report || !view) return null;
   const { properties, assumptions, notTried, handlers, unreachedLines } = report;
@@ -53,9 +69,17 @@ export function reportView(app, search, goTo) {
         <span>${app.t(`report.kind.${kind}`)} ${text && `· ${app.say(text)}`}</span>
       </li>`;
   };
-  const chips = (/** @type {"assumed" | "notTried"} */ name, /** @type {string[]} */ texts) =>
+  const chips = (/** @type {"tried" | "notTried"} */ name, /** @type {string[]} */ texts) =>
     texts.length > 0 &&
-    html`<dt>${app.t(`report.${name}`)}</dt><dd class=${name}>${texts.map((text) => html`<span>${app.say(text)}</span>`)}</dd>`;
+    html`<dt>${app.t(`report.${name}`)}</dt><dd class=${name}>${texts.map((text) => html`<span>${text}</span>`)}</dd>`;
+  const absent = notTried.flatMap(
+    (text) =>
+      text
+        .match(ABSENT)?.[1]
+        .split(", ")
+        .map((kind) => kindWords(app, kind)) ?? app.say(text),
+  );
+  const assumed = assumptions.filter((text) => !BUDGET.test(text)).map((text) => html`<li>${app.say(text)}</li>`);
   const most = Math.max(1, ...handlers.map(({ count }) => count));
   const handler = (/** @type {(typeof handlers)[number]} */ { name, line, count }) => html`
     <dt>${named(name, line)}</dt>
@@ -72,15 +96,19 @@ export function reportView(app, search, goTo) {
       ${lines.length > 0 && html`<p class="report-lines">${app.t("report.lines")} ${lines}</p>`}
     </section>`;
   return html`
-    <div class="report">
+    <div class="report" data-outcome=${outcome}>
       <section>
         ${heading(app.t("report.properties"))}
         <ul class="report-properties">${properties.map(property)}</ul>
       </section>
       <section>
-        ${heading(app.t("report.assumptions"))}
-        <dl class="report-scope">${chips("assumed", assumptions)}${chips("notTried", notTried)}</dl>
+        ${heading(app.t("report.scope"))}
+        <dl class="report-scope">${chips("tried", budgetParts(app, search))}${chips("notTried", absent)}</dl>
       </section>
       ${handlers.length > 0 && !search.found && coverage}
+      <section>
+        ${heading(app.t("report.assumed"))}
+        <ul class="report-assumed">${assumed}</ul>
+      </section>
     </div>`;
 }

@@ -7,12 +7,19 @@ import { Search } from "../../core/search/search.js";
 import { h } from "../../lib/dom.js";
 import { button, buttons, icon, link, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
-import { caveatList, reportView, stateWords } from "../../ui/search-report.js";
+import { budgetParts, caveatList, outcomeOf, reportView, stateWords } from "../../ui/search-report.js";
 import { narrate } from "../../ui/search-steps.js";
 import { marksOf } from "./coverage.js";
 
 /** True if the page has room for only one of source, report and stage. */
 const isNarrow = () => matchMedia("(max-width: 860px)").matches;
+
+/** A check is about all properties, so one that is undecided leaves it without a verdict. @param {Search} search */
+function outcomeOfAll(search) {
+  const outcome = outcomeOf(search);
+  const isOpen = search.reported?.report?.properties.some(({ verdict }) => verdict === "undecided");
+  return isOpen && search.state === "exhausted" && outcome !== "unreached" ? "inconclusive" : outcome;
+}
 
 /**
  * @param {import("../../run/app.js").App} app
@@ -28,12 +35,8 @@ export function createCheck(app, code, onChange) {
   let [source, off] = ["", /** @type {string[]} */ ([])];
   let isShown = false;
   const rulesOff = () => app.run.frame.rules.filter(({ on }) => !on).map(({ id }) => id);
-  const verdict = (/** @type {Search} */ own) => {
-    if (own.found) return app.t("check.found");
-    const verdicts = own.reported?.report?.properties.map((property) => property.verdict) ?? [];
-    const isOpen = own.state === "exhausted" && verdicts.includes("undecided") && !verdicts.includes("unreached");
-    return isOpen ? app.t("explore.state.inconclusive") : stateWords(app, own);
-  };
+  const verdict = (/** @type {Search} */ own) =>
+    app.t(own.found ? "check.found" : `explore.state.${outcomeOfAll(own)}`);
   const fail = (/** @type {unknown} */ error) => app.reportError(error);
 
   /** @param {string[]} without the rules to switch off */
@@ -109,15 +112,19 @@ export function createCheck(app, code, onChange) {
       return button(words, () => start(without).catch(fail), { title: text });
     };
     const why = own.problem || own.found?.view?.why || own.levels[0].why;
+    const outcome = outcomeOfAll(own);
+    const [state, budget] = [verdict(own), budgetParts(app, own).join(app.t("page.and"))];
+    // The reason why there is no verdict must be read before anything that holds.
+    const parts = [reportView(app, own, goTo, outcome), caveatList(app, own)];
     return html`
       <header>
-        <h2>${verdict(own)}</h2>
+        <h2>${outcome === "exhausted" ? app.t("report.within", { state, budget }) : state}</h2>
         ${button(icon("cross"), () => setShown(false), { look: "plain square", label: app.t("check.close") })}
       </header>
       ${quiet([counts, " ", off.length > 0 && app.t("explore.rulesOff", { names: app.run.named(off) })])}
       ${why && html`<p class="warn">${app.say(why)}</p>`}
       ${own.isOpen && html`<progress aria-label=${stateWords(app, own)}></progress>`}
-      ${reportView(app, own, goTo)}${caveatList(app, own)}
+      ${outcome === "exhausted" ? parts : parts.toReversed()}
       ${buttons(
         own.story && button(app.t("explore.play"), () => play().catch(fail), { look: "strong" }),
         own.isOpen ? button(app.t("explore.stop"), () => own.stop()) : app.run.sheet.rules.map(again),

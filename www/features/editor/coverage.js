@@ -1,27 +1,51 @@
 // What a search has reached, in the source: how often each handler ran, and the lines that never did. The marks go at
 // the first change, since they are about the text as it was.
 
-import { Decoration, EditorView, StateEffect, StateField } from "../../vendor/codemirror.js";
+import { Decoration, EditorView, GutterMarker, StateEffect, StateField, gutter } from "../../vendor/codemirror.js";
 
-/** @typedef {{line: number, words: string, isReached: boolean}} LineMark */
+/** @typedef {{line: number, count?: string, remark?: string}} LineMark only a line that never ran has a remark */
 
 /** @type {ReturnType<typeof StateEffect.define<LineMark[]>>} */
 export const setCoverage = StateEffect.define();
 
+class Count extends GutterMarker {
+  /** @param {string} words */
+  constructor(words) {
+    super();
+    this.words = words;
+  }
+
+  /** @override */
+  toDOM = () => document.createTextNode(this.words);
+}
+
+/** @type {StateField<typeof Decoration.none>} */
 export const coverage = StateField.define({
   create: () => Decoration.none,
   update(marks, { docChanged, effects, state: { doc } }) {
     /** @type {LineMark[] | undefined} */
     const lines = effects.find((effect) => effect.is(setCoverage))?.value;
     if (!lines) return docChanged ? Decoration.none : marks;
-    const decorate = (/** @type {LineMark} */ { line, words, isReached }) => {
-      const attributes = { class: isReached ? "cm-reached" : "cm-unreached", "data-coverage": words };
-      return Decoration.line({ attributes }).range(doc.line(line).from);
+    const decorate = (/** @type {LineMark} */ { line, count, remark }) => {
+      const attributes = { class: remark ? "cm-unreached" : "cm-reached", ...(remark && { "data-coverage": remark }) };
+      return Decoration.line({ attributes, count: count && new Count(count) }).range(doc.line(line).from);
     };
     return Decoration.set(lines.filter(({ line }) => line >= 1 && line <= doc.lines).map(decorate), true);
   },
-  provide: (field) => EditorView.decorations.from(field),
+  provide: (field) => [EditorView.decorations.from(field), countsOf(field)],
 });
+
+/** The counts stand beside the numbers of the lines. @param {typeof coverage} marked */
+function countsOf(marked) {
+  return gutter({
+    class: "cm-counts",
+    lineMarker({ state }, line) {
+      const { from, value } = state.field(marked).iter(line.from);
+      return (from === line.from && value?.spec.count) || null;
+    },
+    lineMarkerChange: ({ state, startState }) => state.field(marked) !== startState.field(marked),
+  });
+}
 
 /**
  * @param {import("../../run/app.js").App} app
@@ -31,8 +55,8 @@ export const coverage = StateField.define({
 export function marksOf(app, { handlers, unreachedLines }) {
   const counted = handlers.map(({ line, count }) => ({
     line,
-    words: count > 0 ? `${count.toLocaleString(app.language)}×` : app.t("report.never"),
-    isReached: count > 0,
+    count: `${count.toLocaleString(app.language)}×`,
+    remark: count > 0 ? "" : app.t("report.never"),
   }));
-  return [...counted, ...unreachedLines.map((line) => ({ line, words: app.t("check.unreached"), isReached: false }))];
+  return [...counted, ...unreachedLines.map((line) => ({ line, remark: app.t("check.unreached") }))];
 }
