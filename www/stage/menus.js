@@ -83,11 +83,13 @@ export function messageRow(app, id) {
  */
 export function openTimerMenu(app, node, timer, anchor) {
   const words = app.run.sheet.timers[timer];
+  // A timer without a docstring has its name for a text.
+  const isName = words?.text.toLowerCase() === `${words?.name.replace(/[-_]/g, " ").toLowerCase()}.`;
   openMenu(
     anchor,
     {
       title: `${app.run.frame.nodes[node].name} · ${words?.name ?? ""}`,
-      detail: words?.text && note(words.text),
+      detail: words?.text && !isName && note(words.text),
     },
     [actionRow(app, app.t("timer.fire"), "timer", { type: "fire", node, timer })],
   );

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use language::Value;
+use language::{Object, Value};
 
 use super::super::{node_names, view};
 use super::datum::Datum;
@@ -124,7 +124,7 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
 
 /// `name = value`; of a long collection, its keys or its size. What clients have written is not offered for
 /// translation.
-fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool) -> Cell {
+fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool, is_design: bool) -> Cell {
     let equation = |words: &str| match is_data {
         true => format!("{name} = {words}"),
         false => worded!("{0} = {1}", name, words),
@@ -133,7 +133,12 @@ fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool) -> Cell {
     if words.is_empty() {
         return Cell::new(equation("–"), 0, CellState::Missing);
     }
-    let mut text = equation(&words);
+    // Without a comma, a design's collection would pass for its one member.
+    let mut text = equation(&match datum.object().filter(|_| is_design && datum.len() == 1) {
+        Some(Object::List(_)) => format!("[{words}]"),
+        Some(Object::Set(_)) => format!("{{{words}}}"),
+        _ => words,
+    });
     if text.chars().count() > ROW_CHARS_MAX && datum.object().is_some() && !datum.is_tuple() {
         text = worded!("{0}: {1} in all", name, datum.len());
         if datum.is_dictionary() && datum.len() <= KEYS_MAX {
@@ -200,6 +205,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     let names =
         call.map_or_else(|| usual_fields(sources, id), |it| it.texts("table").take(9).collect());
     let (mut cells, mut rows) = (Vec::new(), 0);
+    let is_design = sources.program.design().is_declared;
     let is_alone =
         names.len() == 1 && (call.is_some() || sources.program.design().roles.is_empty());
     for name in &names {
@@ -214,11 +220,9 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
             (Some(datum), None) if datum.value == Value::None => {}
             (Some(datum), _) if datum.is_dictionary() && (is_alone || field.is_none()) => {
                 rows += ROWS;
-                cells.extend(
-                    last(&datum)
-                        .iter()
-                        .map(|(key, it)| row(&key.words(false), it, false, field.is_some())),
-                );
+                cells.extend(last(&datum).iter().map(|(key, it)| {
+                    row(&key.words(false), it, false, field.is_some(), is_design)
+                }));
             }
             (Some(datum), None) if datum.object().is_some() => {
                 rows += ROWS;
@@ -232,7 +236,9 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
                     && field.is_some_and(|place| !sources.program.fields[place].is_durable);
                 cells.push(match is_lost {
                     true => Cell::new(worded!("{0} = {1}", name, "–"), 0, CellState::Missing),
-                    false => row(name, &datum, is_nodes && !datum.is_dictionary(), false),
+                    false => {
+                        row(name, &datum, is_nodes && !datum.is_dictionary(), false, is_design)
+                    }
                 });
             }
         }
