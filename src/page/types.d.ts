@@ -560,6 +560,14 @@ printed: Array<[number, string]>,
  * The ghost variables.
  */
 ghost: Array<Field>,
+/**
+ * The nodes to blame for what the last step has violated.
+ */
+blamed: Array<number>,
+/**
+ * Each node's next choice in its first `on_start`, while nothing else has happened.
+ */
+initial: Array<OpenChoice>,
 };
 
 /**
@@ -1076,6 +1084,10 @@ property: string,
  * Its docstring.
  */
 text: string,
+/**
+ * The nodes at which it fails.
+ */
+blamed: Array<number>,
 };
 
 /**

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { Explorer, Playground } from "../../pkg/node.js";
 import { BINARY } from "./files.mjs";
 import { ELEMENT, opened, useHost, visit } from "./host.mjs";
-import { openText, state } from "./internals.mjs";
+import { openText, seekEnd, state } from "./internals.mjs";
 import { STILL, browser, open, server } from "./lib.mjs";
 
 useHost();
@@ -58,6 +58,56 @@ test("a user takes an action and picks its outcome, which a link keeps and undo 
   embed.calm();
 });
 
+test("a user picks the outcomes of the first on_start, a link keeps them, and the blamed node is known", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en", STILL);
+  const source = `cluster(nodes=2)
+memory(v=0)
+def on_start():
+    my.v = 0 * random(1, 3) + choose(range(10, 20))
+def always_small(everyone):
+    return everyone[0].v != 17
+`;
+  await openText(page, `protocol written\nprogram\n${source}`);
+  for (const [node, name] of Object.entries({ n2: "12", n1: "17" })) {
+    await press(page, `${node}: choose at start…`);
+    await page.getByRole("menuitem", { name, exact: true }).click();
+  }
+  await page.locator(".design-actions").waitFor({ state: "hidden" });
+  assert.deepEqual(await page.evaluate(() => probe.core.design().blamed), [0]);
+  assert.deepEqual(Playground.fromLink(await linkOf(page)).design().chosen, ["17", "12"]);
+  await press(page, "Undo");
+  await page.getByRole("button", { name: "n1: choose at start…" }).waitFor();
+  calm();
+});
+
+test("a loop on a small phone scrolls, and has every label, the refusals and the blamed node", async () => {
+  const run = Playground.fromText("protocol written duelling\n");
+  const explorer = Explorer.fromText(run.checkStart("one-proposer"), run.checkPlan().levels[0].request);
+  while (explorer.advance(10_000) === "running");
+  const { page, calm } = await open(browser, server.address, "?lang=en", {
+    ...STILL,
+    viewport: { width: 390, height: 600 },
+  });
+  await page.evaluate(() => {
+    const pen = document.querySelector(".stage-canvas").getContext("2d");
+    globalThis.written = [];
+    pen.clearRect = () => (written.length = 0);
+    pen.fillText = (text) => written.push(text);
+  });
+  await openText(page, explorer.story().text);
+  await seekEnd(page);
+  await page.waitForFunction(() => {
+    const count = (words) => written.filter((text) => words.test(text)).length;
+    const sent = () => probe.core.lanes(64, 0, 0).events.flatMap((event) => event.sent);
+    return (
+      count(/^no change/) === 2 && count(/^promised/) > 1 && count(/^(Prepare|Promise|Accept|Refuse)/) === sent().length
+    );
+  });
+  await page.waitForFunction(() => document.getElementById("stage").scrollTop > 0);
+  assert.deepEqual(await page.evaluate(() => probe.core.lasso().blamed), [0]);
+  calm();
+});
+
 test("the editor reports on a design, follows its cluster, and shows all errors", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en", STILL);
   await openText(page, SCENARIO);
@@ -65,6 +115,15 @@ test("the editor reports on a design, follows its cluster, and shows all errors"
   await press(page, "Check");
   await page.locator("#report li.reached", { hasText: "sometimes_rice" }).waitFor();
   assert.deepEqual(await page.locator(".cm-unreached").allTextContents(), ["        my.dish = None"]);
+  assert.match(await page.locator("#report header h2").textContent(), /within this budget: runs without faults/);
+  await page.locator("#report .notTried").getByText("crashes", { exact: true }).waitFor();
+  assert.equal(
+    await page
+      .locator(".cm-counts")
+      .getByText(/^\d+×$/)
+      .count(),
+    2,
+  );
   const type = async (text) => {
     await page.locator(".cm-content").press("Control+a");
     await page.keyboard.insertText(text);
@@ -72,6 +131,9 @@ test("the editor reports on a design, follows its cluster, and shows all errors"
   await type(SOURCE.replace('"guest"', '"guest", "guest"'));
   await page.waitForFunction(() => probe.frame.nodes.length === 3);
   assert.equal(await page.locator("#report:visible, .cm-unreached").count(), 0);
+  await type(SOURCE.replace("me == 1", "me == 1 + now()").replace("crashes=0", "crashes=0, waits=0"));
+  await press(page, "Check");
+  await page.locator('#report .explore-caveats + [data-outcome="inconclusive"]').waitFor();
   await type(SOURCE.replace("me == 1", "mee == 1").replace("everyone[1]", "everybody[1]"));
   await page.locator(".cm-problem").nth(1).waitFor();
 

@@ -235,8 +235,8 @@ export class Run extends Simulation {
     try {
       if (!this.byHand) this.playground.setNow(Math.floor(page.playback.simMs));
       if (!action.outcomes && this.#chooser(action)) return false;
-      for (const outcome of action.outcomes ?? []) this.playground.choose(action.chooser, outcome);
-      this.playground.act(action);
+      for (const outcome of action.outcomes ?? []) this.playground.choose(action.chooser, outcome, action.isInitial);
+      if (!action.isInitial) this.playground.act(action);
     } catch (error) {
       if (isCoreError(error)) page.toast(reasonWords(page, error), "bad");
       else page.fail(error);

@@ -5,9 +5,12 @@ import { fetchPart } from "../core/engine.js";
 import { plain } from "../core/names.js";
 import { activeBeside, fill, h } from "../lib/dom.js";
 import { prefersReducedMotion } from "../lib/theme.js";
-import { offerChoice } from "./choices.js";
+import { offerChoice, offerInitialChoice } from "./choices.js";
 
 /** @import { DesignView, Lasso } from "../../src/page/types.js" */
+
+/** The px for each step of a loop on a phone, and the most steps that a figure shows together. */
+const SCROLL = { step: 44, steps: 64 };
 
 /** Adds the row to a stage. It shows whenever the run needs it. @param {import("./controls.js").StageControls} controls */
 export async function addDesignBar(controls) {
@@ -36,13 +39,24 @@ export async function addDesignBar(controls) {
   /** @param {number} node @param {number} command */
   function actionButton(node, command) {
     const { name, text } = run.sheet.commands[command];
-    const words = plain(name, run.sheet);
+    const act = () => run.act({ type: "command", node, command, argument: node });
+    return nodeButton(node, command, plain(name, run.sheet), text, act);
+  }
+
+  /** @param {DesignView["initial"][number]} choice */
+  const initialButton = (choice) =>
+    nodeButton(choice.node, "initial", app.t("design.initial"), choice.code, () =>
+      offerInitialChoice(controls, choice),
+    );
+
+  /** @param {number} node @param {number | string} key @param {string} words @param {string} title @param {() => unknown} onclick */
+  function nodeButton(node, key, words, title, onclick) {
     const properties = {
       type: "button",
-      title: text,
+      title,
       "aria-label": `${run.frame.nodes[node].name}${app.t("page.colon")}${words}`,
-      data: { action: `${node} ${command}` },
-      onclick: () => run.act({ type: "command", node, command, argument: node }),
+      data: { action: `${node} ${key}` },
+      onclick,
       onpointerenter: () => stage.hover({ hoveredNode: node }),
       onpointerleave: () => stage.hover({ hoveredNode: -1 }),
     };
@@ -50,16 +64,17 @@ export async function addDesignBar(controls) {
   }
 
   /** @param {DesignView} design */
-  function showActions({ actions: possible, roles }) {
+  function showActions({ actions: possible, roles, initial }) {
     const focused = /** @type {HTMLElement | null} */ (activeBeside(root));
     const hadFocus = actions.contains(focused);
     const hadPointer = actions.matches(":hover");
     const groups = run.frame.nodes.map(({ name }, node) => {
       const own = possible.filter(([at]) => at === node).map(([, command]) => actionButton(node, command));
+      own.unshift(...initial.filter((choice) => choice.node === node).map(initialButton));
       return own.length > 0 && h("span", { class: "design-node" }, h("b", null, name), app.say(roles[node]), own);
     });
     actions.ariaLabel = app.t("design.actions");
-    fill(actions, h("span", null, app.t(possible.length > 0 ? "design.take" : "design.none")), groups);
+    fill(actions, h("span", null, app.t(groups.some(Boolean) ? "design.take" : "design.none")), groups);
     if (actions.offsetHeight > 0) actions.style.minHeight = `${actions.offsetHeight}px`;
     if (hadPointer) stage.hover({ hoveredNode: -1 });
     if (!hadFocus) return;
@@ -101,7 +116,7 @@ export async function addDesignBar(controls) {
 
   function update() {
     const { playground, frame } = run;
-    const state = [frame, stage.watched, app.language];
+    const state = [frame, stage.watched, stage.layout.plot?.isDown, app.language];
     if (!playground || state.every((value, index) => value === shown[index])) return;
     shown = state;
     const isNew = seen.playground !== playground;
@@ -113,17 +128,34 @@ export async function addDesignBar(controls) {
     const lasso = playback.loop;
     caption();
     root.hidden = !frame.figure?.isDesign && !seen.hasOutput;
-    if (root.hidden) return;
+    stage.blamed = undefined;
+    if (root.hidden) return follow(null);
     const design = playground.design();
+    const isLooping = lasso !== null && frame.cursor.index >= lasso.start;
+    const { blamed } = isLooping ? lasso : design;
+    // Where no node stands out, as after a failed assertion, the stage marks the one that has acted.
+    if (blamed.length > 0) stage.blamed = blamed;
     seen.hasOutput ||= design.ghost.length + design.printed.length + design.chosen.length > 0;
     loop.hidden = !lasso;
-    actions.hidden = stage.watched || !frame.figure?.commands.includes("action");
+    actions.hidden = stage.watched || !(frame.figure?.commands.includes("action") || design.initial.length > 0);
     output.hidden = !seen.hasOutput;
     if (lasso) whenChanged(loop, lasso, () => showLoop(lasso));
-    loop.classList.toggle("is-looping", lasso !== null && frame.cursor.index >= lasso.start);
+    loop.classList.toggle("is-looping", isLooping);
     actions.classList.toggle("invites", !frame.next && frame.messages.length === 0);
-    whenChanged(actions, [design.actions, design.roles, run.sheet.commands], () => showActions(design));
+    whenChanged(actions, [design.actions, design.initial, design.roles, run.sheet.commands], () => showActions(design));
     whenChanged(output, design, () => showOutput(design));
+    follow(lasso);
+  }
+
+  /** Lanes that run downwards get the height that a loop's labels need, and scroll with the run. @param {Lasso | null} lasso */
+  function follow(lasso) {
+    const { host, area, layout } = stage;
+    const steps = lasso && layout.plot?.isDown ? Math.min(lasso.end, SCROLL.steps) : 0;
+    host.classList.toggle("scrolls", steps > 0);
+    area.style.minHeight = steps > 0 ? `${steps * SCROLL.step}px` : "";
+    if (steps === 0) return;
+    const middle = (host.clientHeight - root.offsetHeight) / 2;
+    host.scrollTop = (run.frame.cursor.index / steps) * area.offsetHeight - middle;
   }
 
   /** The steps of a loop have no notes, so the one at its end stands above them all. */

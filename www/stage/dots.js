@@ -157,7 +157,7 @@ function drawDot(context, node, { index, isRare }, layout, colours, look) {
   circle(r);
   fillDot(context, newest ? colourOfPeriod(colours, newest.period) : colours.panel, isRare);
   context.lineWidth = look.touchedNode === index ? 2.4 : 1.2;
-  context.strokeStyle = look.badNode === index ? colours.bad : isDown ? colours.soft : colours.ink;
+  context.strokeStyle = look.badNodes.includes(index) ? colours.bad : isDown ? colours.soft : colours.ink;
   context.setLineDash(isDown ? [2, 3] : (DASHES[node.view.shape] ?? []));
   context.stroke();
   context.setLineDash([]);

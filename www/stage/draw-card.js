@@ -76,7 +76,7 @@ export function drawCard(pen, tile, place, scene, partsCode) {
  */
 export function drawOutline(pen, { node }, { x, y, w, h }, { frame, colours, look }) {
   const outline = (away = 0) => roundRect(pen, x - away, y - away, w + 2 * away, h + 2 * away, RADIUS + away);
-  const [isDown, isBad] = [frame.nodes[node].status === "down", look.badNode === node];
+  const [isDown, isBad] = [frame.nodes[node].status === "down", look.badNodes.includes(node)];
   pen.lineCap = "round";
   if (look.selectedNode === node || look.hoveredNode === node) {
     outline(4);

@@ -12,7 +12,7 @@ import { isRemark } from "./place.js";
 
 /**
  * The marks, and the words on nodes and clients.
- * @typedef {{selectedNode: number, selectedClient: number, hoveredNode: number, touchedNode: number, badNode: number,
+ * @typedef {{selectedNode: number, selectedClient: number, hoveredNode: number, touchedNode: number, badNodes: number[],
  *   nextNode: number, isManual: boolean, words: ReturnType<typeof stageWords>}} Look
  *
  * @typedef {object} Scene

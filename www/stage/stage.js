@@ -37,6 +37,8 @@ export class Stage {
   placed = [];
   /** @type {import("./cuts.js").CutShape[]} */
   cuts = [];
+  /** The nodes at which a property fails, where that is known. @type {number[] | undefined} */
+  blamed;
   hoveredMessage = -1;
   hoveredNode = -1;
   /** @type {import("./cuts.js").CutShape | null} */
@@ -315,7 +317,7 @@ export class Stage {
       selectedClient: selection?.type === "client" ? selection.client : -1,
       hoveredNode: this.hoveredNode,
       touchedNode: calm ? (frame.last.touched ?? -1) : -1,
-      badNode: frame.last.violated.length > 0 ? (frame.last.touched ?? -1) : -1,
+      badNodes: this.blamed ?? (frame.last.violated.length > 0 ? [frame.last.touched ?? -1] : []),
       nextNode: this.source.next?.node ?? -1,
       isManual: source.byHand,
       words: this.words,

@@ -9,6 +9,7 @@ use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::model::view::Field;
 use crate::page::fields::Fields;
+use crate::protocol::ChoiceMade;
 use stdx::meter::Meter;
 
 /// How many steps back printed lines are looked for.
@@ -29,6 +30,10 @@ pub(crate) struct DesignView {
     printed: Vec<(u64, String)>,
     /// The ghost variables.
     ghost: Vec<Field>,
+    /// The nodes to blame for what the last step has violated.
+    blamed: Vec<u16>,
+    /// Each node's next choice in its first `on_start`, while nothing else has happened.
+    initial: Vec<OpenChoice>,
 }
 
 /// A call of `choose` whose outcome the user may pick.
@@ -47,6 +52,13 @@ pub(crate) struct OpenChoice {
     count: u32,
 }
 
+/// The nodes that the reason against a property blames. A violation keeps only its reason.
+pub(super) fn blamed_in(reason: &str) -> Vec<u16> {
+    let names = reason.split('.').find_map(|sentence| sentence.strip_prefix(" This fails at "));
+    let node = |word: &str| word.strip_prefix('n')?.parse::<u16>().ok()?.checked_sub(1);
+    names.unwrap_or_default().split([' ', ',']).filter_map(node).collect()
+}
+
 impl Session {
     /// The present step of a design.
     pub(crate) fn design(&self) -> DesignView {
@@ -58,7 +70,14 @@ impl Session {
             _ => None,
         };
         let chosen = world.choices().iter().filter(|choice| !choice.is_random);
+        let violation = world.violations().iter().find(|it| it.step == world.step());
+        let initial = |node: NodeId| {
+            world.check(&Command::InitialChoice(0).at(node)).ok()?;
+            self.first_open(world.choices().iter().filter(|it| it.node == node), Vec::new())
+        };
         DesignView {
+            blamed: violation.map_or_else(Vec::new, |it| blamed_in(&it.why)),
+            initial: (0..config.nodes).map(NodeId).filter_map(initial).collect(),
             roles: (0..config.nodes).map(role).collect(),
             actions: world.possible_actions().iter().filter_map(action).collect(),
             chosen: chosen.map(|choice| choice.value.clone()).collect(),
@@ -97,14 +116,23 @@ impl Session {
         };
         let (kind, _) = self.requested(&request).ok()?;
         let (mut world, at_ms) = (self.world().clone(), self.timeline.moment_ms());
-        let mut earlier: Vec<u16> =
+        let earlier: Vec<u16> =
             fields.all("outcomes").iter().filter_map(|it| it.parse().ok()).collect();
         for outcome in &earlier {
             let chooser = NodeId(number("chooser")? as u16);
             world.apply(&Command::Choice(*outcome).at(chooser).at(at_ms)).ok()?;
         }
         world.apply(&kind.at(at_ms)).ok()?;
-        for choice in world.choices().iter().filter(|choice| choice.is_drawn) {
+        self.first_open(world.choices().iter(), earlier)
+    }
+
+    /// The first of these choices that was left to chance although a user could pick.
+    fn first_open<'a>(
+        &self,
+        choices: impl Iterator<Item = &'a ChoiceMade>,
+        mut earlier: Vec<u16>,
+    ) -> Option<OpenChoice> {
+        for choice in choices.filter(|choice| choice.is_drawn) {
             if choice.is_random || choice.count < 2 {
                 earlier.push(choice.outcome);
                 continue;
@@ -124,6 +152,12 @@ impl Session {
     /// Sets the outcome of a node's next choice that has none yet.
     pub(crate) fn choose(&mut self, node: u16, outcome: u16) -> Result<(), SessionError> {
         Ok(self.timeline.act_now(Command::Choice(outcome).at(NodeId(node)))?)
+    }
+
+    /// The same for the first `on_start`, which runs again. No time passes: a wait would end the start.
+    pub(crate) fn choose_initial(&mut self, node: u16, outcome: u16) -> Result<(), SessionError> {
+        let action = Command::InitialChoice(outcome).at(NodeId(node)).at(self.world().now_ms());
+        Ok(self.timeline.act(&action)?)
     }
 }
 

@@ -56,6 +56,7 @@ impl Session {
         let mut figure = self.figure_of_protocol();
         let has_loop = self.timeline.loop_of(self.timeline.cursor().branch).is_some();
         figure.is_design |= has_loop
+            || figure.is_declared && !self.world().violations().is_empty()
             || self.recent_worlds().iter().chain([self.world()]).any(|it| !it.printed().is_empty());
         // Only lanes show a prefix and a loop side by side.
         if has_loop && figure.arrangement == Arrangement::Circle {

@@ -3,9 +3,12 @@
 use language::Handler;
 use serde::Serialize;
 
+use super::design::blamed_in;
 use super::{ANSWER_WORK_MAX, Session};
-use crate::world::World;
 use stdx::meter::Meter;
+
+/// The most evaluations of properties along a run. Each may take the work of a whole action.
+const EVALUATIONS_MAX: u64 = 256;
 
 /// The loop of the present branch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -19,6 +22,8 @@ pub(crate) struct Lasso {
     pub property: String,
     /// Its docstring.
     pub text: String,
+    /// The nodes at which it fails.
+    pub blamed: Vec<u16>,
 }
 
 impl Session {
@@ -30,25 +35,24 @@ impl Session {
         let property = goal.map(|goal| format!("eventually_{}", goal.name)).unwrap_or_default();
         let words = goal.and_then(|goal| goal.about.as_deref()).unwrap_or_default();
         let text = words.split_whitespace().collect::<Vec<_>>().join(" ");
-        Some(Lasso { start, end, property, text })
+        let first = timeline.world_at(branch, start);
+        let _meter = Meter::start(ANSWER_WORK_MAX);
+        let reason = goal.and_then(|goal| first.reason_against(goal)).unwrap_or_default();
+        Some(Lasso { start, end, property, text, blamed: blamed_in(&reason) })
     }
 
     /// Of the properties that are false where the loop begins, the one that was last met longest ago. One
     /// that must stay true is never met.
     fn failing_goal(&self, start: u64, end: u64) -> Option<&Handler> {
         let (timeline, branch) = (&self.timeline, self.timeline.cursor().branch);
-        let is_false = |world: &World, goal: &Handler| {
-            let _meter = Meter::start(ANSWER_WORK_MAX / (end + 1));
-            world.reason_against(goal).is_some()
-        };
         let first = timeline.world_at(branch, start);
         let goals = self.world().config().code()?.program().goals.iter();
-        let mut met: Vec<_> =
-            goals.filter(|it| is_false(&first, it)).map(|it| (None, it)).collect();
+        let mut met: Vec<_> = goals.filter(|it| !first.is_true(it)).map(|it| (None, it)).collect();
         let mut world = timeline.world_at(branch, 0);
+        let end = end.min(EVALUATIONS_MAX / met.len().max(1) as u64);
         while met.len() > 1 && world.step() < end && world.work() < ANSWER_WORK_MAX {
             for (step, goal) in &mut met {
-                if !goal.name.starts_with("always_") && !is_false(&world, goal) {
+                if !goal.name.starts_with("always_") && world.is_true(goal) {
                     *step = Some(world.step());
                 }
             }
@@ -76,7 +80,8 @@ mod tests {
     #[test]
     fn a_loop_is_claimed_only_of_the_run_that_returns_to_its_start() {
         let mut session = flipping(2);
-        let Lasso { start, end, property, .. } = session.lasso().unwrap();
+        let Lasso { start, end, property, blamed, .. } = session.lasso().unwrap();
+        assert_eq!(blamed, [0]);
         assert_eq!((start, end, &*property), (1, 3, "eventually_always_on"));
         assert_eq!(flipping(1).lasso(), None);
         let edited = format!("{SOURCE}def action_stop():\n    pass\n");

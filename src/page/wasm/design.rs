@@ -20,9 +20,13 @@ impl Playground {
         plain(&self.session.open_choice(Fields(fields)))
     }
 
-    /// Sets the outcome of a node's next choice that has none yet.
-    pub fn choose(&mut self, node: u16, outcome: u16) -> Result<(), JsValue> {
-        self.session.choose(node, outcome).map_err(thrown)
+    /// Sets the outcome of a node's next choice that has none yet; if `is_initial`, in its first `on_start`.
+    pub fn choose(&mut self, node: u16, outcome: u16, is_initial: bool) -> Result<(), JsValue> {
+        match is_initial {
+            true => self.session.choose_initial(node, outcome),
+            false => self.session.choose(node, outcome),
+        }
+        .map_err(thrown)
     }
 
     /// The loop of a liveness counterexample.

@@ -219,7 +219,7 @@ export function sceneOf(
       selectedClient: selection?.type === "client" ? selection.client : -1,
       hoveredNode: -1,
       touchedNode: touched,
-      badNode: frame.last.violated.length > 0 ? touched : -1,
+      badNodes: frame.last.violated.length > 0 ? [touched] : [],
       nextNode: frame.next?.node ?? -1,
       isManual: Boolean(progress),
       words,
