@@ -132,9 +132,7 @@ export async function addDesignBar(controls) {
     if (root.hidden) return follow(null);
     const design = playground.design();
     const isLooping = lasso !== null && frame.cursor.index >= lasso.start;
-    const { blamed } = isLooping ? lasso : design;
-    // Where no node stands out, as after a failed assertion, the stage marks the one that has acted.
-    if (blamed.length > 0) stage.blamed = blamed;
+    stage.blamed = (isLooping ? lasso : design).blamed;
     seen.hasOutput ||= design.ghost.length + design.printed.length + design.chosen.length > 0;
     loop.hidden = !lasso;
     actions.hidden = stage.watched || !(frame.figure?.commands.includes("action") || design.initial.length > 0);

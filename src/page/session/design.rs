@@ -70,13 +70,19 @@ impl Session {
             _ => None,
         };
         let chosen = world.choices().iter().filter(|choice| !choice.is_random);
+        let declared = config.code().map_or(0, |code| code.program().invariants.len());
         let violation = world.violations().iter().find(|it| it.step == world.step());
         let initial = |node: NodeId| {
             world.check(&Command::InitialChoice(0).at(node)).ok()?;
             self.first_open(world.choices().iter().filter(|it| it.node == node), Vec::new())
         };
         DesignView {
-            blamed: violation.map_or_else(Vec::new, |it| blamed_in(&it.why)),
+            blamed: match violation {
+                Some(it) if usize::from(it.invariant) < declared => blamed_in(&it.why),
+                // An assertion or a handler has failed.
+                Some(_) => world.last().touched.iter().map(|node| node.0).collect(),
+                None => Vec::new(),
+            },
             initial: (0..config.nodes).map(NodeId).filter_map(initial).collect(),
             roles: (0..config.nodes).map(role).collect(),
             actions: world.possible_actions().iter().filter_map(action).collect(),
@@ -164,6 +170,17 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_initial_choice_is_offered_once_and_its_violation_blames_the_node_that_was_read() {
+        let text = "protocol written\nnodes 2\nprogram\nmemory(n=0)\ndef on_start():\n    \
+            my.n = choose(range(9))\ndef always_small(everyone):\n    return everyone[0].n < 8\n";
+        let mut session = Session::from_text(text).unwrap();
+        assert_eq!(session.design().initial.len(), 2);
+        session.choose_initial(0, 8).unwrap();
+        let DesignView { initial, blamed, .. } = session.design();
+        assert_eq!((initial.len(), blamed), (1, vec![0]));
+    }
 
     #[test]
     fn choices_are_asked_in_turn_and_draws_between_them_are_kept() {

@@ -127,9 +127,12 @@ fn centre_hub(sources: &Sources<'_>, tiles: &mut [Tile]) {
     let (count, role) = (tiles.len(), |node| view::declared_role(sources.program, node));
     let odd: Vec<usize> = (0..count).filter(|node| role(*node) != role(count / 2)).collect();
     let (&[hub], 3..) = (&odd[..], count) else { return };
+    if (1..count - 1).contains(&hub) {
+        return;
+    }
     // Lanes are in the order of tiers, and within a tier in that of nodes.
     for (node, tile) in tiles.iter_mut().enumerate() {
-        let is_early = if hub < count / 2 { node <= count / 2 } else { node < count / 2 };
+        let is_early = if hub == 0 { node <= count / 2 } else { node < count / 2 };
         tile.tier = (is_early == (node == hub)).into();
     }
 }
