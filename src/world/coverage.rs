@@ -200,7 +200,8 @@ impl Config {
         if !declared.misnamed.is_empty() {
             let text = worded!(
                 "Nothing calls or reads {0}. An invariant's name begins with always_, a liveness property's \
-                 with eventually_, and promises is the name of a consistency model.",
+                 with eventually_, and promises is the name of a consistency model. An action_ has no \
+                 inputs.",
                 declared.misnamed.join(", ")
             );
             caveats.push(Caveat::gap("misnamed", text));

@@ -360,3 +360,56 @@ def client_put(client): pass\ndef on_start(): unknown()\nx = = 1\npromises = 'fa
     let faults = consensus_playground::protocols::written::faults(source);
     assert!(faults.iter().map(|it| it.line).eq(1..=7), "{faults:?}");
 }
+
+#[test]
+fn a_wait_can_end_between_two_deadlines() {
+    let events = [
+        ("", "def action_take():"),
+        ("", "def on_start(): send(me, Take())\ndef on_Take(sender):"),
+        ("commands=1", "def command_take():"),
+        ("operations=1", "def client_get(client, key):"),
+    ];
+    for (budget, handler) in events {
+        let source = format!(
+            "cluster(nodes=1)\nbudget({budget})\nmemory(taken=False)\n{handler}
+  age = now() - 50
+  my.taken = $
+def always_after_the_lease(nodes): return not nodes[0].taken or now() > 150"
+        );
+        verdicts(
+            &source,
+            &[
+                ("age >= 100", "violated"),
+                ("age > 100", "holds"),
+                ("age == 7", "violated"),
+                ("199 < 2 * age", "violated"),
+                ("201 < 2 * age", "holds"),
+            ],
+        );
+    }
+    let window =
+        "cluster(nodes=1)\ndef on_start(): pass\ndef always_x(): return not 70 < now() < $";
+    verdicts(window, &[("72", "violated"), ("71", "holds")]);
+}
+
+#[test]
+fn a_computed_deadline_is_reached() {
+    let source = "cluster(nodes=1)\nSECONDS = 30\nmemory(late=False)
+def action_expire(): my.late = now() >= SECONDS * 1000\ndef $ nodes[0].late";
+    verdicts(
+        source,
+        &[("always_x(nodes): return not", "violated"), ("eventually_x(nodes): return", "holds")],
+    );
+}
+
+#[test]
+fn a_design_may_call_its_actions_and_properties() {
+    let source = "cluster(nodes=1)\nmemory(n=0)\ndef on_start(): action_add()
+def action_add(): my.n = min(my.n + 1, 2)
+def sometimes_it(nodes): return nodes[0].n == $
+def always_not(nodes): return not sometimes_it(nodes)";
+    verdicts(source, &[("2", "violated"), ("3", "unreached")]);
+    let typo =
+        search("cluster(nodes=1)\ndef on_start(): pass\ndef eventualy_x(): return False", "");
+    assert!(typo.caveat("misnamed").inconclusive);
+}

@@ -20,6 +20,7 @@
 //! # Ok::<(), language::Problem>(())
 //! ```
 
+mod deadline;
 mod event;
 mod format;
 mod lies;
@@ -35,6 +36,7 @@ mod tree;
 mod value;
 mod work;
 
+pub use deadline::deadlines_ms;
 pub use event::{
     Choice, Done, Effect, Environment, Event, Item, Message, NODE_VALUES_MAX, Node, Step,
     Surroundings, Verdict,

@@ -277,12 +277,15 @@ impl Parser<'_> {
         }
     }
 
-    fn end_line(&mut self) -> Checked<()> {
+    /// Takes the end of a simple statement: that of its line, or a semicolon.
+    fn end_statement(&mut self) -> Checked<()> {
+        let has_semicolon = self.has_extension(";");
         if *self.peek() == Token::Line {
             self.next += 1;
             return Ok(());
         }
-        self.unexpected("the end of the line")
+        let is_compound = ["def", "for", "if", "while"].iter().any(|word| self.is_name(word));
+        if has_semicolon && !is_compound { Ok(()) } else { self.unexpected("the end of the line") }
     }
 
     fn name(&mut self, expected: &str) -> Checked<Name> {
@@ -349,7 +352,7 @@ impl Parser<'_> {
         if self.has("from") && (self.has("typing") || self.has("__future__")) {
             self.expect("import")?;
             self.next = self.line_end();
-            return self.end_line();
+            return self.end_statement();
         }
         self.next = first;
         let name = self.name("“def”, “disk(…)”, “memory(…)” or a constant")?;
@@ -365,7 +368,7 @@ impl Parser<'_> {
                     break;
                 }
             }
-            self.end_line()?;
+            self.end_statement()?;
             lines.push(Line::Declared(name.text, all));
             return Ok(());
         }
@@ -377,7 +380,7 @@ impl Parser<'_> {
         let Statement::Assign(target, value, at) = self.plain()? else {
             return problem(spot, expected);
         };
-        self.end_line()?;
+        self.end_statement()?;
         if let Target::Name(name) = target {
             lines.push(Line::Constant(name, Function::of(value)));
             return Ok(());

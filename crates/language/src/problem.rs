@@ -119,7 +119,7 @@ pub fn perhaps<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> Sugg
 }
 
 /// The number of letters to insert, remove, replace or swap with the next between two names.
-fn distance(one: &str, other: &str) -> usize {
+pub(crate) fn distance(one: &str, other: &str) -> usize {
     let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
     let mut rows = vec![(0..=other.len()).collect::<Vec<usize>>()];
     for (i, a) in one.iter().enumerate() {

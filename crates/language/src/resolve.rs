@@ -2,6 +2,7 @@
 //! everywhere in it, and the names of a comprehension are known in that alone.
 
 mod call;
+mod comparison;
 mod ghost;
 
 use std::sync::Arc;
@@ -219,12 +220,16 @@ impl Scope<'_, '_> {
         ends.iter_mut().flatten().try_for_each(|end| self.expression(end))
     }
 
+    /// True if the source gives this field to its nodes or to a message.
+    fn is_declared(&self, field: &Field) -> bool {
+        self.known.node.contains(&field.number)
+            || self.known.program.messages.iter().any(|kind| kind.fields.contains(&field.text))
+    }
+
     /// Checks the name of a field that is read of a node or a message.
     fn field(&mut self, field: &Field) -> Checked<()> {
         self.known.mentions.fields.push(field.number);
-        if self.known.node.contains(&field.number)
-            || self.known.program.messages.iter().any(|kind| kind.fields.contains(&field.text))
-        {
+        if self.is_declared(field) {
             return Ok(());
         }
         if IMPLIED_FIELDS.contains(&&*field.text) {
@@ -302,7 +307,11 @@ impl Scope<'_, '_> {
 
     fn expression(&mut self, expression: &mut Expression) -> Checked<()> {
         match expression {
-            Expression::Constant(_) | Expression::Me | Expression::Ghost(_) => Ok(()),
+            Expression::Constant(_) | Expression::Ghost(_) => Ok(()),
+            Expression::Me => {
+                self.known.mentions.has_me = true;
+                Ok(())
+            }
             Expression::Name(name) => self.name(name),
             Expression::Own(field) => self.own(field),
             Expression::Field(of, field) if self.is_ghost(of) => {
@@ -346,12 +355,12 @@ impl Scope<'_, '_> {
             }
             Expression::Item(one, other, _)
             | Expression::Binary(_, one, other, _)
-            | Expression::Compare(_, one, other, _)
             | Expression::Both(one, other)
             | Expression::Any(one, other) => {
                 self.expression(one)?;
                 self.expression(other)
             }
+            Expression::Compare(how, one, other, spot) => self.comparison(*how, one, other, *spot),
             Expression::Slice(of, ends, _) => self.slice(of, ends),
             Expression::List(all) | Expression::Tuple(all) | Expression::Set(all, _) => {
                 self.all(all)

@@ -51,6 +51,7 @@ pub(crate) struct Run<'a> {
     pub is_drawing: bool,
     /// True in handlers and properties, which may ask for the time and for crashes.
     pub sees_world: bool,
+    pub has_read_clock: bool,
     pub environment: Environment<'a>,
     pub ghost: design::Ghost,
     pub trace: design::Trace,
@@ -96,6 +97,7 @@ impl<'a> Run<'a> {
             surroundings: Surroundings { nodes, rules, settings, random },
             may_act: true,
             sees_world: false,
+            has_read_clock: false,
             environment: Environment::default(),
             ghost: design::Ghost::default(),
             trace: design::Trace::default(),

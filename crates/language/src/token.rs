@@ -29,10 +29,10 @@ pub(crate) enum Token {
 }
 
 /// All marks, longer ones before their beginnings.
-const MARKS: [&str; 44] = [
-    "...", "~", "**=", "//=", "<<=", ">>=", "**", "//", "<<", ">>", "==", "!=", "<=", ">=", "+=",
-    "-=", "*=", "/=", "%=", "|=", "&=", "^=", "->", ":=", "(", ")", "[", "]", "{", "}", ",", ":",
-    ".", "=", "+", "-", "*", "/", "%", "<", ">", "|", "&", "^",
+const MARKS: [&str; 45] = [
+    ";", "...", "~", "**=", "//=", "<<=", ">>=", "**", "//", "<<", ">>", "==", "!=", "<=", ">=",
+    "+=", "-=", "*=", "/=", "%=", "|=", "&=", "^=", "->", ":=", "(", ")", "[", "]", "{", "}", ",",
+    ":", ".", "=", "+", "-", "*", "/", "%", "<", ">", "|", "&", "^",
 ];
 
 /// The most f-strings in one another.
@@ -153,12 +153,7 @@ impl<'a> Splitter<'a> {
                 }
                 self.found.push((Token::Name(name.into()), spot));
             }
-            ';' => {
-                return problem(
-                    spot,
-                    worded!("there is no “{0}”: {1}", ";", "write one statement a line"),
-                );
-            }
+
             _ => self.mark(next, spot)?,
         }
         Ok(())
@@ -295,9 +290,14 @@ impl<'a> Splitter<'a> {
             return problem(spot, "there are whole numbers only: count in a smaller unit");
         }
         let digits = word.replace('_', "");
-        let is_octal =
-            digits.len() > 1 && digits.starts_with('0') && digits.chars().any(|c| c != '0');
-        match digits.parse() {
+        let (radix, digits) = match digits.split_at_checked(2).filter(|_| !word.starts_with("0_")) {
+            Some(("0x" | "0X", rest)) => (16, rest),
+            Some(("0o" | "0O", rest)) => (8, rest),
+            Some(("0b" | "0B", rest)) => (2, rest),
+            _ => (10, &*digits),
+        };
+        let is_octal = radix == 10 && digits.starts_with('0') && digits.chars().any(|c| c != '0');
+        match i64::from_str_radix(digits, radix) {
             Ok(number) if !is_octal && !word.ends_with('_') && !word.contains("__") => Ok(number),
             _ => problem(
                 spot,

@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use crate::deadline::Compared;
 use crate::problem::{Checked, Spot, problem};
 use crate::run::Run;
 use crate::tree::{Comparison, Operator};
@@ -220,6 +221,10 @@ impl Run<'_> {
         other: &Value,
         spot: Spot,
     ) -> Checked<bool> {
+        if let (true, Value::Int(one), Value::Int(other)) = (self.has_read_clock, one, other) {
+            let (difference, is_in_handler) = (one.saturating_sub(*other), !self.my.is_empty());
+            Compared { spot, how, difference, is_in_handler }.log();
+        }
         Ok(match how {
             Comparison::Equal => self.equals(one, other, spot, 0)?,
             Comparison::Different => !self.equals(one, other, spot, 0)?,

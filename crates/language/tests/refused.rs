@@ -256,3 +256,22 @@ fn a_setting_can_be_another_number_and_is_one_of_the_programs_own_otherwise() {
     };
     assert_eq!((with(&[]), with(&[5])), (Value::Int(22), Value::Int(25)));
 }
+
+#[test]
+fn a_design_cannot_compare_with_what_is_never_there() {
+    for (code, says) in [
+        ("def always_x(messages): return [m for m in messages if m.kind == 'vote']", "mean “Vote”"),
+        ("def always_x(messages): return messages[0].kind in ('Vote', 'Ack')", "kind “Ack”"),
+        ("def always_x(messages): return 'db' != messages[0].sender", "node's number"),
+        ("def action_x(): print(me == 'db')", "node's number"),
+        ("def action_x(): send('db', Vote())", "node's number"),
+        ("memory(leads=me == 0)", "“on_start”"),
+        ("A = 1; def f(): pass", "the end of the line"),
+    ] {
+        let problem =
+            refused(&format!("cluster(nodes=['db'])\ndef on_Vote(sender): pass\n{code}\n"));
+        assert!(problem.spot.line == 3 && problem.text.contains(says), "{code}: {problem}");
+    }
+    Program::read("cluster()\nmemory(kind='')\ndef always_x(nodes): return nodes[0].kind != 'a'")
+        .unwrap();
+}

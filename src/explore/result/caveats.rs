@@ -207,8 +207,8 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
     }
     if evidence.has_held_action {
         let text = worded!(
-            "An action that only sends was limited to {0} equal messages in flight. Each of the budget's \
-             retries allows one more.",
+            "An action that only sends waited while {0} copies of its message, or more of another, were in \
+             flight. Each of the budget's retries allows one more.",
             ACTION_COPIES_MAX
         );
         caveats.push(Caveat::note("copies", text));
@@ -221,8 +221,8 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
     let reads_clock = origin.config().declares(|it| it.reads_clock);
     if reads_clock && evidence.has_time_passed {
         let text = worded!(
-            "now() advanced only to the due times of timers, and by {0} ms for each of the budget's waits \
-             and jumps.",
+            "now() advanced only to the due times of timers, to a deadline with one of the budget's waits, \
+             or by {0} ms with a wait or a jump.",
             plan.wait_ms
         );
         caveats.push(Caveat::note("clock", text));

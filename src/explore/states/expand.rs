@@ -153,7 +153,9 @@ impl<'a> Expansion<'a> {
                 self.act(caches, &Step { step, key, message: None, left, called });
             }
             if let Some(left) = left.less(Surprise::Wait) {
-                let step = &Move::Wait;
+                let last_ms =
+                    self.deadlines_ms().pop().filter(|ms| *ms > self.space.plan().wait_ms);
+                let step = &last_ms.map_or(Move::Wait, Move::wait);
                 self.act(caches, &Step { step, key: step.key(), message: None, left, called });
             }
             return self.pruned;
@@ -181,9 +183,22 @@ impl<'a> Expansion<'a> {
                 let called = self.state.called | bit;
                 // Small numbers, which no hash of a message or call is.
                 self.act(caches, &Step { step, key: place as u64, message: None, left, called });
+                if matches!(step, Move::Wait) {
+                    for ms in self.deadlines_ms() {
+                        let step = &Move::wait(ms);
+                        self.act(
+                            caches,
+                            &Step { step, key: step.key(), message: None, left, called },
+                        );
+                    }
+                }
             }
         }
         self.pruned
+    }
+
+    fn deadlines_ms(&self) -> Vec<u32> {
+        self.space.deadlines.of(self.state, self.enabled, self.space.plan())
     }
 
     /// The budget after a surprise; `None`, and counted, where it is used up.
@@ -310,7 +325,7 @@ impl<'a> Expansion<'a> {
             };
             left = less;
         }
-        if state.is_fair && !is_same_core && *like != Move::Wait {
+        if state.is_fair && !is_same_core && !like.is_wait() {
             left = state.fair_budget();
         }
         if let Some(handler) = branch.handler
@@ -481,7 +496,7 @@ fn tell(all: &mut Option<&mut Vec<Transition>>, step: &Step<'_>, branch: &Branch
         all.push(Transition {
             step: Some(step.step.clone()),
             branch: branch.clone(),
-            event: step.key,
+            event: if step.step.is_wait() { Move::Wait.key() } else { step.key },
             is_taken,
         });
     }

@@ -5,6 +5,7 @@ mod annex;
 mod base_state;
 mod branch;
 mod copies;
+mod deadlines;
 mod effect;
 mod enabled;
 mod evidence;

@@ -39,7 +39,19 @@ pub enum Move {
 /// Applies an action; `None` where it is impossible.
 type Apply<'a> = &'a mut dyn FnMut(&mut World, Action) -> Option<()>;
 
+/// In a jump of the clock, all nodes.
+const EVERYONE: NodeId = NodeId(u16::MAX);
+
 impl Move {
+    /// A wait of its own length. [`Move::Wait`] is released and has no place for one, so all clocks jump.
+    pub(super) fn wait(ms: u32) -> Self {
+        Move::Act(ActionKind::JumpClock { node: EVERYONE, ahead_ms: ms })
+    }
+
+    pub(super) fn is_wait(&self) -> bool {
+        matches!(self, Move::Wait | Move::Act(ActionKind::JumpClock { node: EVERYONE, .. }))
+    }
+
     /// A number that tells it apart from other messages and calls that may happen in one world.
     pub(in crate::explore) fn key(&self) -> u64 {
         match self {
@@ -140,6 +152,7 @@ impl Move {
         let first_due_ms =
             is_in_order.then(|| world.due_times().map(|(_, due_ms)| due_ms).min()).flatten();
         let latest_ms = first_due_ms.unwrap_or(u64::MAX).max(now_ms);
+        let wait = |ms: u32| Some(ActionKind::Wait.at(latest_ms.min(now_ms + u64::from(ms))));
         let kind = match self {
             Move::Deliver(hash) => ActionKind::Deliver(message(*hash)?),
             Move::Drop(hash) => ActionKind::Drop(message(*hash)?),
@@ -150,8 +163,9 @@ impl Move {
                 node: Some(*node),
                 operation: plan.offers.get(usize::from(*offer))?.clone(),
             },
-            Move::Wait => {
-                return Some(ActionKind::Wait.at(latest_ms.min(now_ms + u64::from(plan.wait_ms))));
+            Move::Wait => return wait(plan.wait_ms),
+            Move::Act(ActionKind::JumpClock { node: EVERYONE, ahead_ms }) => {
+                return wait(*ahead_ms);
             }
             Move::Act(kind @ ActionKind::Fire { node, timer }) if reads_clock => {
                 let (_, due_ms) = world.due_times().find(|(it, _)| *it == (*node, *timer))?;

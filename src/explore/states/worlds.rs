@@ -23,6 +23,7 @@ use super::annex::Annex;
 use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::{Branch, Branches};
 use super::copies::Copies;
+use super::deadlines::Deadlines;
 use super::evidence::{CycleEvidence, Evidence};
 use super::expand::{Caches, Expansion, Transition};
 use super::moves::Move;
@@ -134,6 +135,7 @@ pub struct Worlds {
     /// True if a reaction and its verdict are all that a transition needs.
     pub(super) is_direct: bool,
     pub(super) verdicts: Verdicts,
+    pub(super) deadlines: Deadlines,
     /// The transitions of each handler, within the budget and after the end of faults.
     handlers: Vec<[AtomicU64; 2]>,
     is_counting: AtomicBool,
@@ -169,6 +171,7 @@ impl Worlds {
             cycles: Mutex::default(),
             growing: OnceLock::new(),
             copies: Copies::default(),
+            deadlines: Deadlines::default(),
             within_budget: OnceLock::new(),
             keeps_order,
             origin,

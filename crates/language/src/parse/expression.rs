@@ -20,7 +20,7 @@ impl Parser<'_> {
         }
         let mut all = vec![first];
         while self.has(",") {
-            if matches!(self.peek(), Token::Line | Token::Mark("=")) {
+            if matches!(self.peek(), Token::Line | Token::Mark("=" | ";")) {
                 break;
             }
             all.push(self.member()?);

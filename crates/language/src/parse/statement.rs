@@ -11,7 +11,11 @@ impl Parser<'_> {
     pub(super) fn block(&mut self) -> Checked<Block> {
         if *self.peek() != Token::Line {
             // `if a: return b`
-            return Ok(vec![(self.spot().line, self.simple()?)]);
+            let mut all = Vec::new();
+            while self.words[self.next - 1].0 != Token::Line {
+                all.push((self.spot().line, self.simple()?));
+            }
+            return Ok(all);
         }
         self.next += 1;
         if *self.peek() != Token::Indent {
@@ -92,7 +96,7 @@ impl Parser<'_> {
 
     fn simple(&mut self) -> Checked<Statement> {
         let statement = self.plain()?;
-        self.end_line()?;
+        self.end_statement()?;
         Ok(statement)
     }
 
@@ -123,7 +127,7 @@ impl Parser<'_> {
             let letters = self.source.get(first.line as usize - 1).unwrap_or(&"").chars();
             let code = (1..)
                 .zip(letters)
-                .take_while(|it| it.1 != '#' || it.0 < end.column as usize + length);
+                .take_while(|it| !matches!(it.1, '#' | ';') || it.0 < end.column as usize + length);
             let code: String = code.skip(first.column as usize - 1).map(|it| it.1).collect();
             parts.push(code.trim_end_matches([' ', '\\']).to_owned());
         }
@@ -151,7 +155,7 @@ impl Parser<'_> {
             return Ok(Statement::Pass);
         }
         if self.has("return") {
-            let is_bare = *self.peek() == Token::Line;
+            let is_bare = matches!(self.peek(), Token::Line | Token::Mark(";"));
             return Ok(Statement::Return(if is_bare {
                 Expression::Constant(Value::None)
             } else {

@@ -95,14 +95,15 @@ impl Program {
     }
 
     /// Takes `action_…` and `sometimes_…`. The first release gave those names no meaning, so a function
-    /// that the source uses itself, or whose inputs do not fit, stays a helper.
-    pub(super) fn take_unused(&mut self, problems: &mut Problems) {
+    /// stays a helper if its inputs do not fit, or if a source without the declarations of a design calls it.
+    pub(super) fn take_new_kinds(&mut self, problems: &mut Problems) {
         for (number, function) in (0..).zip(&self.functions) {
-            let is_unused = |_: &Handler| {
+            let is_free = |_: &Handler| {
                 !self.is_shown(&function.name)
-                    && !self.mentions.iter().any(|it| it.functions.contains(&number))
+                    && (self.design.is_declared
+                        || !self.mentions.iter().any(|it| it.functions.contains(&number)))
             };
-            let handler = |prefix| Handler::of(prefix, number, function).filter(is_unused);
+            let handler = |prefix| Handler::of(prefix, number, function).filter(is_free);
             let (action, sometimes) = (handler("action_"), handler("sometimes_"));
             self.design.sometimes.extend(sometimes.and_then(|it| it.into_property(function).ok()));
             if let Some(action) = action
@@ -121,7 +122,8 @@ impl Program {
         }
     }
 
-    pub(super) fn properties(&self) -> impl Iterator<Item = &Handler> {
+    /// All `always_`, `eventually_` and `sometimes_` functions.
+    pub fn properties(&self) -> impl Iterator<Item = &Handler> {
         self.invariants.iter().chain(&self.goals).chain(&self.design.sometimes)
     }
 

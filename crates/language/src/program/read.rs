@@ -36,7 +36,7 @@ pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
             problems.note(program.take_show(call));
         }
     }
-    program.take_unused(problems);
+    program.take_new_kinds(problems);
     program.note_features();
 
     program.check_ghosts(problems);
@@ -195,8 +195,14 @@ impl Program {
             computed.push(Some(Computed { function: function.clone(), usual: None, may_vary }));
         }
         // A statement has one problem at most, so each value is also read by itself.
-        for (_, value) in reading.fields.iter().chain(&reading.ghost) {
+        for (name, value) in reading.fields.iter_mut().chain(&mut reading.ghost) {
+            known.mentions.has_me = false;
             resolve(&mut Function::of(value.clone()), &mut known);
+            if known.mentions.has_me && reading.is_design {
+                let text = "an initial value cannot use “me”: set the field in “on_start”";
+                known.problems.note::<()>(problem(name.spot, text));
+                *value = Expression::Constant(Value::None);
+            }
         }
         let mut initialisers = [&mut reading.fields, &mut reading.ghost]
             .map(|all| Function::of(Expression::Tuple(all.drain(..).map(|it| it.1).collect())));

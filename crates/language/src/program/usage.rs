@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{Handler, NODE, Program};
-use crate::problem::{Problems, Spot, problem};
+use crate::problem::{Problems, Spot, distance, problem};
 use crate::tree::{Builtin, Input};
 use crate::value::{Graph, Heap};
 
@@ -23,6 +23,7 @@ pub(crate) struct Mentions {
     pub open_calls: Vec<u16>,
     /// The line of each `assert`, and whether it is `assert False`.
     pub asserts: Vec<(u32, bool)>,
+    pub has_me: bool,
     /// True if it reads a field such as `up` that the source does not declare.
     pub has_implied_field: bool,
     /// True if it has a call that the first release refuses.
@@ -127,7 +128,7 @@ impl Program {
 
     /// The functions that no handler and no property can call. Beside each name stands whether it has the
     /// form of a property: it has the inputs of one, or reads the fields of nodes. In a design, so has an
-    /// `action_…` or `sometimes_…` whose inputs do not fit.
+    /// `action_…` or `sometimes_…` whose inputs do not fit, and a name with a typo in its prefix.
     pub fn uncalled(&self) -> Vec<(Arc<str>, bool)> {
         let handlers = self.behaviour().chain(self.properties().map(|it| it.function));
         let outside = self.mentions.last().into_iter().flat_map(|it| it.functions.iter().copied());
@@ -141,12 +142,7 @@ impl Program {
                 let is_property = match &function.inputs[..] {
                     [input] if *input.text == *"nodes" || reads_nodes() => true,
                     _ if !self.design.is_declared => false,
-                    _ if ["action_", "sometimes_"]
-                        .iter()
-                        .any(|it| function.name.starts_with(it)) =>
-                    {
-                        true
-                    }
+                    _ if resembles_prefix(&function.name) => true,
                     [] => !self.mentions[usize::from(number)].open_ghosts.is_empty(),
                     inputs => inputs.iter().all(|input| Input::of(&input.text).is_some()),
                 };
@@ -180,4 +176,12 @@ impl Program {
         }
         heap.graph(&roots)
     }
+}
+
+/// True if a name begins like that of an action or a property, perhaps with a typo.
+fn resembles_prefix(name: &str) -> bool {
+    const PREFIXES: [&str; 4] = ["action", "always", "eventually", "sometimes"];
+    // Two letters would make `active` and `allows` typos too.
+    let is_near = |word| PREFIXES.iter().any(|prefix| distance(word, prefix) <= 1);
+    name.split_once('_').is_some_and(|(word, _)| is_near(word))
 }

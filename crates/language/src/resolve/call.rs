@@ -200,6 +200,9 @@ impl Scope<'_, '_> {
         if builtin == Len && is_iterator(&arguments[0]) {
             return problem(*spot, "an iterator has no length: write “list(…)” around it");
         }
+        if let (Send | IsUp, [node, ..]) = (builtin, &arguments[..]) {
+            self.check_node(node, *spot)?;
+        }
         self.known.mentions.builtins |= 1 << builtin as u8;
         self.known.mentions.is_extended |= builtin.is_extension()
             || matches!((builtin, &arguments[..]), (Send, [Expression::Me, _]))

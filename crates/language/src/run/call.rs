@@ -189,7 +189,10 @@ impl Run<'_> {
             Now | IsUp if !self.sees_world => {
                 problem(spot, format!("only handlers and properties can call “{}”", call.name))
             }
-            Now => Ok(Value::Int(self.environment.now_ms)),
+            Now => {
+                self.has_read_clock = true;
+                Ok(Value::Int(self.environment.now_ms))
+            }
             IsUp => {
                 Ok(Value::Bool(!self.environment.down.contains(&self.node_number(&first, spot)?)))
             }
