@@ -31,8 +31,9 @@ const COMMON_ROUND: usize = 256;
 const SLICE: Duration = Duration::from_millis(100);
 /// States between two looks at the clock.
 const CLOCK_EVERY: usize = 16;
-/// The size of the cache of a worker's latest claims, which saves making most states twice.
-const RECENT: usize = 1 << 17;
+/// The size of the cache of a worker's latest claims, which saves making most states twice. A larger one
+/// falls out of the processor's cache, and costs more than it saves.
+const RECENT: usize = 1 << 13;
 
 /// The data that the threads of a process share.
 pub struct Shared<State> {
