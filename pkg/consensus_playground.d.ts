@@ -562,6 +562,14 @@ export type DesignView = {
      * The ghost variables.
      */
     ghost: Array<Field>,
+    /**
+     * The nodes to blame for what the last step has violated.
+     */
+    blamed: Array<number>,
+    /**
+     * Each node's next choice in its first `on_start`, while nothing else has happened.
+     */
+    initial: Array<OpenChoice>,
 };
 
 /**
@@ -1078,6 +1086,10 @@ export type Lasso = {
      * Its docstring.
      */
     text: string,
+    /**
+     * The nodes at which it fails.
+     */
+    blamed: Array<number>,
 };
 
 /**
@@ -1963,6 +1975,18 @@ export type SearchReport = {
      * What lay outside it, in sentences.
      */
     notTried: Array<string>,
+    /**
+     * The kinds of event in the budget, each with its number.
+     */
+    budget: Array<[string, number]>,
+    /**
+     * The kinds that it lacks, and that could have happened.
+     */
+    absentKinds: Array<string>,
+    /**
+     * The sentences above that restate those two, for a reader who shows them in another way.
+     */
+    budgetSentences: Array<string>,
     /**
      * The handlers of source code, by line.
      */
@@ -3013,9 +3037,9 @@ export class Playground {
      */
     checks(): CheckState[];
     /**
-     * Sets the outcome of a node's next choice that has none yet.
+     * Sets the outcome of a node's next choice that has none yet; if `is_initial`, in its first `on_start`.
      */
-    choose(node: number, outcome: number): void;
+    choose(node: number, outcome: number, is_initial: boolean): void;
     /**
      * The clients.
      */
@@ -3578,7 +3602,7 @@ export interface InitOutput {
     readonly playground_checkPlan: (a: number) => [number, number, number];
     readonly playground_checkStart: (a: number, b: number, c: number) => [number, number];
     readonly playground_checks: (a: number) => [number, number, number];
-    readonly playground_choose: (a: number, b: number, c: number) => [number, number];
+    readonly playground_choose: (a: number, b: number, c: number, d: number) => [number, number];
     readonly playground_clients: (a: number) => [number, number, number];
     readonly playground_cursor: (a: number) => [number, number, number];
     readonly playground_cuts: (a: number) => [number, number, number];

@@ -712,17 +712,18 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Sets the outcome of a node's next choice that has none yet.
+     * Sets the outcome of a node's next choice that has none yet; if `is_initial`, in its first `on_start`.
      * @param {number} node
      * @param {number} outcome
+     * @param {boolean} is_initial
      */
-    choose(node, outcome) {
+    choose(node, outcome, is_initial) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_choose(this.__wbg_ptr, node, outcome);
+        ret = wasm.playground_choose(this.__wbg_ptr, node, outcome, is_initial);
         if (ret[1]) {
             throw takeFromExternrefTable0(ret[0]);
         }

@@ -1974,6 +1974,18 @@ assumptions: Array<string>,
  */
 notTried: Array<string>,
 /**
+ * The kinds of event in the budget, each with its number.
+ */
+budget: Array<[string, number]>,
+/**
+ * The kinds that it lacks, and that could have happened.
+ */
+absentKinds: Array<string>,
+/**
+ * The sentences above that restate those two, for a reader who shows them in another way.
+ */
+budgetSentences: Array<string>,
+/**
  * The handlers of source code, by line.
  */
 handlers: Array<HandlerReport>,

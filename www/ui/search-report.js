@@ -24,9 +24,6 @@ export function caveatList(app, search) {
   return shown.length > 0 && html`<ul class="explore-caveats">${shown.map(item)}</ul>`;
 }
 
-/** The core's sentences on the budget have the words of the command line, so the page has chips in their place. */
-const [BUDGET, ABSENT] = [/^A run has at most: /, /^The budget has no (.*)\.$/];
-
 /** A search's state, or the core's verdict if it is complete. Only `exhausted` is a pass. @param {Search} search */
 export function outcomeOf({ state, isRandomised, caveats, reported }) {
   const verdicts = reported?.report?.properties.map(({ verdict }) => verdict) ?? [];
@@ -41,8 +38,7 @@ export const stateWords = (app, search) => app.t(`explore.state.${outcomeOf(sear
 
 /** The budget that the report is about, kind by kind. @param {App} app @param {Search} search */
 export function budgetParts(app, { reported }) {
-  const kinds = [...(reported?.view?.budget ?? "").matchAll(/([\w-]+)=(\d+)/g)];
-  const parts = kinds.map(([, kind, count]) => budgetWords(app, [[kind, Number(count)]]));
+  const parts = reported?.report?.budget.map((kind) => budgetWords(app, [kind])) ?? [];
   return parts.length > 0 ? parts : [app.t("report.noFaults")];
 }
 
@@ -72,14 +68,11 @@ export function reportView(app, search, goTo, outcome = outcomeOf(search)) {
   const chips = (/** @type {"tried" | "notTried"} */ name, /** @type {string[]} */ texts) =>
     texts.length > 0 &&
     html`<dt>${app.t(`report.${name}`)}</dt><dd class=${name}>${texts.map((text) => html`<span>${text}</span>`)}</dd>`;
-  const absent = notTried.flatMap(
-    (text) =>
-      text
-        .match(ABSENT)?.[1]
-        .split(", ")
-        .map((kind) => kindWords(app, kind)) ?? app.say(text),
-  );
-  const assumed = assumptions.filter((text) => !BUDGET.test(text)).map((text) => html`<li>${app.say(text)}</li>`);
+  // The sentences on the budget have the words of the command line, so chips take their place.
+  const said = (/** @type {string[]} */ texts) =>
+    texts.filter((text) => !report.budgetSentences.includes(text)).map((text) => app.say(text));
+  const absent = [...report.absentKinds.map((kind) => kindWords(app, kind)), ...said(notTried)];
+  const assumed = said(assumptions).map((text) => html`<li>${text}</li>`);
   const most = Math.max(1, ...handlers.map(({ count }) => count));
   const handler = (/** @type {(typeof handlers)[number]} */ { name, line, count }) => html`
     <dt>${named(name, line)}</dt>

@@ -240,7 +240,7 @@ pub(super) fn cluster_size(origin: &World) -> String {
 }
 
 /// The kinds of event that the budget lacks, and that could have happened.
-pub(super) fn absent_kinds(origin: &World, plan: &Plan) -> Option<String> {
+pub(super) fn absent_kinds(origin: &World, plan: &Plan) -> Vec<&'static str> {
     let (sheet, config) = (origin.sheet(), origin.config());
     let applies = |word: &&str| match (config.design().filter(|design| design.is_declared), *word) {
         (Some(_), "operations" | "retries" | "give-ups") => !sheet.operations.is_empty(),
@@ -252,8 +252,11 @@ pub(super) fn absent_kinds(origin: &World, plan: &Plan) -> Option<String> {
         _ => true,
     };
     let kinds = Budget::words().zip(plan.budget.numbers());
-    let absent: Vec<&str> =
-        kinds.filter(|(_, number)| *number == 0).map(|(word, _)| word).filter(applies).collect();
+
+    kinds.filter(|(_, number)| *number == 0).map(|(word, _)| word).filter(applies).collect()
+}
+
+pub(super) fn absent_in_words(absent: &[&str]) -> Option<String> {
     (!absent.is_empty()).then(|| worded!("The budget has no {0}.", absent.join(", ")))
 }
 
@@ -261,7 +264,9 @@ pub(super) fn absent_kinds(origin: &World, plan: &Plan) -> Option<String> {
 fn assumptions(origin: &World, plan: &Plan) -> Vec<Caveat> {
     let config = origin.config();
     let mut caveats = vec![Caveat::note("cluster", cluster_size(origin))];
-    caveats.extend(absent_kinds(origin, plan).map(|text| Caveat::note("budget", text)));
+    caveats.extend(
+        absent_in_words(&absent_kinds(origin, plan)).map(|text| Caveat::note("budget", text)),
+    );
     if plan.reductions.dead && config.source().is_some_and(|it| it.declarations.has_obsolete) {
         let text = "The obsolete_ functions were trusted to stay true. Switch the reduction “obsolete” off \
                     to search without that assumption.";

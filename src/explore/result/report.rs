@@ -3,12 +3,12 @@
 use language::{Handler, Program};
 use serde::Serialize;
 
-use super::caveats::{UNREACHED, absent_kinds, cluster_size};
+use super::caveats::{UNREACHED, absent_in_words, absent_kinds, cluster_size};
 use crate::explore::request::LIVENESS;
 use crate::explore::request::liveness::is_liveness;
 use crate::explore::search::{Finding, Progress};
 use crate::explore::states::{Evidence, Liveness, Worlds};
-use crate::model::budget::Surprise;
+use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
 use crate::model::ids::NodeId;
 use stdx::worded;
@@ -25,6 +25,12 @@ pub struct SearchReport {
     pub assumptions: Vec<String>,
     /// What lay outside it, in sentences.
     pub not_tried: Vec<String>,
+    /// The kinds of event in the budget, each with its number.
+    pub budget: Vec<(&'static str, u8)>,
+    /// The kinds that it lacks, and that could have happened.
+    pub absent_kinds: Vec<&'static str>,
+    /// The sentences above that restate those two, for a reader who shows them in another way.
+    pub budget_sentences: Vec<String>,
     /// The handlers of source code, by line.
     pub handlers: Vec<HandlerReport>,
     /// The lines of handlers that never ran; none if the search ended early with a finding.
@@ -85,7 +91,10 @@ pub fn search_report(
     let mut unreached_lines =
         code.filter(|_| is_telling).map_or_else(Vec::new, |code| code.handler_lines());
     unreached_lines.retain(|line| !evidence.lines.contains(line));
-    let mut not_tried: Vec<String> = absent_kinds(origin, worlds.plan()).into_iter().collect();
+    let (budget, absent_kinds) = (worlds.plan().budget, absent_kinds(origin, worlds.plan()));
+    let mut not_tried: Vec<String> = absent_in_words(&absent_kinds).into_iter().collect();
+    let mut budget_sentences = not_tried.clone();
+    budget_sentences.extend(budget_in_words(budget));
     let caveats = evidence.coverage.caveats(origin.sheet(), origin.config(), Default::default());
     not_tried.extend(
         caveats.into_iter().filter(|it| is_telling && it.kind == "handlers").map(|it| it.text),
@@ -99,6 +108,9 @@ pub fn search_report(
         ),
         assumptions: assumptions(worlds),
         not_tried,
+        budget: Budget::words().zip(budget.numbers()).filter(|(_, number)| *number > 0).collect(),
+        absent_kinds,
+        budget_sentences,
         handlers: code.map_or_else(Vec::new, |code| {
             handlers(code.program(), origin.config().nodes, evidence)
         }),
@@ -189,6 +201,11 @@ fn properties(
     all
 }
 
+fn budget_in_words(budget: Budget) -> Option<String> {
+    (!budget.is_empty())
+        .then(|| worded!("A run has at most: {0}.", budget.to_string().replace(',', ", ")))
+}
+
 fn assumptions(worlds: &Worlds) -> Vec<String> {
     let (origin, budget) = (worlds.origin(), worlds.plan().budget);
     let (config, design) = (origin.config(), origin.config().design());
@@ -199,9 +216,7 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
     if !roles.is_empty() {
         all.push(worded!("Roles: {0}.", roles.join(", ")));
     }
-    if !budget.is_empty() {
-        all.push(worded!("A run has at most: {0}.", budget.to_string().replace(',', ", ")));
-    }
+    all.extend(budget_in_words(budget));
     let may_crash = budget.of(Surprise::Crash) > 0;
     let stable: Vec<String> =
         nodes().filter(|it| !config.may_crash(*it)).map(|it| it.to_string()).collect();

@@ -178,6 +178,7 @@ impl<'a> Checked<'a> {
             Some(_) => Phrase::Plain(words + "."),
         };
         let sentence = match has_culprit {
+            // `blamed_in` (src/page/session/design.rs) reads the names back.
             true => phrase!("{0} This fails at {1}.", promise, self.names(&blamed)),
             false => phrase!("{0} This is false, and no single node is to blame.", promise),
         };
