@@ -19,7 +19,8 @@ use super::{BadInput, Ending, input, say};
 /// The end of `sweep --help`.
 pub(super) const ENDS: &str = "Each seed gives two runs. The first has random faults; after they are \
     repaired, every client must get an answer. The second has no faults, but a slow network and clients \
-    that retry early. Both histories must satisfy the protocol's consistency model. The protocol's \
+    that retry early. An even seed adds a third, with the lost disks and clock skew that the protocol \
+    tolerates. All histories must satisfy the protocol's consistency model. The protocol's \
     settings vary with the seed.\n\n\
     A rule may be necessary even if no seed fails without it, because a sweep tries only random runs. \
     `explore PROTOCOL --counterexample RULE` finds the run that the rule prevents. \

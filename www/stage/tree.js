@@ -59,7 +59,7 @@ export function treeLayout({ box, count, narrow, ems }) {
  * @param {number} [level]
  * @returns {Cell[]}
  */
-function branch(arc, arcs, level = 0) {
+export function branch(arc, arcs, level = 0) {
   const others = arcs.filter((other) => other !== arc);
   const told = others.filter(({ at, colour }) => at === arc.to && colour > level).reverse();
   return [arc, ...told.flatMap((child) => branch(child, others))];

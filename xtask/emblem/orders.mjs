@@ -1,6 +1,7 @@
 // Emblems of nodes that have an order: a chain, a ring that passes messages on, and a ring of keys.
 
 import { partOfKind } from "../../www/stage/figure.js";
+import { branch } from "../../www/stage/tree.js";
 import { BADGE, BESIDE_BADGE } from "./badges.mjs";
 import { drawNodes, edge, NODE, periodOf, within } from "./cards.mjs";
 import { WHOLE, arrow, box, disc, entry, line, middleOf, node, path, shares, spread, tint } from "./shapes.mjs";
@@ -103,14 +104,7 @@ export function ofRing({ figure }) {
 /** Who told whom, with a column for each level. @param {import("../emblem.mjs").Moment} moment */
 export function ofTree({ figure }) {
   const arcs = partOfKind(figure, "arcs").cells;
-  const below = (root) => [
-    root,
-    ...arcs
-      .filter((it) => it !== root && it.at === root.to)
-      .toReversed()
-      .flatMap(below),
-  ];
-  const order = arcs.filter(({ at, to }) => at === to).flatMap(below);
+  const order = arcs.filter(({ at, to }) => at === to).flatMap((root) => branch(root, arcs));
   const xs = spread(WHOLE.x + 8, WHOLE.x + WHOLE.w - 8, Math.max(...arcs.map(({ colour }) => colour)));
   const ys = spread(WHOLE.y + 6, WHOLE.y + WHOLE.h - 6, order.length);
   const places = new Map(order.map(({ to, colour }, place) => [to, [xs[colour - 1], ys[place]]]));

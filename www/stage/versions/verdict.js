@@ -26,28 +26,28 @@ export function drawVerdict(pen, room, { gauge: [name, number], verdict }, scene
   const { small, em } = layout;
   const { t } = look.words;
   const { x, y, w, h } = room;
+  const isBad = verdict.state === "bad";
+  const numberColour = number?.state === "bad" ? colours.bad : colours.ink;
   roundRect(pen, x, y, w, h, 10);
-  paint(pen, colours.panel, verdict.state === "bad" ? colours.bad : colours.line, verdict.state === "bad" ? 2 : 1);
+  paint(pen, colours.panel, isBad ? colours.bad : colours.line, isBad ? 2 : 1);
   /** @type {(text: string, top: number, size: number, colour: string, weight?: number) => void} */
   const line = (text, top, size, colour, weight) =>
     void write(pen, text, x + w / 2, y + top, { size, colour, weight, align: "center", room: w - 12 });
-  const isBad = verdict.state === "bad";
   const rule = number && signed(number.note, number.state, colours);
   const adya = verdict.class && verdict.class !== verdict.name ? ` (${verdict.class})` : "";
   const named = isBad ? verdict.name + adya : t(verdict.state === "open" ? "versions.none" : "versions.serializable");
   const result = signed(named, verdict.state, colours);
   if (layout.narrow && rule) {
-    const isWrong = number.state === "bad";
     const big = write(pen, number.text, x + 14, y + h / 2, {
       size: 0.68 * h,
-      colour: isWrong ? colours.bad : colours.ink,
+      colour: numberColour,
       weight: 700,
       room: w / 4,
     });
     const [left, style] = [x + big + 26, { size: h > 60 ? 15 : em, room: w - big - 32 }];
     write(pen, `${name.text} ${rule.words}`, left, y + 0.3 * h, {
       ...style,
-      colour: isWrong ? colours.bad : colours.ink,
+      colour: numberColour,
     });
     write(pen, result.words, left, y + 0.7 * h, {
       ...style,
@@ -70,7 +70,7 @@ export function drawVerdict(pen, room, { gauge: [name, number], verdict }, scene
   const split = rule ? Math.min(9 * em, 0.33 * h) : 0;
   if (rule) {
     line(name.text, 0.17 * split, em, colours.ink);
-    line(number.text, 0.51 * split, 0.38 * split, number.state === "bad" ? colours.bad : colours.ink, 700);
+    line(number.text, 0.51 * split, 0.38 * split, numberColour, 700);
     line(rule.words, 0.85 * split, em, rule.colour, 700);
     roundRect(pen, x + 14, y + split + 2, w - 28, 1, 0);
     paint(pen, colours.line);
