@@ -7,6 +7,9 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { basename, join } from "node:path";
 import { withOrderedNames } from "./function-order.mjs";
 
+/** These are optimised twice, which saves about 0.15 % after gzip. */
+const FIRST_LOAD = ["consensus_playground_bg.wasm", "protocol_raft.wasm"];
+
 const [cache, ...paths] = process.argv.slice(2);
 /** The optimiser's options and its version. */
 const recipe = [
@@ -26,15 +29,16 @@ for (const path of paths) {
     console.log(`Optimising ${basename(path)}`);
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
+    const prepared = FIRST_LOAD.includes(basename(path)) ? await optimised(input, []) : input;
     // An interrupted write must not pass for a result.
-    writeFileSync(`${result}.partial`, await optimised(input));
+    writeFileSync(`${result}.partial`, await optimised(prepared, ["strip-target-features"]));
     renameSync(`${result}.partial`, result);
   }
   writeFileSync(path, readFileSync(result));
 }
 
-/** @param {Uint8Array} input */
-async function optimised(input) {
+/** @param {Uint8Array} input @param {string[]} lastPasses */
+async function optimised(input, lastPasses) {
   const { default: binaryen } = await import("binaryen");
   binaryen.setOptimizeLevel(3);
   binaryen.setShrinkLevel(0);
@@ -47,10 +51,10 @@ async function optimised(input) {
   binaryen.setOptimizeStackIR(true);
   const module = binaryen.readBinary(input);
   module.optimize();
-  module.runPasses(["strip-target-features", "strip-producers"]);
+  module.runPasses([...lastPasses, "strip-producers"]);
   const ordered = binaryen.readBinary(withOrderedNames(module.emitBinary()));
   ordered.setFeatures(module.getFeatures());
-  ordered.runPasses(["reorder-functions-by-name", "strip-target-features"]);
+  ordered.runPasses(["reorder-functions-by-name", ...lastPasses]);
   const output = ordered.emitBinary();
   module.dispose();
   ordered.dispose();

@@ -34,6 +34,9 @@ pub(crate) trait Members {
     fn messages<'a>(&'a self, visit: &mut dyn FnMut(NodeId, NodeId, &'a Opaque, bool));
     /// See [`Cluster::floor`].
     fn floor(&self, client: ClientId, reply: &Reply) -> Option<u64>;
+    /// True if no client has sent this request. Of an operation that its client has ended, only the number
+    /// is compared: a search merges states that differ in such operations.
+    fn is_invented(&self, request: &crate::protocol::Request) -> bool;
 }
 
 /// A cluster before the protocol's types are known.

@@ -1,8 +1,9 @@
 //! Invariants of clients' views, whichever way their requests were put into one order.
 
 use crate::model::ids::ClientId;
-use crate::protocol::{Answer, Cluster, Execution, Protocol, SESSION_BEFORE_THE_RUN};
+use crate::protocol::{Answer, Cluster, Execution, Protocol, Request, SESSION_BEFORE_THE_RUN};
 use stdx::sorted_map::SortedMap;
+use stdx::{Phrase, phrase};
 
 /// The place at which each request took effect first, by its session and its number in it.
 pub type Executed = SortedMap<(u32, u32), u64>;
@@ -31,4 +32,13 @@ pub fn stale_answers<P: Protocol>(
         let floor = cluster.floor(*client, reply)?;
         (as_of < floor).then_some((*client, as_of, floor))
     })
+}
+
+/// Why committing this request violates validity, if it does. Logs from before the run have no clients.
+pub(crate) fn validity_violation<P: Protocol>(
+    cluster: &Cluster<'_, P>,
+    request: &Request,
+) -> Option<Phrase> {
+    (request.session != SESSION_BEFORE_THE_RUN && cluster.state.members.is_invented(request))
+        .then(|| phrase!("“{0}” is committed, but no client sent it.", request.operation))
 }

@@ -11,7 +11,7 @@ use super::{Client, Config, Envelope, Network, NodeSlot, Payload};
 use crate::model::ids::{ClientId, NodeId};
 use crate::protocol::cluster::Members;
 use crate::protocol::machine::Machine;
-use crate::protocol::{Opaque, Reply};
+use crate::protocol::{Opaque, Reply, Request};
 
 /// The nodes and clients of a world.
 #[derive(Clone, Copy)]
@@ -94,5 +94,57 @@ impl Members for WorldMembers<'_> {
         let open = self.clients[client.index()].open.as_ref()?;
         let awaited = (open.request.session, open.request.sequence);
         (awaited == (reply.session, reply.sequence)).then_some(open.floor)
+    }
+
+    fn is_invented(&self, request: &Request) -> bool {
+        let Some(client) = self.clients.get(request.client.index()) else { return true };
+        let (number, latest) =
+            ((request.session, request.sequence), (client.session, client.sequence));
+        match &client.open {
+            Some(open) if number == latest => open.request != *request,
+            _ => number > latest,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::action::{Action, ActionKind};
+    use crate::model::operation::Operation;
+
+    /// The invariants that are violated if the leader gets a client's request with this change.
+    fn violated(protocol: &str, change: fn(&mut Request)) -> Vec<&'static str> {
+        let text = format!(
+            "protocol {protocol}\nnodes 3\ntimeout n1 election\nrun 100\ninvoke A put x 1 to n1\n"
+        );
+        let timeline =
+            crate::timeline::Timeline::open(crate::scenario::text::parse(&text).unwrap()).unwrap();
+        let branch = timeline.cursor().branch;
+        let mut world = timeline.world_at(branch, timeline.length(branch));
+        let mut request = world.clients[0].open.as_ref().unwrap().request.clone();
+        change(&mut request);
+        world.run(NodeId(0), crate::protocol::machine::Input::Request(&request));
+        loop {
+            let Some(message) = world.envelopes().next().map(|it| it.id) else { break };
+            world
+                .apply(&Action { at_ms: world.now_ms, kind: ActionKind::Deliver(message) })
+                .unwrap();
+        }
+        let invariants = world.sheet().invariants;
+        world.violations.iter().map(|it| invariants[usize::from(it.invariant)].id).collect()
+    }
+
+    #[test]
+    fn a_log_that_commits_what_no_client_sent_violates_validity() {
+        for protocol in ["raft", "multi_paxos"] {
+            assert_eq!(violated(protocol, |_| ()), [""; 0]);
+            assert_eq!(violated(protocol, |it| it.sequence += 1), ["validity"]);
+            assert_eq!(violated(protocol, |it| it.session += 9), ["validity"]);
+            let other_value = |it: &mut Request| {
+                it.operation = Operation::Put { key: "x".into(), value: "2".into() }
+            };
+            assert_eq!(violated(protocol, other_value), ["validity"]);
+        }
     }
 }

@@ -10,7 +10,7 @@ use super::pvalue::{Ballot, Command};
 use super::state::{Disk, Node, Role};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::{Cluster, Invariant};
-use crate::protocols::clients::{Executed, executed_again, stale_answers};
+use crate::protocols::clients::{Executed, executed_again, stale_answers, validity_violation};
 use stdx::sorted_map::SortedMap;
 use stdx::{Phrase, phrase};
 
@@ -23,6 +23,7 @@ const DURABLE_DECIDED: u8 = 5;
 const READS_ARE_CURRENT: u8 = 6;
 const EXACTLY_ONCE: u8 = 7;
 const PROMISED_COVERS_ACCEPTED: u8 = 8;
+const VALIDITY: u8 = 9;
 
 /// All invariants, in the order of the numbers above.
 pub const INVARIANTS: &[Invariant] = &[
@@ -71,6 +72,11 @@ pub const INVARIANTS: &[Invariant] = &[
         id: "promised-covers-accepted",
         source: "Lamport's TLA+ specification of Paxos: maxBal ≥ maxVBal",
         text: "An acceptor has promised a ballot at least as high as any that it accepted in.",
+    },
+    Invariant {
+        id: "validity",
+        source: "Paxos Made Simple §2.1",
+        text: "A request is committed only if a client sent it.",
     },
 ];
 
@@ -136,7 +142,7 @@ pub fn observe(
         }
         if seen.decided != node.decided.digest() {
             seen.decided = node.decided.digest();
-            must_count_disks |= check_decided(ghost, touched, node, report);
+            must_count_disks |= check_decided(ghost, cluster, touched, node, report);
         }
         check_prefix(touched, node, report);
         check_exactly_once(ghost, cluster, touched, report);
@@ -241,7 +247,13 @@ fn check_votes(ghost: &mut Ghost, id: NodeId, node: &Node, promised: Ballot, rep
 }
 
 /// Compares what a node knows as decided with what was decided first; whether anything is new.
-fn check_decided(ghost: &mut Ghost, id: NodeId, node: &Node, report: Report<'_>) -> bool {
+fn check_decided(
+    ghost: &mut Ghost,
+    cluster: &Cluster<'_, MultiPaxos>,
+    id: NodeId,
+    node: &Node,
+    report: Report<'_>,
+) -> bool {
     let mut grew = false;
     for (slot, command) in node.decided.iter() {
         if let Some((first, who)) = ghost.decided.get(&slot) {
@@ -259,6 +271,11 @@ fn check_decided(ghost: &mut Ghost, id: NodeId, node: &Node, report: Report<'_>)
                 );
             }
             continue;
+        }
+        if let Command::Request(request) = &**command
+            && let Some(why) = validity_violation(cluster, request)
+        {
+            report(VALIDITY, why);
         }
         grew = true;
         ghost.decided.insert(slot, (Arc::clone(command), id));

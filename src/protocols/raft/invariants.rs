@@ -11,7 +11,7 @@ use super::{Node, Raft};
 use crate::model::ids::NodeId;
 use crate::protocol::symmetry::Renaming;
 use crate::protocol::{Cluster, Invariant};
-use crate::protocols::clients::{Executed, executed_again, stale_answers};
+use crate::protocols::clients::{Executed, executed_again, stale_answers, validity_violation};
 use stdx::added::Added;
 use stdx::sorted_map::SortedMap;
 use stdx::{Phrase, phrase};
@@ -26,6 +26,7 @@ const COMMIT_MONOTONE: u8 = 6;
 const DURABLE_COMMITTED: u8 = 7;
 const READS_ARE_CURRENT: u8 = 8;
 const EXACTLY_ONCE: u8 = 9;
+const VALIDITY: u8 = 10;
 
 /// All invariants, in the order of the numbers above.
 pub const INVARIANTS: &[Invariant] = &[
@@ -79,6 +80,11 @@ pub const INVARIANTS: &[Invariant] = &[
         id: "exactly-once",
         source: "Raft §8",
         text: "A client's request takes effect at most once.",
+    },
+    Invariant {
+        id: "validity",
+        source: "Raft §2",
+        text: "A request is committed only if a client sent it.",
     },
 ];
 
@@ -306,6 +312,11 @@ fn check_committed(
         // The entries behind an initial snapshot are known all the same.
         let log = if index <= log.base() { node.disk.whole_log() } else { log };
         let (Some(entry), Some(chain)) = (log.get(index), log.chain_at(index)) else { break };
+        if let Command::Request(request) = &entry.command
+            && let Some(why) = validity_violation(cluster, request)
+        {
+            report(VALIDITY, why);
+        }
         let entry = Arc::clone(entry);
         ghost.committed.push(Committed { chain, entry, in_term: node.disk.term });
         ghost.committed_by.insert(node.disk.term, index);
