@@ -15,6 +15,7 @@ mod coverage;
 pub(crate) mod describe;
 mod design;
 mod explored;
+mod fork;
 mod handling;
 mod info;
 mod lying;
