@@ -6,7 +6,9 @@ use std::sync::atomic::Ordering;
 use clap::Args;
 use consensus_playground::scenario::link::{self, Link};
 use consensus_playground::scenario::{Scenario, text};
-use consensus_playground::why::{Analysis, Escape, Events, FUTURES_MAX, Options, RunReport};
+use consensus_playground::why::{
+    Analysis, Escape, Events, FUTURES_MAX, Options, RunReport, picture,
+};
 use serde_json::json;
 
 use super::watch::{Told, listen};
@@ -82,7 +84,7 @@ pub(super) fn why(arguments: &WhyArguments) -> Result<Ending, BadInput> {
         escape = analysis
             .escape(0, arguments.escape.or(largest.map(|jump| jump.step)).unwrap_or(first.length));
         if let Some(file) = &arguments.svg {
-            let svg = String::new(); // PICTURE
+            let svg = picture::svg(first, analysis.events(0));
             std::fs::write(file, svg).map_err(|error| format!("{}: {error}", file.display()))?;
         }
     }
