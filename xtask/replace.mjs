@@ -27,6 +27,7 @@ export const LAZY_STYLES = [
   "ui/search-report.css",
   "pages/main/forms.css",
   "pages/main/overlays.css",
+  "features/why/why.css",
 ];
 
 /** The libraries that the page ships, by their folder in node_modules. All of CodeMirror's packages have one licence. */

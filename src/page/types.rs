@@ -60,5 +60,8 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<course::Quiz>();
     types.visit::<course::StepReason>();
     types.visit::<crate::experiments::survey::Survey>();
+    types.visit::<crate::why::Report>();
+    types.visit::<crate::why::Escape>();
+    types.visit::<crate::why::picture::Picture>();
     types.check("src/page/types.d.ts");
 }

@@ -17,6 +17,7 @@ const CEILINGS = {
   "part_explore.wasm": 174,
   "part_more.wasm": 148,
   "part_qr.wasm": 7,
+  "part_why.wasm": 94,
   "programs/traces_bg.wasm": 190,
   "protocol_abd.wasm": 36,
   "protocol_gossip.wasm": 40,

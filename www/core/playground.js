@@ -122,6 +122,7 @@ export class Playground {
   missed = this.#method("missed");
   preventions = this.#method("preventions");
   replayWith = this.#method("replayWith");
+  branchLike = this.#method("branchLike");
   searchText = this.#method("searchText");
   searchStart = this.#method("searchStart");
   checkStart = this.#method("checkStart");

@@ -21,6 +21,7 @@
  *   | keyof typeof import("./en.editor.js").default
  *   | keyof typeof import("./en.share.js").default
  *   | keyof typeof import("./en.steps.js").default
+ *   | keyof typeof import("./en.why.js").default
  *   | keyof typeof import("./en.workloads.js").default
  * )} Key
  */

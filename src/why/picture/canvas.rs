@@ -243,7 +243,8 @@ impl Canvas {
         let Rect { x, y, width, height } = rect;
         let (paint, edge) = (self.paint(fill), self.paint(label.font.colour));
         let _ = write!(self.texts, r#"<rect x="{x}" y="{y}" width="{width}" height="{height}" "#);
-        let _ = writeln!(self.texts, r#"rx="10" fill="{paint}" stroke="{edge}"/>"#);
+        let _ =
+            writeln!(self.texts, r#"rx="10" fill="{paint}" stroke="{edge}" stroke-width="2"/>"#);
         self.reserve(rect);
         self.write(label, (x + width / 2, y + height / 2), Anchor::Middle, None);
     }

@@ -81,11 +81,14 @@ pub(super) struct Lanes<'a> {
 impl Lanes<'_> {
     pub fn draw(&self, canvas: &mut Canvas) {
         let Scene { run, axis, .. } = self.scene;
-        for (x, y) in run.jumps.iter().filter_map(|jump| self.point(jump.step)) {
+        let arrows = self.arrows();
+        for jump in &run.jumps {
+            let end =
+                arrows.iter().find(|arrow| arrow.step == jump.step).map(|arrow| arrow.points[2]);
+            let Some((x, y)) = end.or_else(|| self.point(jump.step)) else { continue };
             canvas.dashed(&format!("M{x} {}V{y}", self.top), RED);
         }
         self.rows.iter().for_each(|(lane, y)| self.lane(canvas, *lane, *y));
-        let arrows = self.arrows();
         let is_roomy = self.is_roomy();
         for (colour, width) in [(GREY, 1), (INK, 1 + i32::from(is_roomy)), (RED, 3)] {
             for arrow in arrows.iter().filter(|arrow| arrow.colour == colour) {

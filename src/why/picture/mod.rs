@@ -112,7 +112,7 @@ pub fn draw(
         top = canvas.paragraph(&headline, (margin, margin)) + 14;
     }
     top = scene.heading(&mut canvas, top) + 20;
-    let share = if lanes.len() > 5 { 24 } else { 29 };
+    let share = if lanes.len() > 5 { 24 } else { 31 };
     let chart = Chart { scene: &scene, top, bottom: top + ((height - top) * share / 100).max(104) };
     let mut notes = chart.draw(&mut canvas);
     notes.extend(scene.notes(&lanes));
@@ -171,13 +171,16 @@ impl Scene<'_> {
         bottom
     }
 
-    /// The missing rules, the key and the models.
+    /// The missing rules, the violation, the key and the models.
     fn notes(&self, lanes: &[usize]) -> Vec<Note> {
         let mut notes = Vec::new();
         for rule in &self.run.missing_rules {
             let text = self.say(&worded!("Missing rule: {0}", rule.text));
             notes.push((self.at_step(rule.step, &text), RED));
         }
+        // A reason may end with the whole state of the nodes.
+        let reason = Font::plain(13, RED).truncated(&self.say(&self.run.reason), 1100);
+        notes.push((self.at_step(self.run.length, &reason), RED));
         let mut sentences =
             vec![phrase!("Grey: not in the causal past of the violation.").english()];
         if self.axis.is_dense {

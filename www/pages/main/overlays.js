@@ -1,6 +1,7 @@
 // Everything on the main page that opens on request. It is loaded at the first sign of the user.
 
 import { offerLessonAfterCrash } from "./landing.js";
+import { createWhyButton } from "../../features/why/button.js";
 import { openGallery } from "../../features/scenarios/gallery.js";
 import { fetchWords } from "../../i18n/i18n.js";
 import { addStyles } from "../../lib/workers.js";
@@ -21,6 +22,7 @@ export async function prepare(app) {
     for (const toast of document.querySelectorAll(".toast:is(.offer, .info:not(:has(.edge)))")) toast.remove();
   });
   await addStyles("pages/main/overlays.css");
+  createWhyButton(app);
   createEditButton(app);
 }
 
