@@ -41,6 +41,7 @@ const LATER = [
   "features/scenarios/scenario",
   "features/history/open",
   "stage/inbox-buttons",
+  "features/why/why",
 ].map((name) => join(root, `www/${name}.js`));
 const later = {
   name: "later",

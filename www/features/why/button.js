@@ -2,6 +2,7 @@
 
 import { FLAGS, FLAG_VIOLATED, ROW } from "../../core/action-rows.js";
 import { fetchMore } from "../../core/engine.js";
+import { WhyWorker } from "../../core/search/why-worker.js";
 import { h } from "../../lib/dom.js";
 
 /** The last steps of a run, in which the page itself looks for a violated invariant. */
@@ -13,7 +14,7 @@ export function createWhyButton(app) {
   let view = null;
   /** The branch that ended in a violation when the run was opened; -1 for none. */
   let failingBranch = -1;
-  /** @type {import("../../core/search/why-worker.js").WhyWorker | undefined} */
+  /** @type {WhyWorker | undefined} */
   let prober;
   const [long, short] = [h("span", { class: "wide-only" }), h("span", { class: "narrow-only" })];
   const onclick = () => (view && !view.isEnded ? view.show() : open(""));
@@ -59,7 +60,7 @@ export function createWhyButton(app) {
     if (rows.some((value, at) => at % ROW === FLAGS && value & FLAG_VIOLATED)) failingBranch = branch;
     // Checking consistency and progress fetches large modules. Sweeps and searches give their runs a title.
     if (failingBranch >= 0 || !app.words(about.title)) return;
-    const [{ WhyWorker }] = await Promise.all([import("../../core/search/why-worker.js"), fetchMore()]);
+    await fetchMore();
     if (playground !== app.run.playground) return;
     const worker = (prober = new WhyWorker());
     if (await worker.ask("violated", {}, playground.text()).finally(() => worker.end())) failingBranch = branch;
