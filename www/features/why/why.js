@@ -46,6 +46,8 @@ export class WhyView {
   /** The first run of the report is opened once; after that the user chooses. */
   #hasSelected = false;
   #isSelecting = false;
+  /** True if Close has stopped the analysis, which then continues when it is shown again. */
+  #isSuspended = false;
   /** The escapes that are branches already. @type {{run: number, step: number, branch: number, from: number, summary: string}[]} */
   #escapes = [];
   /** This view's headline, and the one that it covers. @type {{own: Headline | null, covered: Headline | null}} */
@@ -102,7 +104,8 @@ export class WhyView {
     app.playback.seek(this.#pair.branch, this.run?.length ?? app.run.frame.cursor.index);
     app.playback.invite(false);
     this.#host.hidden = false;
-    this.analysis.setRunning(true);
+    if (this.#isSuspended) this.analysis.setRunning(true);
+    this.#isSuspended = false;
     this.#update();
     this.#host.focus({ preventScroll: true });
   }
@@ -116,6 +119,7 @@ export class WhyView {
   }
 
   close() {
+    this.#isSuspended = this.analysis.state === "running";
     this.analysis.setRunning(false);
     this.#hide();
   }
