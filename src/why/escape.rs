@@ -3,17 +3,17 @@
 use super::events::sentence;
 use super::futures::Futures;
 use super::report::{Escape, Share};
-use super::script::{Entry, Matching, Replay, breaches, script};
+use super::script::{Entry, Matching, Replay, breaches, scheduled, script};
 use crate::model::action::{Action, ActionKind};
 use crate::scenario::text;
-use crate::timeline::{BranchId, Timeline};
-use crate::world::World;
+use crate::timeline::{BranchId, Moment, Timeline};
+use crate::world::{Schedule, World};
 use stdx::stable_hash::hash_of;
 use stdx::worded;
 
 /// The lengths of the random detours after which the run goes on as before, and the tries of each.
 const DETOURS: [(u64, u32); 6] = [(1, 32), (2, 24), (4, 16), (8, 16), (20, 16), (60, 16)];
-/// The futures that test whether the violation was only put off. At most half of them may fail.
+/// The futures that test whether the violation was only put off. Some of them must escape too.
 const CHECKS: u32 = 20;
 /// The most messages that are delivered at the end, to show the outcome.
 const ENDING_STEPS: usize = 24;
@@ -39,6 +39,8 @@ struct Fork<'a> {
     world: World,
     /// The rest of the run.
     rest: Vec<Entry>,
+    /// For each step of a run that follows the clock, whether it happened by itself; otherwise empty.
+    scheduled: &'a [bool],
     best: Option<Candidate>,
     work: u64,
 }
@@ -52,6 +54,7 @@ pub(super) fn closest(
     seed: u32,
 ) -> Option<Escape> {
     let actions = timeline.actions(BranchId(0), futures.length);
+    let scheduled = scheduled(timeline.world_at(BranchId(0), 0), &actions);
     let step = u64::from(step).max(1).min(futures.length);
     let mut from = step.checked_sub(1)?;
     let is_lost = |share: &&Share| share.failed == share.futures;
@@ -63,7 +66,7 @@ pub(super) fn closest(
     loop {
         let world = timeline.world_at(BranchId(0), from);
         let rest = script(&world, &actions[from as usize..], 0);
-        let mut fork = Fork { futures, world, rest, best: None, work: 0 };
+        let mut fork = Fork { futures, world, rest, scheduled: &scheduled, best: None, work: 0 };
         fork.search(seed);
         if let Some(best) = fork.best {
             return told(timeline, from, step, &best);
@@ -106,7 +109,16 @@ impl Fork<'_> {
             detour.iter().filter_map(|entry| replay.take(entry, Matching::Strict)).count()
                 + skipped;
         for entry in self.rest.iter().skip(skipped) {
-            cost += usize::from(replay.take(entry, Matching::Loose).is_none());
+            if self.scheduled.get(entry.id as usize - 1) != Some(&true) {
+                cost += usize::from(replay.take(entry, Matching::Loose).is_none());
+                continue;
+            }
+            // After a change, other things are due.
+            while replay.actions.len() as u64 <= self.futures.horizon(self.world.step())
+                && let Some(due) = replay.world.next_action(Schedule::ByTime)
+                && due.at_ms <= entry.action.at_ms
+                && replay.record(entry.id, &due).is_some()
+            {}
         }
         let is_closer =
             |cost, best: &Option<Candidate>| best.as_ref().is_none_or(|best| cost < best.cost);
@@ -116,9 +128,9 @@ impl Fork<'_> {
             return;
         }
         let fails = |seed: &u32| self.futures.fails(&replay.world, (*seed).into(), &mut self.work);
-        let failed = (0..CHECKS).filter(fails).take(CHECKS as usize / 2 + 1).count();
+        let failed = (0..CHECKS).filter(fails).count();
         cost += 2 * failed;
-        if 2 * failed <= CHECKS as usize && is_closer(cost, &self.best) {
+        if failed < CHECKS as usize && is_closer(cost, &self.best) {
             let (actions, failed) = (replay.actions, failed as u32);
             self.best = Some(Candidate { actions, is_omission: detour.is_empty(), cost, failed });
         }
@@ -153,27 +165,38 @@ impl Fork<'_> {
 /// A candidate that forks after `from` steps, for a user who asked about `step`.
 fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<Escape> {
     let mut timeline =
-        Timeline::open(run.export(crate::timeline::Moment { branch: BranchId(0), index: from }))
-            .ok()?;
+        Timeline::open(run.export(Moment { branch: BranchId(0), index: from })).ok()?;
     timeline.seek(BranchId(0), from);
     let schedule = timeline.scenario().pace.schedule();
     for (place, action) in candidate.actions.iter().enumerate() {
-        // An action that is due by itself needs no wait before it.
-        let next = candidate.actions.get(place + 1);
-        if action.kind != ActionKind::Wait
-            || next.is_none()
-            || timeline.world().next_action(schedule).as_ref() != next
-        {
-            timeline.act(action).ok()?;
+        // A scenario has a wait before a later action, unless that is due by itself.
+        let world = timeline.world();
+        let is_due = |action: &Action| world.next_action(schedule).as_ref() == Some(action);
+        if action.kind == ActionKind::Wait {
+            if candidate.actions.get(place + 1).is_some_and(is_due)
+                && !world.config().declares(|it| it.reads_clock)
+            {
+                continue;
+            }
+        } else if action.at_ms > world.now_ms() && !is_due(action) {
+            timeline.act(&ActionKind::Wait.at(action.at_ms)).ok()?;
         }
+        timeline.act(action).ok()?;
     }
     let end = timeline.cursor();
     let differs =
         |index: &u64| timeline.action(end.branch, *index) != run.action(BranchId(0), *index);
     let from = (from..end.index).find(differs).unwrap_or(end.index);
+    let is_pending = matches!(
+        run.action(BranchId(0), from)?.kind,
+        ActionKind::Deliver(_) | ActionKind::Fire { .. }
+    );
     let change = match first_event(&timeline, from).filter(|_| !candidate.is_omission) {
         Some(other) => worded!("In place of step {0}, {1}.", from + 1, other),
-        None => worded!("Step {0} does not happen here: {1}.", from + 1, first_event(run, from)?),
+        None if is_pending => {
+            worded!("Step {0} is postponed: {1}.", from + 1, first_event(run, from)?)
+        }
+        None => worded!("Step {0} is left out: {1}.", from + 1, first_event(run, from)?),
     };
     let outcome = worded!(
         "This run escapes, and so do {0} of {1} futures after it.",

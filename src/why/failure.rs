@@ -91,12 +91,20 @@ impl Failure {
                     .to_owned()
             }
         })?;
+        // Any early read would violate this model; what went wrong is that the copies do not converge.
+        let failure = match failure {
+            Failure::Model(Model::Eventual) if difference(&end).is_some() => {
+                Failure::Liveness { goal: Goal::Convergence, is_repaired: repairs(&end).is_empty() }
+            }
+            other => other,
+        };
         let step = failure.step(timeline, &end);
         Ok((failure, step))
     }
 
     fn first(timeline: &Timeline, end: &World) -> Option<Failure> {
-        if let Some(violation) = end.violations().first() {
+        // Of those of one step, the descriptor lists the main invariant first.
+        if let Some(violation) = end.violations().iter().min_by_key(|it| (it.step, it.invariant)) {
             return Some(Failure::Invariant(violation.invariant));
         }
         // The order is that of a sweep.
@@ -108,7 +116,9 @@ impl Failure {
 
     fn step(&self, timeline: &Timeline, end: &World) -> u64 {
         let (mut low, mut high) = (0, end.step());
-        while low < high && !self.is_liveness() {
+        // These are properties of the whole run.
+        let is_at_end = matches!(self, Failure::Liveness { .. } | Failure::Model(Model::Eventual));
+        while low < high && !is_at_end {
             let middle = (low + high) / 2;
             match self.reason(&timeline.world_at(timeline.cursor().branch, middle)) {
                 Some(_) => high = middle,

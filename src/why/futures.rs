@@ -15,7 +15,7 @@ const STEPS_MIN: u64 = 60;
 const PROGRESS_STEPS: u64 = 300;
 const TIMED_PROGRESS_STEPS: u64 = 2_000;
 /// The futures that must all stall for a state to count as a liveness violation.
-const STALLS: u64 = 3;
+const STALLS: u64 = 6;
 /// One step in so many is an action of a design, if one is enabled.
 const ACTION_PERIOD: u64 = 3;
 /// Work that a world does not count: a copy of it, and an operation of a history that is checked.

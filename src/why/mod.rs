@@ -20,7 +20,8 @@ pub use failure::violated_property;
 pub use report::{Escape, Events, Report, RunReport};
 
 use crate::model::action::ActionKind;
-use crate::scenario::{Expectation, Pace, Scenario, Step};
+use crate::scenario::bounds::WORDS_BYTES_MAX;
+use crate::scenario::{Expectation, Language, Pace, Scenario, Step};
 use crate::timeline::{BranchId, Timeline};
 use crate::world::Schedule;
 use crate::world::repair::{PROGRESS_MS, repairs};
@@ -90,12 +91,14 @@ impl Analysis {
             ));
         }
         let is_loop = failure.is_liveness() && timeline.loop_of(BranchId(0)).is_some();
-        let is_timed = scenario.pace == Pace::ByTime || failure.is_liveness();
-        let futures =
-            Futures { schedule: schedule(scenario, is_timed && !is_loop), failure, length };
         let (origin, start) =
             (timeline.world_at(BranchId(0), 0), open(setup(scenario))?.world().clone());
         let actions = timeline.actions(BranchId(0), length);
+        let is_timed = scenario.pace == Pace::ByTime
+            || failure.is_liveness()
+            || !script::scheduled(origin.clone(), &actions).is_empty();
+        let futures =
+            Futures { schedule: schedule(scenario, is_timed && !is_loop), failure, length };
         // A loop is found by a search, and is no loop without all of its steps.
         let reduction =
             if is_loop { None } else { Reduction::new(futures.clone(), &origin, start, &actions) };
@@ -161,6 +164,12 @@ impl Analysis {
         let mut timeline = Timeline::open(setup(given)).ok()?;
         best.actions.iter().try_for_each(|action| timeline.act(action)).ok()?;
         let (mut scenario, end) = (timeline.export(timeline.cursor()), timeline.world());
+        for (language, title) in scenario.title.iter_mut() {
+            let mark = if *language == Language::Zh { "（精简）" } else { " (reduced)" };
+            if title.len() + mark.len() <= WORDS_BYTES_MAX {
+                title.push_str(mark);
+            }
+        }
         let failure = self.futures.failure.clone();
         let (steps, violations) = (&mut scenario.steps, end.violations().iter());
         steps.extend(violations.map(|it| Step::Expect(Expectation::Invariant(it.invariant, true))));

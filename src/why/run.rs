@@ -8,7 +8,7 @@ use super::failure::Failure;
 use super::futures::Futures;
 use super::report::{Events, Jump, MissingRule, RunReport, Share};
 use crate::model::ids::{RuleId, RuleSet};
-use crate::timeline::{BranchId, Timeline};
+use crate::timeline::{BranchId, Moment, Timeline};
 use stdx::{compact_sort, worded};
 
 /// The work of a curve, for each future that a step should get. A long run gets less: its futures are long,
@@ -147,7 +147,7 @@ impl Run {
                 worded!("{0} Random futures almost never end in this way.", what)
             }
             _ if is_doomed => worded!("{0} Every sampled future fails, from the start.", what),
-            _ => worded!("{0} No single step turned the odds.", what),
+            _ => worded!("{0} The sample shows no step that turned the odds.", what),
         }
     }
 
@@ -212,13 +212,24 @@ fn missing_rules(timeline: &Timeline, failure: &Failure, events: &Events) -> Vec
     if let Failure::Invariant(invariant) = *failure {
         left = timeline.suspected_rules(invariant);
         let preventions = timeline.preventions(invariant, left);
-        found.extend(preventions.iter().map(|it| (it.rule, it.at.unwrap_or(it.from + 1))));
+        // A rule that no handler asks for shows at a fault, or else only in the violation.
+        let fault = events.steps.iter().rposition(|it| it.is_cause && it.is_fault);
+        let unasked = |from: u64| {
+            if from > 0 { from + 1 } else { fault.map_or(u64::MAX, |it| it as u64 + 1) }
+        };
+        found.extend(preventions.iter().map(|it| (it.rule, it.at.unwrap_or(unasked(it.from)))));
     }
     if found.is_empty() {
-        let missed = timeline.missed(timeline.cursor());
-        for (step, rules) in
-            missed.iter().rev().filter(|(step, _)| events.steps[*step as usize - 1].is_cause)
-        {
+        let mut missed = timeline.missed(Moment { branch: BranchId(0), index: u64::MAX });
+        if failure.is_liveness() {
+            // The first chance to make progress is the one that was lost.
+            missed.reverse();
+        } else {
+            missed.retain(|(step, _)| {
+                events.steps.get(*step as usize - 1).is_some_and(|it| it.is_cause)
+            });
+        }
+        for (step, rules) in missed.iter().rev() {
             found.extend(RuleSet(rules.0 & left.0).iter().map(|rule| (rule, *step)));
             left.0 &= !rules.0;
         }

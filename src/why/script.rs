@@ -7,7 +7,7 @@ use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
 use crate::model::ids::{Endpoint, MessageId, NodeId};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
-use crate::world::{Envelope, World};
+use crate::world::{Envelope, Schedule, World};
 
 /// A step of a script. Waits and choices are part of the step that they precede.
 #[derive(Clone)]
@@ -147,6 +147,17 @@ pub(super) fn script(world: &World, actions: &[Action], offset: u32) -> Vec<Entr
     let mut replay = Replay::new(world.clone());
     let ids = world.step() as u32 + offset + 1..;
     ids.zip(actions).filter_map(|(id, action)| replay.record(id, action)).collect()
+}
+
+/// For each action, whether it was due by itself. Empty unless most were, so that the run follows the clock.
+pub(super) fn scheduled(mut world: World, actions: &[Action]) -> Vec<bool> {
+    let is_due = |action: &Action| {
+        let is_due = world.next_action(Schedule::ByTime).as_ref() == Some(action);
+        world.apply(action).is_ok() && is_due
+    };
+    let all: Vec<bool> = actions.iter().map(is_due).collect();
+    let events = actions.iter().filter(|action| action.kind != ActionKind::Wait).count();
+    if 2 * all.iter().filter(|it| **it).count() > events { all } else { Vec::new() }
 }
 
 pub(super) fn outcomes(world: &World) -> Vec<(NodeId, u16)> {
