@@ -57,6 +57,15 @@ const GLUE_HELPERS = `
 function checkInstance({ __wbg_inst: instance }) {
   if (instance !== undefined && instance !== __wbg_instance_id) throw new Error("Invalid stale object from previous Wasm instance");
 }
+function passString(text) {
+  return passStringToWasm0(text, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+}
+function stringOrThrow([address, length, error, hasFailed]) {
+  if (hasFailed) throw takeFromExternrefTable0(error);
+  const text = getStringFromWasm0(address, length);
+  wasm.__wbindgen_free(address, length, 1);
+  return text;
+}
 function valueOrThrow([value, error, hasFailed]) {
   if (hasFailed) throw takeFromExternrefTable0(error);
   return takeFromExternrefTable0(value);
@@ -87,6 +96,11 @@ export const glue = (path) => ({
       .replace(
         /if \(ret\[2\]\) \{\s*throw takeFromExternrefTable0\(ret\[1\]\);\s*\}\s*return takeFromExternrefTable0\(ret\[0\]\);/g,
         "return valueOrThrow(ret);",
+      )
+      .replace(/passStringToWasm0\((\w+), wasm\.__wbindgen_malloc, wasm\.__wbindgen_realloc\)/g, "passString($1)")
+      .replace(
+        /let deferred\d+_0;\s*let deferred\d+_1;\s*try \{((?:(?!deferred)[^])*?ret = wasm\..*)[^]*?__wbindgen_free\(deferred.*\s*\}/g,
+        "$1\nreturn stringOrThrow(ret);",
       )
       .replace(/let ret;\s*(__wbg_call_guard\(\);)\s*ret =/g, "$1 const ret =") + GLUE_HELPERS,
 });
