@@ -497,6 +497,96 @@ last: LastFrame | null,
 };
 
 /**
+ * A field with another value, which is empty where the field does not exist.
+ */
+export type CodeChange = { name: string, old: string, new: string,
+};
+
+/**
+ * A condition. Columns count code points from one, and the end is exclusive.
+ */
+export type CodeCondition = { line: number, column: number, endLine: number, endColumn: number, holds: boolean, detail: string | null, rule: CodeRule | null,
+};
+
+/**
+ * An effect, a choice or a printed text.
+ */
+export type CodeEffect = { kind: "send" | "broadcast" | "reply" | "redirect"
+            | "set-timer" | "stop-timer" | "choice" | "print", text: string,
+/**
+ * The receiver, the timer's duration, or the options.
+ */
+detail: string | null,
+};
+
+/**
+ * The index of a trace, and that of a line in it.
+ */
+export type CodeFocus = { trace: number, position: number,
+};
+
+/**
+ * A function of the source code.
+ */
+export type CodeFunction = { name: string, line: number, endLine: number,
+};
+
+/**
+ * One execution of a line.
+ */
+export type CodeLine = { line: number, endLine: number, depth: number, skipped: number, kind: "def" | "branch" | "loop" | "assert" | "return" | "statement", taken: boolean | null, value: string | null, variables: Array<Field>, witnesses: Array<Field>, conditions: Array<CodeCondition>, calls: Array<number>, rules: Array<CodeRule>, changes: Array<CodeChange>, effects: Array<CodeEffect>, error: string | null,
+};
+
+/**
+ * A rule that was asked for.
+ */
+export type CodeRule = { id: string, on: boolean,
+};
+
+/**
+ * The result of a search for a line or a change.
+ */
+export type CodeSearch = "found" | "not-found" | "limit" | "no-code";
+
+/**
+ * A part of a line that is highlighted. Columns are as in [`CodeCondition`].
+ */
+export type CodeToken = { kind: "keyword" | "string" | "comment", line: number, column: number, endColumn: number,
+};
+
+/**
+ * One call of a handler or an invariant.
+ */
+export type CodeTrace = { kind: "handler" | "invariant", node: number | null, name: string, lines: Array<CodeLine>, isAbridged: boolean,
+};
+
+/**
+ * What a step ran, and what it did.
+ */
+export type CodeView = { step: number, search: CodeSearch | null,
+/**
+ * The number of steps that were searched.
+ */
+searched: number,
+/**
+ * A built-in protocol has none, and no traces.
+ */
+source: string | null, functions: Array<CodeFunction>,
+/**
+ * Empty unless the query asks for `tokens`.
+ */
+tokens: Array<CodeToken>,
+/**
+ * The handlers, then the invariants that the step violated.
+ */
+traces: Array<CodeTrace>, focus: CodeFocus | null,
+/**
+ * The node that acted.
+ */
+node: number | null, rules: Array<CodeRule>, changes: Array<CodeChange>, fields: Array<Field>, effects: Array<CodeEffect>,
+};
+
+/**
  * Something an operator can tell one node to do about another.
  */
 export type CommandKind = {

@@ -38,6 +38,7 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<session::design::DesignView>();
     types.visit::<session::versions::VersionsView>();
     types.visit::<session::design::OpenChoice>();
+    types.visit::<session::code::CodeView>();
     types.visit::<session::lasso::Lasso>();
     types.visit::<explore::SearchReport>();
     types.visit::<session::setup::Setup>();

@@ -27,6 +27,8 @@ pub mod repair;
 mod ruled;
 mod schedule;
 mod timers;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod tracing;
 pub mod workload;
 
 pub use client::{Client, OpenOperation};

@@ -10,6 +10,7 @@ const PKG = new URL("../../pkg/", import.meta.url);
 const CEILINGS = {
   "consensus_playground_bg.wasm": 138,
   "part_bands.wasm": 58,
+  "part_code.wasm": 120,
   "part_course.wasm": 58,
   "part_design.wasm": 14,
   "part_judge.wasm": 270,
