@@ -25,6 +25,7 @@ export const shared = {
 export const LAZY_STYLES = [
   ...["history", "course", "explore", "editor"].map((name) => `features/${name}/${name}.css`),
   "ui/search-report.css",
+  "features/code/code.css",
   "pages/main/forms.css",
   "pages/main/overlays.css",
 ];
@@ -117,6 +118,7 @@ async function sheetOf(path, name) {
 export const EMBEDDED = {
   "www/embed/styles.js": () => sheetOf("www/embed/styles.css", "embedStyles"),
   "www/embed/bands-styles.js": () => sheetOf("www/embed/bands-styles.css", "bandsStyles"),
+  "www/embed/code-styles.js": () => sheetOf("www/embed/code-styles.css", "codeStyles"),
   "www/embed/overlay-styles.js": () => sheetOf("www/embed/overlay-styles.css", "overlayStyles"),
 };
 

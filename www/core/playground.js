@@ -134,6 +134,9 @@ export class Playground {
   after = this.#method("after");
   checkPlan = this.#method("checkPlan");
 
+  // In `part_code`
+  code = this.#method("code");
+
   // In `part_design`
   design = this.#method("design");
   openChoice = this.#method("openChoice");

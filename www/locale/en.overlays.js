@@ -52,6 +52,9 @@ export default {
   "write.delete": "Delete it",
   "write.holds": "Save or cancel your text before you play the run.",
 
+  "tabs.code": "Code",
+  "code.open": "Step through the code",
+  "code.openBuiltIn": "Rules and changes of this step",
   "protocol.edit": "Edit protocol",
 
   "more.history": "Check a history",

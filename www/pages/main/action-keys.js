@@ -1,4 +1,4 @@
-// The keys that act on the selected node, and the one that changes the branch. They come with the overlays.
+// The keys that act on the selected node, change the branch, or open the code. They come with the overlays.
 
 import { inboxes, takeItem } from "../../stage/inbox.js";
 
@@ -19,6 +19,7 @@ export function actOnKey(app, key, selection) {
   const node = selection?.type === "node" ? selection.node : -1;
   const status = app.run.frame.nodes[node]?.status;
   if (key === "b") nextBranch(app);
+  else if (key === "i") app.panels.show("code", { focus: true });
   else if (!status) app.toast(app.t("toast.selectNode"));
   else if (key === "c") app.run.act({ type: status === "down" ? "restart" : "crash", node });
   else if (key === "p") app.run.act({ type: status === "paused" ? "resume" : "pause", node });

@@ -23,7 +23,7 @@ export function createKeys(app, controls, overlays, helpButton) {
     }
     if (event.key === "Escape" && controls.gestures.cutting) return controls.gestures.setCutting(null);
     if (event.key === "f") return overlays.open(({ togglePresentation }) => togglePresentation(app));
-    if (/^[bcdlptux]$/.test(event.key)) {
+    if (/^[bcdilptux]$/.test(event.key)) {
       event.preventDefault();
       const { selection } = app.run;
       // Unlike `open`, this loses none of the keys that are pressed while the code is on its way.
