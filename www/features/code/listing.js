@@ -124,7 +124,7 @@ export class Listing {
     );
   }
 
-  /** A line's text, with the value of each condition under it. @param {number} line @param {CodeCondition[]} conditions */
+  /** A line with the values of its conditions. @param {number} line @param {CodeCondition[]} conditions */
   #pieces(line, conditions) {
     const text = this.#texts[line - 1];
     const letters = [...text];
