@@ -55,6 +55,9 @@ export default {
   "why.ask": "Why did it break?",
   "why.askShort": "Why?",
   "why.back": "Back to Why",
+  "tabs.code": "Code",
+  "code.open": "Step through the code",
+  "code.openBuiltIn": "Rules and changes of this step",
   "protocol.edit": "Edit protocol",
 
   "more.history": "Check a history",
@@ -311,4 +314,9 @@ export default {
   "design.among": "among all {count} outcomes",
   "design.requires": "It requires: {text}",
   "design.again": "step {step} again",
+
+  "toast.oneBranch": "There is only one branch. Change something in the past to start another.",
+  "toast.selectNode": "Select a node first: ↑ ↓ or 1–9.",
+  "toast.noMessage": "No message waits for this node.",
+  "toast.noTimer": "No timer of this node is running.",
 };

@@ -56,6 +56,9 @@ export default {
   "why.ask": "为什么出错？",
   "why.askShort": "为什么？",
   "why.back": "返回原因分析",
+  "tabs.code": "代码",
+  "code.open": "逐行执行代码",
+  "code.openBuiltIn": "这一步的规则与变化",
   "protocol.edit": "编辑协议",
 
   "more.history": "检查历史记录",
@@ -311,4 +314,9 @@ export default {
   "design.among": "从全部 {count} 个结果中",
   "design.requires": "它要求：{text}",
   "design.again": "再次执行第 {step} 步",
+
+  "toast.oneBranch": "目前只有一个分支。回到过去做些改动，就会产生新的分支。",
+  "toast.selectNode": "请先用 ↑ ↓ 或 1–9 选择一个节点。",
+  "toast.noMessage": "没有等待送达此节点的消息。",
+  "toast.noTimer": "此节点没有正在运行的定时器。",
 };

@@ -7,7 +7,7 @@ import { fetchWords } from "../../i18n/i18n.js";
 import { addStyles } from "../../lib/workers.js";
 import { submits } from "../../ui/popover.js";
 import { openCourse, openLesson } from "./course-loader.js";
-import { createEditButton } from "./edit-button.js";
+import { createSourceButtons } from "./source-buttons.js";
 
 /** @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./overlays.js")>} Overlays */
 
@@ -23,7 +23,7 @@ export async function prepare(app) {
   });
   await addStyles("pages/main/overlays.css");
   createWhyButton(app);
-  createEditButton(app);
+  createSourceButtons(app);
 }
 
 /**
@@ -59,6 +59,7 @@ export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { openPartitionForm } from "../../stage/partition-form.js";
 export { anchorOf, standBelow } from "../../ui/popover.js";
 export { openCourse, openLesson } from "./course-loader.js";
+export { actOnKey } from "./action-keys.js";
 export { openHelp } from "./help.js";
 export { openOverflowMenu } from "./overflow-menu.js";
 export { openSpeedMenu } from "./speed-menu.js";
