@@ -25,7 +25,7 @@ pub(super) struct Curve {
     points: Vec<(Share, World)>,
     seed: u32,
     /// The futures that each step gets in this round, and in the last one.
-    round: u32,
+    pub round: u32,
     futures: u32,
     work_max: u64,
     pub work: u64,

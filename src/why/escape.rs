@@ -198,15 +198,16 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
         }
         None => worded!("Step {0} is left out: {1}.", from + 1, first_event(run, from)?),
     };
-    let outcome = worded!(
-        "This run escapes, and so do {0} of {1} futures after it.",
-        CHECKS - candidate.failed,
+    let escaped = CHECKS - candidate.failed;
+    let mut summary = worded!(
+        "{0} This run escapes, and so do {1} of {2} futures after it.",
+        change,
+        escaped,
         CHECKS
     );
-    let summary = match from + 1 < step {
-        true => worded!("No escape was found as late as step {0}. {1} {2}", step, change, outcome),
-        false => worded!("{0} {1}", change, outcome),
-    };
+    if from + 1 < step {
+        summary = worded!("No escape was found as late as step {0}. {1}", step, summary);
+    }
     Some(Escape { from: from as u32, summary, text: text::print(&timeline.export(end)) })
 }
 

@@ -12,8 +12,8 @@ use crate::world::{Status, World};
 use stdx::meter::Meter;
 use stdx::worded;
 
-/// The steps of a longer run are too close together for labels.
-const LABELLED_STEPS_MAX: u64 = 500;
+/// The last steps of a run get labels. Earlier ones are drawn too close together.
+const LABELLED_STEPS: u64 = 500;
 /// The longest value in a label, in characters.
 const VALUE_CHARS_MAX: usize = 20;
 
@@ -65,7 +65,7 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: &[u32]) -> Events 
         events.steps.push(Event {
             lane: actor.map(lane),
             text: sentence(&world, kind, &after),
-            label: if length <= LABELLED_STEPS_MAX {
+            label: if length - u64::from(step) < LABELLED_STEPS {
                 label(&world, kind, &after)
             } else {
                 String::new()
@@ -171,7 +171,7 @@ pub(super) fn effect(before: &World, after: &World) -> Option<String> {
     let entry = card.cells.last().filter(|it| newest(&is) != newest(&was) && !it.text.is_empty());
     (changed(|view| &view.data).or(activity))
         .or_else(|| (was.role != is.role).then(|| is.role.to_owned()))
-        .or_else(|| entry.map(|cell| worded!("appends {0}", cell.text)))
+        .or_else(|| entry.map(|cell| worded!("stores {0}", cell.text)))
         .or_else(|| changed(|view| &view.durable))
         .or_else(|| after.config().source().and_then(|_| changed(|view| &view.volatile)))
 }

@@ -165,7 +165,7 @@ impl Analysis {
         best.actions.iter().try_for_each(|action| timeline.act(action)).ok()?;
         let (mut scenario, end) = (timeline.export(timeline.cursor()), timeline.world());
         for (language, title) in scenario.title.iter_mut() {
-            let mark = if *language == Language::Zh { "（精简）" } else { " (reduced)" };
+            let mark = if *language == Language::Zh { "（缩减）" } else { " (reduced)" };
             if title.len() + mark.len() <= WORDS_BYTES_MAX {
                 title.push_str(mark);
             }

@@ -69,12 +69,17 @@ impl Run {
 
     /// Does a little of the work.
     pub fn advance(&mut self) {
-        if let Some(distances) = &mut self.distances {
+        if let Some(distances) = &mut self.distances
+            && !distances.is_done
+            && (self.curve.is_done || distances.work < 3 * self.curve.work)
+        {
             return distances.advance(&self.timeline, &self.futures);
         }
+        let round = self.curve.round;
         self.curve.advance(&self.timeline, &self.futures);
         let Futures { failure, length, .. } = &self.futures;
-        if self.curve.is_done
+        if (self.curve.is_done || self.curve.round > round)
+            && self.distances.is_none()
             && *length <= DENSE_STEPS_MAX
             && !failure.is_liveness()
             && self.is_rare(&self.curve.shares())
@@ -181,6 +186,7 @@ impl Run {
             }
             (_, most) => worded!("{0} random futures at each of {1} steps", most, curve.len()),
         };
+        let is_rare = self.is_rare(&curve);
         let lost = curve.iter().rev().take_while(|share| share.failed == share.futures).last();
         RunReport {
             is_reduced: self.is_reduced,
@@ -192,10 +198,11 @@ impl Run {
             jumps,
             suspect,
             no_escape_from: lost.map(|share| share.step).filter(|step| *step < length),
-            is_rare: self.is_rare(&curve),
+            is_rare,
             distances: self
                 .distances
                 .iter()
+                .filter(|_| is_rare)
                 .flat_map(|it| it.known.iter().rev().copied())
                 .collect(),
             search_model: SEARCH_MODEL.to_owned(),

@@ -1,7 +1,9 @@
 // "Why did it break?": from each kind of violation to its picture, its escapes and its reduced run.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { fieldsOf } from "../../www/core/fields.js";
 import { BINARY } from "./files.mjs";
@@ -76,6 +78,54 @@ test("the card leads to the picture, a step to its escape, and a button back", a
   await press(page.locator("#why"), "Close");
   await page.locator("#card").waitFor();
   await headline(page, /^Invariant/);
+  calm();
+  await page.close();
+});
+
+/** The backup takes a late update over a newer one. That shows only once both are acknowledged. */
+const REPLICATION = `cluster(nodes=2)
+disk(version=0, acknowledged=set())
+def on_start():
+    set_timer("write", 10)
+def timeout_write():
+    if me == 0 and my.version < 2:
+        my.version += 1
+        send(1, Update(my.version))
+    set_timer("write", 10)
+def on_Update(sender, version):
+    my.version = version
+    send(sender, Ack(version))
+def on_Ack(sender, version):
+    my.acknowledged.add(version)
+def always_in_sync(everyone):
+    primary, backup = everyone
+    return len(primary.acknowledged) < 2 or backup.version == 2
+`;
+
+test("from a failing seed to the line at fault, its fix, and a search that passes", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "why-"));
+  writeFileSync(join(folder, "replication.py"), REPLICATION);
+  const { failures } = native("sweep", join(folder, "replication.py"), "--seeds", "30");
+  rmSync(folder, { recursive: true });
+  const { page, calm } = await visit(`#${failures[0].link}`);
+  await page.mouse.move(300, 300);
+  await press(page, "Why did it break?");
+  await headline(page, /violated at step 6. The odds turned at step 3/);
+  await press(page, "Code of step 3");
+  await page.locator(".code-row[aria-current]", { hasText: "my.version = version" }).waitFor();
+  await press(page, /^Edit$/);
+  await page.locator(".cm-activeLine", { hasText: "my.version = version" }).waitFor();
+  await page.keyboard.press("End");
+  await page.keyboard.type(" if version > my.version else my.version");
+  await press(page, /^Check$/);
+  await page.locator('#report [data-outcome="exhausted"]').first().waitFor();
+
+  // The same check fails without the fix.
+  await page.locator(".cm-line", { hasText: "my.version = version" }).click();
+  for (const key of ["End", "End"]) await page.keyboard.press(key);
+  await page.keyboard.type(" - 1");
+  await press(page, /^Check$/);
+  await page.getByText("A counterexample was found").first().waitFor();
   calm();
   await page.close();
 });

@@ -60,7 +60,8 @@ fn planted(cause: u32, symptom: u32) -> Scenario {
          if my.count < {symptom}:\n        send(0, Tick())\n\
          def always_sound(nodes):\n    return not (nodes[0].is_bad and nodes[0].count == {symptom})\n"
     );
-    let runs = (1..200).map(|seed| written(&format!("nodes 1\nseed {seed}\nstep {symptom}"), &source));
+    let runs =
+        (1..200).map(|seed| written(&format!("nodes 1\nseed {seed}\nstep {symptom}"), &source));
     { runs }.find(|run| !end_of(run).violations().is_empty()).unwrap()
 }
 
@@ -228,13 +229,14 @@ fn a_loop_is_traced_to_the_step_after_which_no_future_recovers() {
     let steps = "nodes 1\npace by-hand\naction n1 flip\nchoose n1 0\naction n1 end\nloop\naction n1 flip\naction n1 flip";
     let analysis = analysed(&written(steps, source), 40);
     assert_eq!((&*analysis.report().property, largest_jump(&given(&analysis))), ("liveness", 3));
-    assert!(analysis.escape(0, 3).unwrap().summary.contains("done"));
+    assert!(end_of(analysis.scenario(0)).awaited().is_some());
+    assert_eq!(end_of(&text::parse(&analysis.escape(0, 3).unwrap().text).unwrap()).awaited(), None);
 }
 
 #[test]
 fn a_stale_read_is_a_violation_at_its_answer() {
-    let source = "memory(data={})\ndef on_put(client, key, value):\n    my.data[key] = value\n    reply(client, True)\n\
-        def on_get(client, key):\n    reply(client, my.data.get(key))\n";
+    let source = "memory(data={})\ndef client_put(client, key, value):\n    my.data[key] = value\n    reply(client, True)\n\
+        def client_get(client, key):\n    reply(client, my.data.get(key))\n";
     let steps = "nodes 2\npace by-hand\ninvoke A put x 1 to n1\nsettle\ninvoke A get x to n2\nsettle\n\
         invoke A get x to n1\nsettle\nexpect history not linearizable";
     let analysis = analysed(&written(steps, source), 40);

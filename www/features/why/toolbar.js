@@ -3,6 +3,7 @@
 import { whyOf } from "../../core/errors.js";
 import { button, icon } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
+import { say } from "./words.js";
 
 /** @typedef {import("./why.js").WhyView} WhyView */
 
@@ -66,7 +67,7 @@ function runButtons(view) {
 function codeButtons(view) {
   const { app, run } = view;
   if (!run) return null;
-  const texts = new Map([...run.missingRules, ...run.jumps].map(({ step, text }) => [step, app.say(text)]));
+  const texts = new Map([...run.missingRules, ...run.jumps].map(({ step, text }) => [step, say(app, text)]));
   const others = [...texts.keys()].filter((step) => step !== run.suspect).sort((one, other) => one - other);
   const key = view.hasSource ? "why.code" : "why.rules";
   const words = [icon("command", 14), app.t(key, { step: run.suspect })];

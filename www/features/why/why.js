@@ -1,24 +1,22 @@
 // "Why did it break?": the analysis of one violation, shown in place of the stage. It stays while the user plays
 // escapes or reads code, and ends when another run is opened.
 
-import { addWords, fetchWords } from "../../i18n/i18n.js";
+import { fetchWords } from "../../i18n/i18n.js";
 import { fetchMore } from "../../core/engine.js";
 import { h } from "../../lib/dom.js";
 import { fileName, saveFile } from "../../lib/save.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { throttle } from "../../lib/throttle.js";
 import { addStyles } from "../../lib/workers.js";
-import english from "../../locale/en.why.js";
 import { render } from "../../ui/html.js";
 import { Analysis } from "./analysis.js";
 import { createPlot } from "./plot.js";
 import { RunPair } from "./run-pair.js";
 import { toolbar } from "./toolbar.js";
+import { say } from "./words.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../run/run.js").Headline} Headline */
-
-addWords(english, () => import("../../locale/zh.why.js"));
 
 const REDRAW_MS = 200;
 
@@ -159,7 +157,7 @@ export class WhyView {
 
   async download() {
     const { app } = this;
-    const { markup } = await this.analysis.picture(this.runIndex, { file: true }, (text) => app.say(text));
+    const { markup } = await this.analysis.picture(this.runIndex, { file: true }, (text) => say(app, text));
     const name = fileName(app.words(app.run.about.title), app.run.sheet.id);
     saveFile(`${name}-why.svg`, new Blob([markup], { type: "image/svg+xml" }));
   }
@@ -194,7 +192,7 @@ export class WhyView {
     const share = run?.curve.find((one) => one.step === step);
     const distance = run?.distances.find((one) => one.step === step);
     return [
-      app.t("why.step", { step, text: app.say(text) }),
+      app.t("why.step", { step, text: say(app, text) }),
       share && app.t("why.share", share),
       distance && app.t(distance.isExact ? "why.distance" : "why.distanceBound", { count: distance.steps }),
     ]
@@ -212,8 +210,8 @@ export class WhyView {
     const escape = this.#escapes.find(({ run, branch }) => run === this.runIndex && branch === frame.cursor.branch);
     // An escape that is played on may meet a violation after all, whose headline then counts.
     const words = this.#host.hidden
-      ? !headlines.covered && escape && app.say(escape.summary)
-      : app.say(this.run?.summary ?? "") || app.t("why.ask");
+      ? !headlines.covered && escape && say(app, escape.summary)
+      : say(app, this.run?.summary ?? "") || app.t("why.ask");
     if (words ? isOwn && headline.words === words : !isOwn) return;
     headlines.own = words ? { words, mood: this.#host.hidden ? "ok" : "bad" } : null;
     app.run.setHeadline(headlines.own ?? headlines.covered);
@@ -242,7 +240,7 @@ export class WhyView {
       if (this.#isDrawing) return;
       this.#isDrawing = true;
       const size = { width: this.#frame.clientWidth, height: this.#frame.clientHeight };
-      this.#plot.show(await analysis.picture(this.runIndex, size, (text) => app.say(text)));
+      this.#plot.show(await analysis.picture(this.runIndex, size, (text) => say(app, text)));
       this.#isDrawing = false;
       if (this.#isOutdated) this.#updateSoon();
     }
