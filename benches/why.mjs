@@ -33,7 +33,10 @@ try {
     await page.goto(`${address}?lang=en${queryOf(run.split(" "))}`);
     await page.locator("#bar .position").waitFor();
     await page.mouse.move(300, 300);
-    await page.getByRole("button", { name: "Why did it break?" }).first().click();
+    await page
+      .locator(page.url().includes("#") ? "#name" : "#card")
+      .getByRole("button", { name: "Why did it break?" })
+      .click();
     const began = performance.now();
     // Eight futures a step come after a whole round over all steps.
     await page.waitForFunction(() =>

@@ -15,9 +15,9 @@ use super::watch::{Told, listen};
 use super::{BadInput, Ending, input, run, say};
 
 /// The end of `why --help`.
-pub(super) const ENDS: &str = "A long run is first reduced to a short one that fails in the same way. From each \
-    step, random futures are run, and the share that ends in the violation shows when the run was lost. \
-    A share of 100% is a sample, not a proof. docs/why.md has the method.\n\n\
+pub(super) const ENDS: &str = "A long run is first reduced to a short one that fails in the same way. \
+    From each step, random futures are run, and the share that ends in the violation shows when the run \
+    was lost. A share of 100% is a sample, not a proof. docs/why.md has the method.\n\n\
     It ends with 0 if the violation was explained, 2 for bad input or a run without a violation, and 3 if \
     Ctrl-C stopped it.";
 

@@ -55,7 +55,9 @@ pub(super) fn closest(
 ) -> Option<Escape> {
     let actions = timeline.actions(BranchId(0), futures.length);
     let scheduled = scheduled(timeline.world_at(BranchId(0), 0), &actions);
-    let step = u64::from(step).max(1).min(futures.length);
+    // An escape must not claim the loop of its run.
+    let latest = timeline.loop_of(BranchId(0)).map_or(u64::MAX, |(start, _)| start);
+    let step = u64::from(step).max(1).min(futures.length).min(latest);
     let mut from = step.checked_sub(1)?;
     let is_lost = |share: &&Share| share.failed == share.futures;
     let earlier = curve.iter().rev().filter(|share| u64::from(share.step) <= from);
@@ -131,8 +133,10 @@ impl Fork<'_> {
         let failed = (0..CHECKS).filter(fails).count();
         cost += 2 * failed;
         if failed < CHECKS as usize && is_closer(cost, &self.best) {
+            let is_omission = detour.is_empty()
+                && self.rest.first().is_some_and(|it| it.action.kind != ActionKind::Wait);
             let (actions, failed) = (replay.actions, failed as u32);
-            self.best = Some(Candidate { actions, is_omission: detour.is_empty(), cost, failed });
+            self.best = Some(Candidate { actions, is_omission, cost, failed });
         }
     }
 
@@ -187,16 +191,24 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
     let differs =
         |index: &u64| timeline.action(end.branch, *index) != run.action(BranchId(0), *index);
     let from = (from..end.index).find(differs).unwrap_or(end.index);
-    let is_pending = matches!(
-        run.action(BranchId(0), from)?.kind,
-        ActionKind::Deliver(_) | ActionKind::Fire { .. }
-    );
-    let change = match first_event(&timeline, from).filter(|_| !candidate.is_omission) {
-        Some(other) => worded!("In place of step {0}, {1}.", from + 1, other),
-        None if is_pending => {
-            worded!("Step {0} is postponed: {1}.", from + 1, first_event(run, from)?)
+    let mut others = sentences(&timeline, from).map(|(_, other)| other);
+    let pairs = sentences(run, from).map(|own| (own, others.next()));
+    let change = match { pairs }
+        .find(|((_, own), other)| candidate.is_omission || Some(own) != other.as_ref())
+    {
+        Some(((step, _), Some(other))) if !candidate.is_omission => {
+            worded!("In place of step {0}, {1}.", step, other)
         }
-        None => worded!("Step {0} is left out: {1}.", from + 1, first_event(run, from)?),
+        Some(((step, own), _)) => match run.action(BranchId(0), step - 1)?.kind {
+            ActionKind::Deliver(_) | ActionKind::Fire { .. } => {
+                worded!("Step {0} is postponed: {1}.", step, own)
+            }
+            _ => worded!("Step {0} is left out: {1}.", step, own),
+        },
+        None if run.loop_of(BranchId(0)).is_some() => {
+            "The run leaves its loop after one round.".to_owned()
+        }
+        None => worded!("The timing differs from step {0} on.", from + 1),
     };
     let escaped = CHECKS - candidate.failed;
     let mut summary = worded!(
@@ -211,14 +223,12 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
     Some(Escape { from: from as u32, summary, text: text::print(&timeline.export(end)) })
 }
 
-/// The first step after `from` that is neither a wait nor a choice, in words.
-fn first_event(timeline: &Timeline, from: u64) -> Option<String> {
+/// The steps after `from` in words, without waits and choices.
+fn sentences(timeline: &Timeline, from: u64) -> impl Iterator<Item = (u64, String)> {
     let mut replay = Replay::new(timeline.world_at(BranchId(0), from));
-    loop {
-        let (before, action) =
-            (replay.world.clone(), timeline.action(BranchId(0), replay.world.step())?);
-        if replay.record(0, action).is_some() {
-            return Some(sentence(&before, &action.kind, &replay.world));
-        }
-    }
+    (from..).map_while(|index| timeline.action(BranchId(0), index)).filter_map(move |action| {
+        let before = replay.world.clone();
+        replay.record(0, action).filter(|_| action.kind != ActionKind::Wait)?;
+        Some((replay.world.step(), sentence(&before, &action.kind, &replay.world)))
+    })
 }

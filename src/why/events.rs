@@ -84,6 +84,12 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: &[u32]) -> Events 
             && !std::mem::replace(&mut events.steps[place].is_cause, true)
         {
             open.extend(parents[place]);
+            // A choice is set just before the step that meets it.
+            let previous =
+                (place as u64).checked_sub(1).and_then(|index| timeline.action(BranchId(0), index));
+            if matches!(previous.and_then(|it| Command::of(&it.kind)), Some(Command::Choice(_))) {
+                open.push(step - 1);
+            }
         }
     }
     events
@@ -133,6 +139,9 @@ pub(super) fn sentence(before: &World, kind: &ActionKind, after: &World) -> Stri
             if matches!(Command::of(kind), Some(Command::Action(_))) =>
         {
             worded!("{0} takes the action {1}", node, sheet.commands[usize::from(*command)].name)
+        }
+        _ if Command::of(kind) == Some(Command::Loop) => {
+            "the rest of the run repeats for ever".to_owned()
         }
         _ => return before.describe(kind),
     };

@@ -11,18 +11,20 @@ use crate::model::ids::ClientId;
 use crate::model::operation::Operation;
 use crate::scenario::{Expectation, Step};
 use crate::timeline::Timeline;
-use crate::world::World;
 use crate::world::repair::{PROGRESS_MS, repairs};
-use stdx::worded;
+use crate::world::{Schedule, Violation, World};
+use stdx::{Phrase, worded};
 
 /// A run's last action may come a little before the end of its time.
 const STALL_MS: u64 = PROGRESS_MS as u64 * 19 / 20;
+/// A client that has given up asks again within this time.
+const ASKING_MS: u64 = 100;
 
 /// A violated property.
 #[derive(Clone)]
 pub(super) enum Failure {
-    /// An invariant, by its place in the protocol's descriptor.
-    Invariant(u8),
+    /// An invariant, by its place in the protocol's descriptor, with its [`site`].
+    Invariant(u8, Option<String>),
     /// A consistency model of the client history.
     Model(Model),
     /// Something that should happen does not.
@@ -45,6 +47,14 @@ pub(super) enum Goal {
 pub fn violated_property(timeline: &Timeline) -> Option<String> {
     let end = end_of(timeline);
     Some(Failure::first(timeline, &end)?.id(&end).to_owned())
+}
+
+/// The line and column at which a handler has failed. All assertions share one invariant, as do all errors.
+fn site(violation: &Violation) -> Option<String> {
+    let Phrase::Sentence { template: "{0} failed: {1}.", values } = &violation.said else {
+        return None;
+    };
+    Some(values[1].english().split_once(':')?.0.to_owned())
 }
 
 fn end_of(timeline: &Timeline) -> World {
@@ -70,7 +80,11 @@ impl Failure {
                 });
                 expected.map(Failure::Model).find(is_violated)
             }),
-            (_, Some(place)) => Some(Failure::Invariant(place as u8)).filter(is_violated),
+            (_, Some(place)) => end
+                .violations()
+                .iter()
+                .find(|it| usize::from(it.invariant) == place)
+                .map(Failure::of),
             (Some(LIVENESS), _) => stall(timeline, &end, true),
             (Some(id), _) => {
                 let model = Model::of_id(id).ok_or_else(|| {
@@ -102,10 +116,14 @@ impl Failure {
         Ok((failure, step))
     }
 
+    fn of(violation: &Violation) -> Failure {
+        Failure::Invariant(violation.invariant, site(violation))
+    }
+
     fn first(timeline: &Timeline, end: &World) -> Option<Failure> {
         // Of those of one step, the descriptor lists the main invariant first.
         if let Some(violation) = end.violations().iter().min_by_key(|it| (it.step, it.invariant)) {
-            return Some(Failure::Invariant(violation.invariant));
+            return Some(Failure::of(violation));
         }
         // The order is that of a sweep.
         stall(timeline, end, false).or_else(|| match judge_promise(end) {
@@ -134,22 +152,22 @@ impl Failure {
 
     pub fn id(&self, world: &World) -> &'static str {
         match self {
-            Failure::Invariant(place) => world.sheet().invariants[usize::from(*place)].id,
+            Failure::Invariant(place, _) => world.sheet().invariants[usize::from(*place)].id,
             Failure::Model(model) => model.info().id,
             Failure::Liveness { .. } => LIVENESS,
         }
     }
 
     /// The world's record of it, if it is an invariant. This costs nothing, so it is asked after every step.
-    pub fn violation<'a>(&self, world: &'a World) -> Option<&'a crate::world::Violation> {
-        let Failure::Invariant(place) = self else { return None };
-        world.violations().iter().find(|it| it.invariant == *place)
+    pub fn violation<'a>(&self, world: &'a World) -> Option<&'a Violation> {
+        let Failure::Invariant(place, own) = self else { return None };
+        world.violations().iter().find(|it| it.invariant == *place && site(it) == *own)
     }
 
     /// Why the property is false in a world; for liveness, what has not happened yet.
     pub fn reason(&self, world: &World) -> Option<String> {
         match self {
-            Failure::Invariant(_) => Some(self.violation(world)?.said.english()),
+            Failure::Invariant(..) => Some(self.violation(world)?.said.english()),
             Failure::Model(model) => match judge_run(world, *model) {
                 Ok(Verdict::Violated(violation)) => Some(violation.explanation.to_string()),
                 _ => None,
@@ -193,7 +211,12 @@ fn stall(timeline: &Timeline, end: &World, is_asked: bool) -> Option<Failure> {
         let goal = Goal::Property(timeline.failing_goal(start, last)?.clone());
         return Some(Failure::Liveness { goal, is_repaired });
     }
-    let since_ms = end.now_ms().checked_sub(STALL_MS).filter(|_| is_repaired || is_asked)?;
+    // The last state lasts until something is due, and for ever if nothing can happen any more.
+    let may_act = !end.possible_actions().is_empty() || end.config().declares(|it| it.reads_clock);
+    let due_ms = end.next_action(Schedule::ByTime).map_or(u64::MAX, |next| next.at_ms);
+    let until_ms = if may_act { end.now_ms() } else { due_ms };
+    let since_ms =
+        until_ms.checked_sub(STALL_MS).filter(|_| is_asked || (is_repaired && end.step() > 0))?;
     let actions = (0..end.step()).rev().filter_map(|index| timeline.action(branch, index));
     let recent: Vec<_> = actions.take_while(|action| action.at_ms > since_ms).collect();
     if recent.iter().any(|action| is_fault(&action.kind)) {
@@ -202,11 +225,11 @@ fn stall(timeline: &Timeline, end: &World, is_asked: bool) -> Option<Failure> {
     let mut world = timeline.world_at(branch, end.step() - recent.len() as u64);
     let goals = end.config().code().into_iter().flat_map(|code| &code.program().goals);
     let mut left: Vec<Goal> = goals.cloned().map(Goal::Property).collect();
-    let open = world
-        .history()
-        .records()
-        .iter()
-        .filter(|it| it.completion.is_none() && it.gave_up_step.is_none());
+    let open = end.history().records().iter().filter(|it| {
+        it.call_ms <= since_ms + ASKING_MS
+            && it.completion.is_none()
+            && it.gave_up_step.is_none_or(|step| step > world.step())
+    });
     left.extend(open.map(|record| Goal::Answer(record.client, record.operation.clone())));
     left.extend(is_asked.then_some(Goal::Convergence));
     let since = world.step();

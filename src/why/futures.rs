@@ -67,7 +67,7 @@ impl Futures {
     /// True if a world violates the property.
     pub fn is_violated(&self, world: &World, work: &mut u64) -> bool {
         match self.failure {
-            Failure::Invariant(_) => self.failure.violation(world).is_some(),
+            Failure::Invariant(..) => self.failure.violation(world).is_some(),
             Failure::Model(_) => {
                 *work += OPERATION_WORK * (1 + world.history().records().len() as u64);
                 self.failure.reason(world).is_some()

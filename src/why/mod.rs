@@ -1,5 +1,5 @@
-//! Explains a violation (docs/why.md): a shorter run that fails in the same way, the causal past, the share of
-//! failing futures at each step, and the closest future that escapes.
+//! Explains a violation (docs/why.md): a shorter run that fails in the same way, the causal past, the share
+//! of failing futures at each step, and the closest future that escapes.
 //!
 //! Work is counted and never timed, so a result depends on the run and the options alone: not on the machine,
 //! nor on the slices in which it was computed.
@@ -36,7 +36,7 @@ pub const STEPS_MAX: u64 = 100_000;
 /// The most futures of a step.
 pub const FUTURES_MAX: u32 = 100_000;
 /// A run of up to so many steps is short enough as it is.
-const SHORT_STEPS: u64 = 30;
+const SHORT_STEPS: u64 = 20;
 /// The work of a reduction.
 const REDUCTION_WORK_MAX: u64 = 80_000_000;
 
@@ -147,7 +147,10 @@ impl Analysis {
         let best = self.reduction.as_ref().map(Reduction::best);
         let shorter =
             best.filter(|best| length > SHORT_STEPS && 3 * best.actions.len() as u64 <= 2 * length);
-        let reduced = shorter.and_then(|best| self.reduced(scenario, best));
+        // An empty run makes no progress because nothing was asked of it.
+        let reduced = shorter
+            .filter(|best| !best.actions.is_empty())
+            .and_then(|best| self.reduced(scenario, best));
         let notes = scenario.steps.iter().filter(|step| matches!(step, Step::Note(..))).count();
         // Without a reduction, no step is known to be needless.
         let roots = best.map_or_else(|| (1..=length as u32).collect(), |best| best.ids.clone());
@@ -174,7 +177,7 @@ impl Analysis {
         let (steps, violations) = (&mut scenario.steps, end.violations().iter());
         steps.extend(violations.map(|it| Step::Expect(Expectation::Invariant(it.invariant, true))));
         match &failure {
-            Failure::Invariant(_) => {}
+            Failure::Invariant(..) => {}
             Failure::Model(model) => steps.push(Step::Expect(Expectation::History(*model, false))),
             Failure::Liveness { goal, is_repaired } => {
                 steps.extend(repairs(end).into_iter().filter(|_| *is_repaired).map(Step::Act));

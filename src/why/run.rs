@@ -7,6 +7,7 @@ use super::events::{effect, events};
 use super::failure::Failure;
 use super::futures::Futures;
 use super::report::{Events, Jump, MissingRule, RunReport, Share};
+use crate::model::action::ActionKind;
 use crate::model::ids::{RuleId, RuleSet};
 use crate::timeline::{BranchId, Moment, Timeline};
 use stdx::{compact_sort, worded};
@@ -18,6 +19,8 @@ const LONG_RUN_FUTURE_WORK: u64 = 250_000;
 /// The most jumps and rules that are named.
 const JUMPS_MAX: usize = 4;
 const RULES_MAX: usize = 3;
+/// A jump is named with its effect if both have at most so many characters.
+const JUMP_CHARS_MAX: usize = 50;
 /// Failures are rare if at most so many per cent of the futures fail, for two thirds of the run.
 const RARE_PERCENT: u32 = 1;
 /// Fewer futures than these cannot show that.
@@ -100,8 +103,13 @@ impl Run {
 
     /// The largest jumps, the largest first.
     fn jumps(&self, curve: &[Share]) -> Vec<Jump> {
+        // A rise that the run takes back later was a near miss.
+        let lasts = |it: &[Share]| {
+            it[1..].iter().all(|later| 4 * later.percent() > 3 * it[0].percent() + it[1].percent())
+        };
+        let tails = (1..curve.len()).map(|place| &curve[place - 1..]);
         let rises =
-            curve.windows(2).filter(|it| it[0].step + 1 == it[1].step && is_jump(it[0], it[1]));
+            tails.filter(|it| it[0].step + 1 == it[1].step && is_jump(it[0], it[1]) && lasts(it));
         let jump = |it: &[Share]| Jump {
             step: it[1].step,
             before: it[0].percent(),
@@ -109,7 +117,7 @@ impl Run {
             text: String::new(),
         };
         let mut jumps: Vec<Jump> = rises.map(jump).collect();
-        // Of equal jumps the later one counts, since the curve has fallen in between.
+
         compact_sort::by_number(&mut jumps, |it| {
             !compact_sort::pair(it.after - it.before, it.step)
         });
@@ -118,7 +126,9 @@ impl Run {
             let before = self.timeline.world_at(BranchId(0), u64::from(jump.step) - 1);
             let after = self.timeline.world_from(&before, BranchId(0), jump.step.into());
             let event = &self.events.steps[jump.step as usize - 1];
-            jump.text = match effect(&before, &after).filter(|_| !event.is_fault) {
+            let fits =
+                |effect: &str| event.text.chars().chain(effect.chars()).count() <= JUMP_CHARS_MAX;
+            jump.text = match effect(&before, &after).filter(|it| !event.is_fault && fits(it)) {
                 Some(effect) => worded!("{0} ({1})", event.text, effect),
                 None => event.text.clone(),
             };
@@ -136,9 +146,7 @@ impl Run {
         };
         let is_doomed = curve.iter().all(|share| share.failed == share.futures);
         match largest {
-            Some(Jump { step, before, after, .. })
-                if u64::from(*step) < *length || !self.is_rare(curve) =>
-            {
+            Some(Jump { step, before, after, .. }) => {
                 worded!(
                     "{0} The odds turned at step {1}, from {2}% to {3}%.",
                     what,
@@ -156,8 +164,8 @@ impl Run {
         }
     }
 
-    /// The step of a missing rule, or else the first in the causal past at which a node acts, from the largest
-    /// jump on.
+    /// The step of a missing rule, or else the first in the causal past at which a node acts, from the
+    /// largest jump on.
     fn suspect(&self, largest: Option<&Jump>) -> u32 {
         let length = self.futures.length as u32;
         let start = largest.map_or(length, |jump| jump.step).max(1);
@@ -168,7 +176,23 @@ impl Run {
                 && event.lane.is_some_and(|it| it < self.events.nodes)
         };
         let handled = (start..=length).chain((1..start).rev()).find(is_at_node);
-        self.missing_rules.first().map(|rule| rule.step).or(handled).unwrap_or(length)
+        self.missing_rules
+            .first()
+            .map(|rule| rule.step)
+            .or(self.crash_before(start))
+            .or(handled)
+            .unwrap_or(length)
+    }
+
+    /// If a step restarts a node that has kept its disk and lost its memory, the crash.
+    fn crash_before(&self, step: u32) -> Option<u32> {
+        let kind = |step: u32| Some(&self.timeline.action(BranchId(0), u64::from(step) - 1)?.kind);
+        let ActionKind::Restart(node) = *kind(step)? else { return None };
+
+        let crash = (1..step).rfind(|step| kind(*step) == Some(&ActionKind::Crash(node)))?;
+        let [was, is] = [crash - 1, step]
+            .map(|step| self.timeline.world_at(BranchId(0), step.into()).node_view(node));
+        (was.durable == is.durable && was.volatile != is.volatile).then_some(crash)
     }
 
     pub fn report(&self) -> RunReport {
@@ -216,7 +240,7 @@ impl Run {
 /// step of the causal past, each at the last such step.
 fn missing_rules(timeline: &Timeline, failure: &Failure, events: &Events) -> Vec<MissingRule> {
     let (mut found, mut left) = (Vec::<(RuleId, u64)>::new(), RuleSet(u64::MAX));
-    if let Failure::Invariant(invariant) = *failure {
+    if let Failure::Invariant(invariant, _) = *failure {
         left = timeline.suspected_rules(invariant);
         let preventions = timeline.preventions(invariant, left);
         // A rule that no handler asks for shows at a fault, or else only in the violation.
@@ -240,6 +264,10 @@ fn missing_rules(timeline: &Timeline, failure: &Failure, events: &Events) -> Vec
             found.extend(RuleSet(rules.0 & left.0).iter().map(|rule| (rule, *step)));
             left.0 &= !rules.0;
         }
+    }
+    if found.is_empty() {
+        let at_start = timeline.world_at(BranchId(0), 0).coverage().missed();
+        found.extend(RuleSet(at_start.0 & left.0).iter().map(|rule| (rule, 0)));
     }
     let named = |(rule, step): (RuleId, u64)| {
         let rule = &timeline.world().sheet().rules[usize::from(rule.0)];

@@ -108,7 +108,6 @@ test("from a failing seed to the line at fault, its fix, and a search that passe
   const { failures } = native("sweep", join(folder, "replication.py"), "--seeds", "30");
   rmSync(folder, { recursive: true });
   const { page, calm } = await visit(`#${failures[0].link}`);
-  await page.mouse.move(300, 300);
   await press(page, "Why did it break?");
   await headline(page, /violated at step 6. The odds turned at step 3/);
   await press(page, "Code of step 3");
@@ -120,7 +119,7 @@ test("from a failing seed to the line at fault, its fix, and a search that passe
   await press(page, /^Check$/);
   await page.locator('#report [data-outcome="exhausted"]').first().waitFor();
 
-  // The same check fails without the fix.
+  // The same check fails with a wrong fix.
   await page.locator(".cm-line", { hasText: "my.version = version" }).click();
   for (const key of ["End", "End"]) await page.keyboard.press(key);
   await page.keyboard.type(" - 1");

@@ -3,7 +3,7 @@
 use consensus_playground::experiments::sweep::sweep_seed_of;
 use consensus_playground::scenario::{Scenario, presets, text};
 use consensus_playground::timeline::{BranchId, Timeline};
-use consensus_playground::why::{Analysis, Options, RunReport};
+use consensus_playground::why::{Analysis, Options, RunReport, picture};
 use consensus_playground::world::World;
 
 fn written(header: &str, source: &str) -> Scenario {
@@ -92,7 +92,18 @@ fn two_coins_give_a_quarter_a_half_and_all() {
         let analysis =
             analysed(&written(&format!("nodes 1\npace by-hand\n{steps}"), &source), 2000);
         assert_shares(&given(&analysis), 0, &[0.25, 0.25, 0.5, 0.5, 1.0]);
+        assert!(analysis.events(0).steps.iter().all(|event| event.is_cause));
     }
+}
+
+#[test]
+fn a_near_miss_is_not_the_turning_point() {
+    let source = "memory(armed=False)\ndef command_arm():\n    my.armed = not my.armed\n\
+        def action_blow():\n    assert not my.armed\n";
+    let steps = format!("nodes 1\npace by-hand\n{}action n1 blow", "command n1 arm\n".repeat(3));
+    let run = given(&analysed(&written(&steps, source), 20));
+    assert_shares(&run, 0, &[0.0, 1.0, 0.0, 1.0]);
+    assert_eq!(Vec::from_iter(run.jumps.iter().map(|jump| jump.step)), [3]);
 }
 
 #[test]
@@ -226,7 +237,8 @@ fn a_loop_is_traced_to_the_step_after_which_no_future_recovers() {
     let source = "memory(state='new', on=False)\ndef action_flip():\n    my.on = not my.on\n\
         def action_end():\n    if my.state == 'new':\n        my.state = choose(['stuck', 'done'])\n\
         def eventually_done(nodes):\n    return nodes[0].state == 'done'\n";
-    let steps = "nodes 1\npace by-hand\naction n1 flip\nchoose n1 0\naction n1 end\nloop\naction n1 flip\naction n1 flip";
+    let steps = "nodes 1\npace by-hand\naction n1 flip\nchoose n1 0\naction n1 end\nloop\n\
+        action n1 flip\naction n1 flip";
     let analysis = analysed(&written(steps, source), 40);
     assert_eq!((&*analysis.report().property, largest_jump(&given(&analysis))), ("liveness", 3));
     assert!(end_of(analysis.scenario(0)).awaited().is_some());
@@ -235,7 +247,8 @@ fn a_loop_is_traced_to_the_step_after_which_no_future_recovers() {
 
 #[test]
 fn a_stale_read_is_a_violation_at_its_answer() {
-    let source = "memory(data={})\ndef client_put(client, key, value):\n    my.data[key] = value\n    reply(client, True)\n\
+    let source = "memory(data={})\ndef client_put(client, key, value):\n    my.data[key] = value\n    \
+        reply(client, True)\n\
         def client_get(client, key):\n    reply(client, my.data.get(key))\n";
     let steps = "nodes 2\npace by-hand\ninvoke A put x 1 to n1\nsettle\ninvoke A get x to n2\nsettle\n\
         invoke A get x to n1\nsettle\nexpect history not linearizable";
@@ -273,4 +286,40 @@ fn a_run_without_that_violation_is_refused() {
     assert!(refusal(&failing, Some("only-proposed-chosen")).contains("does not violate"));
     assert!(refusal(&failing, Some("liveness")).contains("does not violate"));
     assert!(refusal(&failing, Some("agreed")).contains("one of: only-proposed-chosen"));
+}
+
+#[test]
+fn a_sweep_that_ends_in_a_deadlock_names_the_rule_that_was_missed_at_the_start() {
+    let source = "cluster(nodes=2)\nbudget(drops=1)\nmemory(done=False)\ndef on_start():\n    \
+        broadcast(Job())\n    if rule('repeat'):\n        set_timer('again', 50)\n\
+        def timeout_again():\n    broadcast(Job())\n    set_timer('again', 50)\n\
+        def on_Job(sender):\n    my.done = True\n\
+        def eventually_done(nodes):\n    return all(n.done for n in nodes)\n";
+    let empty = written("", source);
+    let off = [empty.sheet().rule("repeat").unwrap()];
+    let failing = (1..99).find_map(|seed| sweep_seed_of(&empty, seed, &off).unwrap().scenario);
+    let analysis = analysed(&failing.unwrap(), 20);
+    let run = &analysis.report().runs[0];
+    assert!(run.jumps[0].text.ends_with("is lost"), "{run:?}");
+    assert_eq!((run.missing_rules[0].step, &*run.missing_rules[0].rule), (0, "repeat"));
+    assert!(picture::svg(run, analysis.events(0)).contains("Missing rule"));
+}
+
+#[test]
+fn another_assertion_is_another_violation() {
+    let source = "memory(armed=False)\ndef command_arm():\n    my.armed = True\n\
+        def action_blow():\n    assert my.armed\n    assert not my.armed\n";
+    let analysis =
+        analysed(&written("nodes 1\npace by-hand\ncommand n1 arm\naction n1 blow", source), 20);
+    assert_eq!(analysis.report().shortest, 2);
+    assert_shares(&given(&analysis), 0, &[0.0, 1.0]);
+}
+
+#[test]
+fn a_field_that_was_lost_leads_to_the_crash() {
+    let source = "memory(taken=False)\ndisk(grants=0)\ndef action_grant():\n    if not my.taken:\n        \
+        my.taken = True\n        my.grants += 1\n    assert my.grants < 2\n";
+    let steps = "nodes 1\npace by-hand\naction n1 grant\ncrash n1\nrestart n1\naction n1 grant";
+    let run = given(&analysed(&written(steps, source), 20));
+    assert_eq!((largest_jump(&run), run.suspect), (3, 2));
 }

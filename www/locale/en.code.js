@@ -44,6 +44,7 @@ export default {
   "code.changed": "Changed",
   "code.unchanged": "Unchanged",
   "code.nothing": "nothing",
+  "code.undone": "nothing: a handler that fails has no effect",
   "code.sent": "Sent",
   "code.timer": "Timer",
 

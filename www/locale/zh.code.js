@@ -45,6 +45,7 @@ export default {
   "code.changed": "变化",
   "code.unchanged": "未变",
   "code.nothing": "无",
+  "code.undone": "无：出错的处理函数不产生任何效果",
   "code.sent": "发送",
   "code.timer": "定时器",
 

@@ -160,7 +160,8 @@ impl Scene<'_> {
             bottom = canvas.paragraph(&sample, (margin, bottom));
         }
         if run.is_rare {
-            let mut text = self.say(&phrase!("Random futures almost never fail here.").english());
+            let mut text = self
+                .say(&phrase!("For most of the run, random futures almost never fail.").english());
             if !run.distances.is_empty() {
                 let key = phrase!("Fewest further steps to the violation: ● exact, ○ upper bound.");
                 text = format!("{text} {}", self.say(&key.english()));

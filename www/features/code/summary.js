@@ -57,6 +57,7 @@ export function summaryOf(page, view, goToChange) {
   const unchanged = view.fields
     .filter(({ name }) => !view.changes.some((change) => change.name === name))
     .map(({ name, value }) => field(name, say(value), [say(value)]));
+  const hasFailed = view.traces.some(({ node, lines }) => node !== null && lines.some(({ error }) => error));
   const rules = view.rules.map(({ id, on }) =>
     h(
       "span",
@@ -71,7 +72,7 @@ export function summaryOf(page, view, goToChange) {
   );
   return [
     isBuiltIn && group("code.rules", rules.length > 0 ? rules : [page.t("code.noRule")], "code-rules"),
-    group("code.changed", changed.length > 0 ? changed : [page.t("code.nothing")]),
+    group("code.changed", changed.length > 0 ? changed : [page.t(hasFailed ? "code.undone" : "code.nothing")]),
     ...EFFECTS.map(([title, kinds]) =>
       group(
         title,

@@ -42,7 +42,7 @@ export function toolbar(view) {
 
 /** @param {WhyView} view */
 function status({ app, analysis: { state, report, error }, notice }) {
-  if (state === "failed") return app.t("why.failed", { why: whyOf(app, error) });
+  if (state === "failed") return app.t("why.failed", { why: say(app, whyOf(app, error)) });
   if (notice) return app.t(notice.key, { step: notice.step });
   if (state === "stopped") return app.t("why.stopped");
   return app.t(`why.phase.${report?.phase ?? "starting"}`, {

@@ -124,6 +124,8 @@ export function followAddress(app, overlays, onError) {
     if (/[?&]gallery\b/.test(location.search)) overlays.open((all) => all.gallery(app, null, onError));
     const property = new URLSearchParams(location.search).get("why");
     if (property !== null) overlays.open(() => app.emit("why", { property }));
+    // A link may hold a failing run, whose button comes with the overlays.
+    else if (location.hash) overlays.load().catch(() => {});
     // The link of a task is about its source.
     if (/\n#: (task|checksum) /.test(run.recoveryText)) app.panels.show("protocol");
   };
