@@ -314,9 +314,4 @@ export default {
   "design.among": "among all {count} outcomes",
   "design.requires": "It requires: {text}",
   "design.again": "step {step} again",
-
-  "toast.oneBranch": "There is only one branch. Change something in the past to start another.",
-  "toast.selectNode": "Select a node first: ↑ ↓ or 1–9.",
-  "toast.noMessage": "No message waits for this node.",
-  "toast.noTimer": "No timer of this node is running.",
 };

@@ -314,9 +314,4 @@ export default {
   "design.among": "从全部 {count} 个结果中",
   "design.requires": "它要求：{text}",
   "design.again": "再次执行第 {step} 步",
-
-  "toast.oneBranch": "目前只有一个分支。回到过去做些改动，就会产生新的分支。",
-  "toast.selectNode": "请先用 ↑ ↓ 或 1–9 选择一个节点。",
-  "toast.noMessage": "没有等待送达此节点的消息。",
-  "toast.noTimer": "此节点没有正在运行的定时器。",
 };

@@ -1,8 +1,12 @@
 // The keyboard: single keys that act while focus is not in a field. The help lists them.
 
+import { inboxes, takeItem } from "../../stage/inbox.js";
 import { askAsClient } from "./transport.js";
 
 /** @typedef {import("../../run/app.js").App} App */
+
+/** The delay of a held-up message. */
+const DELAY_MS = 50;
 
 /**
  * @param {App} app
@@ -23,15 +27,6 @@ export function createKeys(app, controls, overlays, helpButton) {
     }
     if (event.key === "Escape" && controls.gestures.cutting) return controls.gestures.setCutting(null);
     if (event.key === "f") return overlays.open(({ togglePresentation }) => togglePresentation(app));
-    if (/^[bcdilptux]$/.test(event.key)) {
-      event.preventDefault();
-      const { selection } = app.run;
-      // Unlike `open`, this loses none of the keys that are pressed while the code is on its way.
-      return void overlays.load().then(
-        ({ actOnKey }) => actOnKey(app, event.key, selection),
-        (error) => app.reportNotFetched(error),
-      );
-    }
     const run = handler(app, controls, () => overlays.open(({ openHelp }) => openHelp(app, helpButton)), event);
     if (!run) return;
     event.preventDefault();
@@ -67,6 +62,7 @@ function ownsKeys(event) {
 function handler(app, controls, help, event) {
   const node = app.run.selection?.type === "node" ? app.run.selection.node : -1;
   const { nodes, cursor } = app.run.frame;
+  const state = nodes[node];
   if (/^[1-9]$/.test(event.key)) return () => selectNode(app, Number(event.key) - 1);
   switch (event.key) {
     case " ":
@@ -85,10 +81,28 @@ function handler(app, controls, help, event) {
       return () => selectNode(app, (Math.max(0, node) + nodes.length - 1) % nodes.length);
     case "Enter":
       return node >= 0 ? () => controls.openNode(node) : undefined;
+    case "c":
+      return needNode(app, state, () => app.run.act({ type: state.status === "down" ? "restart" : "crash", node }));
+    case "p":
+      return needNode(app, state, () => app.run.act({ type: state.status === "paused" ? "resume" : "pause", node }));
+    case "d":
+      return needNode(app, state, () => takeNext(app, node, "deliver"));
+    case "x":
+      return needNode(app, state, () => takeNext(app, node, "drop"));
+    case "u":
+      return needNode(app, state, () => takeNext(app, node, "duplicate"));
+    case "l":
+      return needNode(app, state, () => takeNext(app, node, "delay"));
+    case "t":
+      return needNode(app, state, () => takeNext(app, node, "timer"));
     case "r":
       return () => askAsClient(app, controls);
     case "v":
       return () => app.run.setView({ figure: "circle", circle: "lanes", lanes: "figure" }[app.run.view]);
+    case "b":
+      return () => nextBranch(app);
+    case "i":
+      return () => app.panels.show("code", { focus: true });
     case "s":
       return () => app.panels.show("share");
     case "?":
@@ -97,6 +111,15 @@ function handler(app, controls, help, event) {
     default:
       return undefined;
   }
+}
+
+/**
+ * @param {App} app
+ * @param {unknown} state
+ * @param {() => void} run
+ */
+function needNode(app, state, run) {
+  return state ? run : () => app.toast(app.t("toast.selectNode"));
 }
 
 /**
@@ -110,4 +133,29 @@ function selectNode(app, node) {
   const button = document.querySelector(`[data-endpoint="${node}"]`);
   if (button instanceof HTMLElement && document.activeElement?.matches("[data-endpoint]"))
     button.focus({ preventScroll: true });
+}
+
+/**
+ * @param {App} app
+ * @param {number} node
+ * @param {"deliver"|"drop"|"duplicate"|"delay"|"timer"} what
+ */
+function takeNext(app, node, what) {
+  const items = inboxes(app).get(node) ?? [];
+  const item = items.find(({ type }) => type === (what === "timer" ? "timer" : "message"));
+  if (!item) app.toast(app.t(what === "timer" ? "toast.noTimer" : "toast.noMessage"));
+  else if (item.type !== "message" || what === "deliver") takeItem(app, item);
+  else if (what === "delay") app.run.act({ type: "delay", message: item.id, byMs: DELAY_MS });
+  else app.run.act({ type: what === "duplicate" ? "duplicate" : "drop", message: item.id });
+}
+
+/** @param {App} app */
+function nextBranch(app) {
+  const { branch, branches, index } = app.run.frame.cursor;
+  if (branches < 2) {
+    app.toast(app.t("toast.oneBranch"));
+    return;
+  }
+  const ids = app.run.playground.branches().map((/** @type {{id: number}} */ { id }) => id);
+  app.playback.seek(ids[(ids.indexOf(branch) + 1) % ids.length], index);
 }

@@ -59,7 +59,6 @@ export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { openPartitionForm } from "../../stage/partition-form.js";
 export { anchorOf, standBelow } from "../../ui/popover.js";
 export { openCourse, openLesson } from "./course-loader.js";
-export { actOnKey } from "./action-keys.js";
 export { openHelp } from "./help.js";
 export { openOverflowMenu } from "./overflow-menu.js";
 export { openSpeedMenu } from "./speed-menu.js";
