@@ -61,8 +61,6 @@ pub mod scenario;
 #[doc(hidden)]
 pub mod timeline;
 #[doc(hidden)]
-pub mod why;
-#[doc(hidden)]
 pub mod world;
 
 #[doc(hidden)]

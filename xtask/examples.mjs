@@ -10,8 +10,6 @@ import { join, resolve } from "node:path";
 import { root } from "./replace.mjs";
 
 const MDBOOK = "0.5.2";
-/** Neither npm nor pip repeats a download whose connection breaks in the middle. */
-const DOWNLOAD = { tries: 3 };
 const isWindows = process.platform === "win32";
 const [home, packed] = process.argv.slice(2).map((path) => resolve(path));
 const sources = join(root, "examples"),
@@ -19,7 +17,7 @@ const sources = join(root, "examples"),
 mkdirSync(home, { recursive: true });
 
 /** Runs a program; what it prints is shown where it fails. */
-function run(what, program, values, { folder = home, env = {}, tries = 1 } = {}) {
+function run(what, program, values, { folder = home, env = {} } = {}) {
   const began = performance.now();
   try {
     execFileSync(program, values, {
@@ -30,8 +28,7 @@ function run(what, program, values, { folder = home, env = {}, tries = 1 } = {})
     });
   } catch (error) {
     console.error(`${error.stdout ?? ""}${error.stderr ?? ""}\n${what} failed: ${error.message}`);
-    if (tries === 1) process.exit(1);
-    return run(what, program, values, { folder, env, tries: tries - 1 });
+    process.exit(1);
   }
   console.log(`${what}: ${((performance.now() - began) / 1000).toFixed(1)} s`);
 }
@@ -53,16 +50,20 @@ install("python", readFileSync(requirements, "utf8"), () => {
     "venv",
     join(home, "python"),
   ]);
-  run(
-    "MkDocs and Sphinx by pip",
-    python,
-    ["-m", "pip", "install", "--quiet", "--no-compile", "--disable-pip-version-check", "--requirement", requirements],
-    DOWNLOAD,
-  );
+  run("MkDocs and Sphinx by pip", python, [
+    "-m",
+    "pip",
+    "install",
+    "--quiet",
+    "--no-compile",
+    "--disable-pip-version-check",
+    "--requirement",
+    requirements,
+  ]);
 });
 install("npm", readFileSync(join(sources, "package-lock.json"), "utf8"), () => {
   for (const name of ["package.json", "package-lock.json"]) cpSync(join(sources, name), join(home, name));
-  run("VitePress and Vite by npm", "npm", ["ci", "--no-audit", "--no-fund"], DOWNLOAD);
+  run("VitePress and Vite by npm", "npm", ["ci", "--no-audit", "--no-fund"]);
 });
 install("mdbook", MDBOOK, () => {
   const folder = join(home, "mdbook");

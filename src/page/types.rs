@@ -38,7 +38,6 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<session::design::DesignView>();
     types.visit::<session::versions::VersionsView>();
     types.visit::<session::design::OpenChoice>();
-    types.visit::<session::code::CodeView>();
     types.visit::<session::lasso::Lasso>();
     types.visit::<explore::SearchReport>();
     types.visit::<session::setup::Setup>();
@@ -61,8 +60,5 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<course::Quiz>();
     types.visit::<course::StepReason>();
     types.visit::<crate::experiments::survey::Survey>();
-    types.visit::<crate::why::Report>();
-    types.visit::<crate::why::Escape>();
-    types.visit::<crate::why::picture::Picture>();
     types.check("src/page/types.d.ts");
 }

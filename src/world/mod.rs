@@ -15,7 +15,6 @@ mod coverage;
 pub(crate) mod describe;
 mod design;
 mod explored;
-mod fork;
 mod handling;
 mod info;
 mod lying;
@@ -28,8 +27,6 @@ pub mod repair;
 mod ruled;
 mod schedule;
 mod timers;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod tracing;
 pub mod workload;
 
 pub use client::{Client, OpenOperation};

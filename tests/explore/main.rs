@@ -21,4 +21,3 @@ mod sample;
 mod slices;
 mod spin;
 mod symmetry;
-mod why;

@@ -119,8 +119,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
 
   /** The height at which nothing is cramped, in CSS pixels. */
   get wantedHeight() {
-    const { height, code } = this.#options();
-    return code ? (height ?? HEIGHT.code) : (this.#player?.wantedHeight() ?? height ?? HEIGHT.usual);
+    return this.#player?.wantedHeight() ?? this.#options().height ?? HEIGHT.usual;
   }
 
   #options() {
@@ -130,8 +129,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
 
   /** @param {EmbedOptions} options */
   #size(options) {
-    const height =
-      options.height ?? (options.consistency !== null ? HEIGHT.consistency : options.code ? HEIGHT.code : null);
+    const height = options.height ?? (options.consistency === null ? null : HEIGHT.consistency);
     if (this.#frame) this.#frame.style.height = height === null ? "" : `${height}px`;
   }
 

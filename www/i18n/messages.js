@@ -131,12 +131,6 @@ export class Translator {
     }
   }
 
-  /** A translator that falls back on a feature's table, and that says ids by their names. @param {Table} table */
-  with(table) {
-    const own = { names: this.names, words: Object.fromEntries(this.#words) };
-    return new Translator(this.#wordingOf, own, table, { names: {}, words: this.names });
-  }
-
   /**
    * Translates a sentence, a word or a list of the core. Text that no table knows stays as it is.
    * @param {string} text
@@ -307,7 +301,7 @@ const tables = new Map();
  * @param {string} name
  * @param {TextOf} textOf
  */
-export function tableOf(name, textOf) {
+function tableOf(name, textOf) {
   let table = tables.get(name);
   if (!table) {
     table = textOf(`words/zh/${name}.json`).then((text) => {

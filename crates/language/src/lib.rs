@@ -32,7 +32,6 @@ mod property;
 mod resolve;
 mod run;
 mod token;
-pub mod trace;
 mod tree;
 mod value;
 mod work;

@@ -9,7 +9,6 @@ mod constant;
 mod cursor;
 mod design;
 mod method;
-mod observer;
 mod slice;
 
 use crate::event::{Effect, Environment, Surroundings};
@@ -20,7 +19,6 @@ use crate::tree::{
 };
 use crate::value::{Heap, Object, Value};
 pub(crate) use design::{GHOST_IS_HIDDEN, Stop};
-pub(crate) use observer::{Observation, Observer};
 
 /// The most steps of one event.
 pub const STEPS_MAX: i64 = 100_000;
@@ -37,7 +35,7 @@ const DEPTH_MAX: u32 = 150;
 const NESTING_MAX: u32 = 600;
 
 /// An event being run.
-pub(crate) struct Run<'a, O = ()> {
+pub(crate) struct Run<'a> {
     pub program: &'a Program,
     pub heap: Heap,
     /// The node's fields, its number first.
@@ -72,10 +70,9 @@ pub(crate) struct Run<'a, O = ()> {
     work_max: u64,
     depth: u32,
     nesting: u32,
-    observer: O,
 }
 
-impl<O> Drop for Run<'_, O> {
+impl Drop for Run<'_> {
     fn drop(&mut self) {
         stdx::meter::add(self.heap.work());
     }
@@ -91,16 +88,6 @@ enum Flow {
 
 impl<'a> Run<'a> {
     pub fn new<'s: 'a>(program: &'a Program, surroundings: Surroundings<'s>) -> Self {
-        Run::observed(program, surroundings, ())
-    }
-}
-
-impl<'a, O: Observer> Run<'a, O> {
-    pub fn observed<'s: 'a>(
-        program: &'a Program,
-        surroundings: Surroundings<'s>,
-        observer: O,
-    ) -> Self {
         let Surroundings { nodes, rules, settings, random } = surroundings;
         Run {
             program,
@@ -128,13 +115,11 @@ impl<'a, O: Observer> Run<'a, O> {
             work_max: WORK_MAX.min(stdx::meter::left()),
             depth: 0,
             nesting: 0,
-            observer,
         }
     }
 
     /// Calls a function of the program.
     pub fn call(&mut self, function: u16, inputs: Vec<Value>) -> Checked<Value> {
-        self.note(Observation::Call(function, &inputs));
         self.enter(&self.program.functions[usize::from(function)], inputs)
     }
 
@@ -144,7 +129,6 @@ impl<'a, O: Observer> Run<'a, O> {
         self.variables.resize(self.first + usize::from(function.variables), None);
         self.heap.charge(u64::from(function.variables) / 4);
         let flow = self.block(&function.body);
-        self.note(Observation::Exit { has_failed: flow.is_err() });
         self.variables.truncate(self.first);
         self.first = first;
         match flow? {
@@ -204,7 +188,6 @@ impl<'a, O: Observer> Run<'a, O> {
                 if run.environment.traces_lines {
                     run.trace.visit(*line);
                 }
-                run.note(Observation::Statement(*line, statement));
                 match run.statement(statement)? {
                     Flow::Next => {}
                     flow => return Ok(flow),
@@ -217,20 +200,16 @@ impl<'a, O: Observer> Run<'a, O> {
     fn statement(&mut self, statement: &Statement) -> Checked<Flow> {
         self.spend(1, Spot::default())?;
         match statement {
-            Statement::Assign(target, source, spot) => {
-                let value = self.value(source)?;
-                self.note(Observation::Result(Some(target), Some(source), &value));
+            Statement::Assign(target, value, spot) => {
+                let value = self.value(value)?;
                 self.assign(target, value, *spot)?;
             }
             Statement::Change(operator, target, value, spot) => {
                 self.change(*operator, target, value, *spot)?
             }
             Statement::If(arms, other) => {
-                for (place, (test, body)) in arms.iter().enumerate() {
-                    if place > 0 {
-                        self.note(Observation::Elif(body));
-                    }
-                    if self.decides(test)? {
+                for (test, body) in arms {
+                    if self.holds(test)? {
                         return self.block(body);
                     }
                 }
@@ -240,12 +219,10 @@ impl<'a, O: Observer> Run<'a, O> {
                 let mut cursor = self.cursor(of, *spot)?;
                 while let Some(value) = self.next(&mut cursor, *spot)? {
                     self.assign(target, value, *spot)?;
-                    self.note(Observation::Turn(target));
                     if let Some(flow) = self.turn(body, *spot)? {
                         return Ok(flow);
                     }
                 }
-                self.note(Observation::Decision(false));
                 if !other.is_empty() {
                     return self.block(other);
                 }
@@ -255,17 +232,12 @@ impl<'a, O: Observer> Run<'a, O> {
             Statement::Assert(test, reason, spot) => self.assert(test, reason, *spot)?,
             Statement::Ghostly { inner, writes, spot } => self.ghostly(inner, *writes, *spot)?,
             Statement::Broken => return follow_on(),
-            Statement::Return(source) => {
-                let value = self.value(source)?;
-                self.note(Observation::Result(None, Some(source), &value));
-                return Ok(Flow::Return(value));
-            }
+            Statement::Return(value) => return self.value(value).map(Flow::Return),
             Statement::Break => return Ok(Flow::Break),
             Statement::Continue => return Ok(Flow::Continue),
             Statement::Do(value) => drop(self.value(value)?),
             Statement::Pass => {}
         }
-        self.note(Observation::Completion(statement));
         Ok(Flow::Next)
     }
 
@@ -273,10 +245,7 @@ impl<'a, O: Observer> Run<'a, O> {
     fn turn(&mut self, body: &Block, spot: Spot) -> Checked<Option<Flow>> {
         Ok(match self.block(body).map_err(|problem| problem.or_at(spot))? {
             Flow::Break => Some(Flow::Next),
-            Flow::Next | Flow::Continue => {
-                self.note(Observation::LoopHead(spot.line));
-                None
-            }
+            Flow::Next | Flow::Continue => None,
             flow => Some(flow),
         })
     }
@@ -287,7 +256,7 @@ impl<'a, O: Observer> Run<'a, O> {
         [body, other]: &[Block; 2],
         spot: Spot,
     ) -> Checked<Flow> {
-        while self.decides(test)? {
+        while self.holds(test)? {
             if let Some(flow) = self.turn(body, spot)? {
                 return Ok(flow);
             }
@@ -295,17 +264,8 @@ impl<'a, O: Observer> Run<'a, O> {
         self.block(other)
     }
 
-    /// Tests the condition of a statement.
-    #[inline(always)]
-    fn decides(&mut self, test: &Expression) -> Checked<bool> {
-        let holds = self.holds(test)?;
-        self.note(Observation::Decision(holds));
-        Ok(holds)
-    }
-
     fn holds(&mut self, test: &Expression) -> Checked<bool> {
         let value = self.value(test)?;
-        self.note(Observation::Test(test, &value));
         Ok(self.is_true(&value))
     }
 
@@ -366,7 +326,6 @@ impl<'a, O: Observer> Run<'a, O> {
             _ => self.deeper(|| expression.spot(), |run| run.chain(expression)),
         }?;
         self.heap.charge(value.weight());
-        self.note(Observation::Value(expression, &value));
         Ok(value)
     }
 
@@ -397,13 +356,11 @@ impl<'a, O: Observer> Run<'a, O> {
             }
             Expression::Not(one) => {
                 let value = self.value(one)?;
-                self.note(Observation::Test(one, &value));
                 Ok(Value::Bool(!self.is_true(&value)))
             }
             Expression::Compare(how, one, other, spot) => {
                 let one = self.value(one)?;
                 let other = self.compared(*how, other, *spot)?;
-                self.note(Observation::Operands(*spot, [&one, &other]));
                 self.compare(*how, &one, &other, *spot).map(Value::Bool)
             }
             Expression::If(parts) => {
@@ -447,7 +404,6 @@ impl<'a, O: Observer> Run<'a, O> {
         let mut left = self.value(first)?;
         for (how, right, spot) in rest {
             let right = self.compared(*how, right, *spot)?;
-            self.note(Observation::Operands(*spot, [&left, &right]));
             if !self.compare(*how, &left, &right, *spot)? {
                 return Ok(false);
             }

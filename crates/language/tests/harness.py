@@ -54,8 +54,7 @@ def counter(most):
     return count
 
 
-def load(source):
-    """The global names of a program, given as a text or a tree."""
+def run(source):
     my = Node()
 
     def declare(**fields):
@@ -67,11 +66,6 @@ def load(source):
         if name.startswith("on_"):
             fields = handler.__code__.co_varnames[1 : handler.__code__.co_argcount]
             names[name[3:]] = namedtuple(name[3:], fields, defaults=handler.__defaults__)
-    return names
-
-
-def run(source):
-    names = load(source)
     sys.settrace(counter(10_000))
     try:
         names["client_run"]((0, 1, 1, 0))
@@ -79,14 +73,9 @@ def run(source):
         return "error: " + type(error).__name__
     finally:
         sys.settrace(None)
-    return printed(names["my"].out)
+    return printed(my.out)
 
 
-def serve(answer):
-    warnings.simplefilter("ignore", SyntaxWarning)
-    for line in sys.stdin:
-        print(json.dumps(answer(json.loads(line))), flush=True)
-
-
-if __name__ == "__main__":
-    serve(run)
+warnings.simplefilter("ignore", SyntaxWarning)
+for line in sys.stdin:
+    print(json.dumps(run(json.loads(line))), flush=True)

@@ -21,7 +21,6 @@ const KEYS = [
   ["t", "help.fire"],
   ["r", "help.request"],
   ["b", "help.branch"],
-  ["i", "code.open"],
   ["v", "help.view"],
   ["f", "view.presentation"],
   ["Ctrl z", "help.undo"],
