@@ -499,6 +499,96 @@ export type ClientFrame = {
 };
 
 /**
+ * A field with another value, which is empty where the field does not exist.
+ */
+export type CodeChange = { name: string, old: string, new: string,
+};
+
+/**
+ * A condition. Columns count code points from one, and the end is exclusive.
+ */
+export type CodeCondition = { line: number, column: number, endLine: number, endColumn: number, holds: boolean, detail: string | null, rule: CodeRule | null,
+};
+
+/**
+ * An effect, a choice or a printed text.
+ */
+export type CodeEffect = { kind: "send" | "broadcast" | "reply" | "redirect"
+| "set-timer" | "stop-timer" | "choice" | "print", text: string,
+/**
+ * The receiver, the timer's duration, or the options.
+ */
+detail: string | null,
+};
+
+/**
+ * The index of a trace, and that of a line in it.
+ */
+export type CodeFocus = { trace: number, position: number,
+};
+
+/**
+ * A function of the source code.
+ */
+export type CodeFunction = { name: string, line: number, endLine: number,
+};
+
+/**
+ * One execution of a line.
+ */
+export type CodeLine = { line: number, endLine: number, depth: number, skipped: number, kind: "def" | "branch" | "loop" | "assert" | "return" | "statement", taken: boolean | null, value: string | null, variables: Array<Field>, witnesses: Array<Field>, conditions: Array<CodeCondition>, calls: Array<number>, rules: Array<CodeRule>, changes: Array<CodeChange>, effects: Array<CodeEffect>, error: string | null,
+};
+
+/**
+ * A rule that was asked for.
+ */
+export type CodeRule = { id: string, on: boolean,
+};
+
+/**
+ * The result of a search for a line or a change.
+ */
+export type CodeSearch = "found" | "not-found" | "limit" | "no-code";
+
+/**
+ * A part of a line that is highlighted. Columns are as in [`CodeCondition`].
+ */
+export type CodeToken = { kind: "keyword" | "string" | "comment", line: number, column: number, endColumn: number,
+};
+
+/**
+ * One call of a handler or an invariant.
+ */
+export type CodeTrace = { kind: "handler" | "invariant", node: number | null, name: string, lines: Array<CodeLine>, isAbridged: boolean,
+};
+
+/**
+ * What a step ran, and what it did.
+ */
+export type CodeView = { step: number, search: CodeSearch | null,
+/**
+ * The number of steps that were searched.
+ */
+searched: number,
+/**
+ * A built-in protocol has none, and no traces.
+ */
+source: string | null, functions: Array<CodeFunction>,
+/**
+ * Empty unless the query asks for `tokens`.
+ */
+tokens: Array<CodeToken>,
+/**
+ * The handlers, then the invariants that the step violated.
+ */
+traces: Array<CodeTrace>, focus: CodeFocus | null,
+/**
+ * The node that acted.
+ */
+node: number | null, rules: Array<CodeRule>, changes: Array<CodeChange>, fields: Array<Field>, effects: Array<CodeEffect>,
+};
+
+/**
  * Something an operator can tell one node to do about another.
  */
 export type CommandKind = {
@@ -2496,6 +2586,229 @@ export type ViolationView = {
 };
 
 /**
+ * A step in a picture.
+ */
+export type WhyColumn = {
+    /**
+     * The step.
+     */
+    step: number,
+    /**
+     * Its position.
+     */
+    x: number,
+    /**
+     * What happens in it, in English.
+     */
+    text: string,
+};
+
+/**
+ * The fewest further steps from one step to the violation.
+ */
+export type WhyDistance = {
+    /**
+     * The step.
+     */
+    step: number,
+    /**
+     * The length of the shortest failing continuation that was found.
+     */
+    steps: number,
+    /**
+     * True if a search has shown that none is shorter; otherwise `steps` is an upper bound.
+     */
+    isExact: boolean,
+};
+
+/**
+ * A run that is close to the failing one and avoids the violation.
+ */
+export type WhyEscape = {
+    /**
+     * The number of steps that it shares with the failing run.
+     */
+    from: number,
+    /**
+     * What is different, in a sentence or two.
+     */
+    summary: string,
+    /**
+     * The whole run as a scenario.
+     */
+    text: string,
+};
+
+/**
+ * A rise of the curve at one step.
+ */
+export type WhyJump = {
+    /**
+     * The step.
+     */
+    step: number,
+    /**
+     * The share before it, in per cent.
+     */
+    before: number,
+    /**
+     * The share after it.
+     */
+    after: number,
+    /**
+     * What happens in it.
+     */
+    text: string,
+};
+
+/**
+ * A rule that was off.
+ */
+export type WhyMissingRule = {
+    /**
+     * The step at which it would have decided.
+     */
+    step: number,
+    /**
+     * Its id.
+     */
+    rule: string,
+    /**
+     * Its statement.
+     */
+    text: string,
+};
+
+/**
+ * A picture with the steps that can be selected in it.
+ */
+export type WhyPicture = {
+    /**
+     * An `svg` element.
+     */
+    markup: string,
+    /**
+     * The top of the chart.
+     */
+    top: number,
+    /**
+     * The bottom of the lanes.
+     */
+    bottom: number,
+    /**
+     * All steps of a short run, and some of a long one.
+     */
+    columns: Array<WhyColumn>,
+};
+
+/**
+ * What is known about a violation so far.
+ */
+export type WhyReport = {
+    /**
+     * The id of the invariant or consistency model, or `liveness`.
+     */
+    property: string,
+    /**
+     * The seed of the futures.
+     */
+    seed: number,
+    /**
+     * The present work: `reducing`, `sampling`, `searching` or `done`.
+     */
+    phase: string,
+    /**
+     * The length of the shortest failing run so far.
+     */
+    shortest: number,
+    /**
+     * The given run and, if that is long, its reduction. The first is the one to show first. Empty during
+     * the reduction.
+     */
+    runs: Array<WhyRun>,
+};
+
+/**
+ * The analysis of one run.
+ */
+export type WhyRun = {
+    /**
+     * False for the run that was given.
+     */
+    isReduced: boolean,
+    /**
+     * The step of the violation.
+     */
+    length: number,
+    /**
+     * Why the property is false there.
+     */
+    reason: string,
+    /**
+     * The result in a sentence or two.
+     */
+    summary: string,
+    /**
+     * The size of the sample: "400 random futures a step".
+     */
+    sample: string,
+    /**
+     * What may happen in a future, and how long it is.
+     */
+    faultModel: string,
+    /**
+     * The steps that were sampled, in order: all of a short run, some of a long one.
+     */
+    curve: Array<WhyShare>,
+    /**
+     * The largest significant rises of the curve, in the order of their steps.
+     */
+    jumps: Array<WhyJump>,
+    /**
+     * The step whose code to read first.
+     */
+    suspect: number,
+    /**
+     * The step from which every sampled future fails, if that is before the violation.
+     */
+    noEscapeFrom: number | null,
+    /**
+     * True if random futures almost never fail for most of the run.
+     */
+    isRare: boolean,
+    /**
+     * For such a run, if it is short, the distances that are known so far, in the order of their steps.
+     */
+    distances: Array<WhyDistance>,
+    /**
+     * What may happen in the search for those.
+     */
+    searchModel: string,
+    /**
+     * The rules that were off, each at the step where it would have decided.
+     */
+    missingRules: Array<WhyMissingRule>,
+};
+
+/**
+ * The futures of one step.
+ */
+export type WhyShare = {
+    /**
+     * The step.
+     */
+    step: number,
+    /**
+     * The number of futures that were run.
+     */
+    futures: number,
+    /**
+     * The number of those that end in the violation.
+     */
+    failed: number,
+};
+
+/**
  * A text in every language that the page speaks; the reader refuses a chapter that lacks one.
  */
 export type Words = {
@@ -3076,6 +3389,10 @@ export class Playground {
      */
     bounds(): string[];
     /**
+     * Adds a run that shares `from` steps with the present branch as a new branch, and goes to the fork.
+     */
+    branchLike(text: string, from: number): void;
+    /**
      * All branches.
      */
     branches(): BranchView[];
@@ -3111,6 +3428,13 @@ export class Playground {
      * The clients.
      */
     clients(): ClientFrame[];
+    /**
+     * The code that the present step ran, opened `at` its `handler` or its `invariant`. Before that, the
+     * field `line` goes to where that line next runs after `trace` and `position`, at most `until` a
+     * step, and `field` to where that field of `node` last changed: with `earlier`, before the present
+     * step.
+     */
+    code(fields: string): CodeView;
     /**
      * The present moment.
      */
@@ -3620,6 +3944,15 @@ export function surveyOf(scenario: string, seeds: number): Survey;
 export function transcriptOf(text: string): string;
 
 /**
+ * Answers the field `request`. `violated` and `start` take a scenario's text; `advance`, `scenario`,
+ * `escape` and `picture` are about the analysis that was started last.
+ *
+ * # Errors
+ * The text is invalid or shows no violation, or there is no such request or run.
+ */
+export function whyAnswer(fields: string, text: string): any;
+
+/**
  * The template of a text that the core has said, followed by its values; empty if it has none.
  */
 export function wordingOf(english: string): string[];
@@ -3670,6 +4003,7 @@ export interface InitOutput {
     readonly playground_beginRewriting: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_beginText: (a: number, b: number) => [number, number, number];
     readonly playground_bounds: (a: number) => [number, number, number];
+    readonly playground_branchLike: (a: number, b: number, c: number, d: number) => [number, number];
     readonly playground_branches: (a: number) => [number, number, number];
     readonly playground_can: (a: number, b: any) => [number, number, number];
     readonly playground_caveats: (a: number) => [number, number, number];
@@ -3679,6 +4013,7 @@ export interface InitOutput {
     readonly playground_checks: (a: number) => [number, number, number];
     readonly playground_choose: (a: number, b: number, c: number, d: number) => [number, number];
     readonly playground_clients: (a: number) => [number, number, number];
+    readonly playground_code: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_cursor: (a: number) => [number, number, number];
     readonly playground_cuts: (a: number) => [number, number, number];
     readonly playground_describe: (a: number, b: number, c: number) => [number, number];
@@ -3772,6 +4107,7 @@ export interface InitOutput {
     readonly start: () => void;
     readonly surveyOf: (a: number, b: number, c: number) => [number, number, number];
     readonly transcriptOf: (a: number, b: number) => [number, number, number, number];
+    readonly whyAnswer: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly wordingOf: (a: number, b: number) => [number, number];
     readonly __wbindgen_malloc: (a: number, b: number) => number;
     readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;

@@ -61,6 +61,8 @@ pub mod scenario;
 #[doc(hidden)]
 pub mod timeline;
 #[doc(hidden)]
+pub mod why;
+#[doc(hidden)]
 pub mod world;
 
 #[doc(hidden)]

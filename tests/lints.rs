@@ -429,7 +429,11 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         let protocol =
             source.path.strip_prefix("src/protocols/").and_then(|rest| rest.split('/').next());
         // The language and its editor speak of written protocols only.
-        let own = keys(protocol.unwrap_or("written"));
+        let own = keys(if source.is_below(&["src/why/"]) {
+            "why"
+        } else {
+            protocol.unwrap_or("written")
+        });
         // A template of signs alone is the same in every language.
         for template in templates(&source.text).filter(|text| text.contains(char::is_alphabetic)) {
             count += 1;

@@ -39,8 +39,10 @@ const LATER = [
   ...["overlays", "panels", "forms"].map((name) => `pages/main/${name}`),
   ...["explore", "share", "course", "editor"].map((name) => `features/${name}/${name}`),
   "features/scenarios/scenario",
+  "features/code/code",
   "features/history/open",
   "stage/inbox-buttons",
+  "features/why/why",
 ].map((name) => join(root, `www/${name}.js`));
 const later = {
   name: "later",
@@ -139,6 +141,7 @@ function keepingStageWhole(inputs) {
   const common = [...(hosts[0] ?? [])].filter((path) => hosts.every((modules) => modules.has(path)));
   const imports = common.map((path) => `import ${JSON.stringify(join(root, path.replace(/^replaced:/, "")))};`);
   const lazy = inputs["www/stage/drawing-code.js"]?.imports.map(({ path }) => join(root, path)) ?? [];
+  lazy.push(join(root, "www/embed/code.js"));
   return {
     name: "stage",
     setup({ onLoad }) {

@@ -10,6 +10,8 @@ import { join, resolve } from "node:path";
 import { root } from "./replace.mjs";
 
 const MDBOOK = "0.5.2";
+/** Neither npm nor pip repeats a download whose connection breaks in the middle. */
+const DOWNLOAD = { tries: 3 };
 const isWindows = process.platform === "win32";
 const [home, packed] = process.argv.slice(2).map((path) => resolve(path));
 const sources = join(root, "examples"),
@@ -17,7 +19,7 @@ const sources = join(root, "examples"),
 mkdirSync(home, { recursive: true });
 
 /** Runs a program; what it prints is shown where it fails. */
-function run(what, program, values, { folder = home, env = {} } = {}) {
+function run(what, program, values, { folder = home, env = {}, tries = 1 } = {}) {
   const began = performance.now();
   try {
     execFileSync(program, values, {
@@ -28,7 +30,8 @@ function run(what, program, values, { folder = home, env = {} } = {}) {
     });
   } catch (error) {
     console.error(`${error.stdout ?? ""}${error.stderr ?? ""}\n${what} failed: ${error.message}`);
-    process.exit(1);
+    if (tries === 1) process.exit(1);
+    return run(what, program, values, { folder, env, tries: tries - 1 });
   }
   console.log(`${what}: ${((performance.now() - began) / 1000).toFixed(1)} s`);
 }
@@ -50,20 +53,16 @@ install("python", readFileSync(requirements, "utf8"), () => {
     "venv",
     join(home, "python"),
   ]);
-  run("MkDocs and Sphinx by pip", python, [
-    "-m",
-    "pip",
-    "install",
-    "--quiet",
-    "--no-compile",
-    "--disable-pip-version-check",
-    "--requirement",
-    requirements,
-  ]);
+  run(
+    "MkDocs and Sphinx by pip",
+    python,
+    ["-m", "pip", "install", "--quiet", "--no-compile", "--disable-pip-version-check", "--requirement", requirements],
+    DOWNLOAD,
+  );
 });
 install("npm", readFileSync(join(sources, "package-lock.json"), "utf8"), () => {
   for (const name of ["package.json", "package-lock.json"]) cpSync(join(sources, name), join(home, name));
-  run("VitePress and Vite by npm", "npm", ["ci", "--no-audit", "--no-fund"]);
+  run("VitePress and Vite by npm", "npm", ["ci", "--no-audit", "--no-fund"], DOWNLOAD);
 });
 install("mdbook", MDBOOK, () => {
   const folder = join(home, "mdbook");

@@ -1,36 +1,14 @@
 // Orders a module's functions so that similar ones are neighbours. Gzip looks back only 32 KB, so the module packs
 // better, and no instruction changes.
 
+import { SECTION, leb, sectionOf, sized, text } from "./wasm-bytes.mjs";
+
 /** The length of the byte sequences by which functions are compared, and how far gzip looks back. */
 const GRAM = 6;
 const WINDOW = 30_000;
-const SECTION = { custom: 0, code: 10 };
-
-/** The unsigned LEB128 of a number. @param {number} value @returns {number[]} */
-const leb = (value) => (value < 128 ? [value] : [(value & 127) | 128, ...leb(value >>> 7)]);
-/** @param {number[]} bytes */
-const sized = (bytes) => [...leb(bytes.length), ...bytes];
 
 /** The bodies of a module's own functions. @param {Uint8Array} module */
-function bodiesOf(module) {
-  let at = 8;
-  const number = () => {
-    let value = 0;
-    for (let shift = 0, byte = 128; byte & 128; shift += 7) value |= ((byte = module[at++]) & 127) << shift;
-    return value;
-  };
-  while (at < module.length) {
-    const [id, size] = [module[at++], number()];
-    if (id === SECTION.code) {
-      return Array.from({ length: number() }, () => {
-        const length = number();
-        return module.subarray(at, (at += length));
-      });
-    }
-    at += size;
-  }
-  return [];
-}
+const bodiesOf = (module) => sectionOf(module, SECTION.code, ({ bytes }) => bytes())?.entries ?? [];
 
 /** Each time takes the function of which the largest share is in the window already. @param {Uint8Array[]} bodies */
 function similarFirst(bodies) {
@@ -82,7 +60,6 @@ export function withOrderedNames(module) {
   const order = similarFirst(bodiesOf(module));
   const ranks = [...imported.keys()];
   order.forEach((body, rank) => (ranks[imported.length + body] = imported.length + rank));
-  const text = (words) => sized([...Buffer.from(words)]);
   const names = ranks.flatMap((rank, index) => [...leb(index), ...text(`f${String(rank).padStart(6, "0")}`)]);
   const section = [...text("name"), 1, ...sized([...leb(ranks.length), ...names])];
   return Buffer.concat([module, Buffer.from([SECTION.custom, ...sized(section)])]);

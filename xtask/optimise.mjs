@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { basename, join } from "node:path";
 import { withOrderedNames } from "./function-order.mjs";
 
-/** These are optimised twice, which saves about 0.15 % after gzip. */
+/** These are optimised twice, with their control flow rebuilt in between, which saves about 0.4 % after gzip. */
 const FIRST_LOAD = ["consensus_playground_bg.wasm", "protocol_raft.wasm"];
 
 const [cache, ...paths] = process.argv.slice(2);
@@ -15,6 +15,7 @@ const [cache, ...paths] = process.argv.slice(2);
 const recipe = [
   import.meta.url,
   import.meta.resolve("./function-order.mjs"),
+  import.meta.resolve("./wasm-bytes.mjs"),
   new URL("package.json", import.meta.resolve("binaryen")),
 ].map((url) => readFileSync(new URL(url)));
 
@@ -29,16 +30,18 @@ for (const path of paths) {
     console.log(`Optimising ${basename(path)}`);
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
-    const prepared = FIRST_LOAD.includes(basename(path)) ? await optimised(input, []) : input;
+    const [prepared, firstPasses] = FIRST_LOAD.includes(basename(path))
+      ? [await optimised(input, [], []), ["flatten", "rereloop"]]
+      : [input, []];
     // An interrupted write must not pass for a result.
-    writeFileSync(`${result}.partial`, await optimised(prepared, ["strip-target-features"]));
+    writeFileSync(`${result}.partial`, await optimised(prepared, firstPasses, ["strip-target-features"]));
     renameSync(`${result}.partial`, result);
   }
   writeFileSync(path, readFileSync(result));
 }
 
-/** @param {Uint8Array} input @param {string[]} lastPasses */
-async function optimised(input, lastPasses) {
+/** @param {Uint8Array} input @param {string[]} firstPasses @param {string[]} lastPasses */
+async function optimised(input, firstPasses, lastPasses) {
   const { default: binaryen } = await import("binaryen");
   binaryen.setOptimizeLevel(3);
   binaryen.setShrinkLevel(0);
@@ -50,6 +53,7 @@ async function optimised(input, lastPasses) {
   binaryen.setGenerateStackIR(true);
   binaryen.setOptimizeStackIR(true);
   const module = binaryen.readBinary(input);
+  module.runPasses(firstPasses);
   module.optimize();
   module.runPasses([...lastPasses, "strip-producers"]);
   const ordered = binaryen.readBinary(withOrderedNames(module.emitBinary()));

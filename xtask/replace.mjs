@@ -25,8 +25,10 @@ export const shared = {
 export const LAZY_STYLES = [
   ...["history", "course", "explore", "editor"].map((name) => `features/${name}/${name}.css`),
   "ui/search-report.css",
+  "features/code/code.css",
   "pages/main/forms.css",
   "pages/main/overlays.css",
+  "features/why/why.css",
 ];
 
 /** The libraries that the page ships, by their folder in node_modules. All of CodeMirror's packages have one licence. */
@@ -56,6 +58,15 @@ export function licensed({ outputFiles, metafile }) {
 const GLUE_HELPERS = `
 function checkInstance({ __wbg_inst: instance }) {
   if (instance !== undefined && instance !== __wbg_instance_id) throw new Error("Invalid stale object from previous Wasm instance");
+}
+function passString(text) {
+  return passStringToWasm0(text, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+}
+function stringOrThrow([address, length, error, hasFailed]) {
+  if (hasFailed) throw takeFromExternrefTable0(error);
+  const text = getStringFromWasm0(address, length);
+  wasm.__wbindgen_free(address, length, 1);
+  return text;
 }
 function valueOrThrow([value, error, hasFailed]) {
   if (hasFailed) throw takeFromExternrefTable0(error);
@@ -88,6 +99,11 @@ export const glue = (path) => ({
         /if \(ret\[2\]\) \{\s*throw takeFromExternrefTable0\(ret\[1\]\);\s*\}\s*return takeFromExternrefTable0\(ret\[0\]\);/g,
         "return valueOrThrow(ret);",
       )
+      .replace(/passStringToWasm0\((\w+), wasm\.__wbindgen_malloc, wasm\.__wbindgen_realloc\)/g, "passString($1)")
+      .replace(
+        /let deferred\d+_0;\s*let deferred\d+_1;\s*try \{((?:(?!deferred)[^])*?ret = wasm\..*)[^]*?__wbindgen_free\(deferred.*\s*\}/g,
+        "$1\nreturn stringOrThrow(ret);",
+      )
       .replace(/let ret;\s*(__wbg_call_guard\(\);)\s*ret =/g, "$1 const ret =") + GLUE_HELPERS,
 });
 
@@ -103,6 +119,7 @@ async function sheetOf(path, name) {
 export const EMBEDDED = {
   "www/embed/styles.js": () => sheetOf("www/embed/styles.css", "embedStyles"),
   "www/embed/bands-styles.js": () => sheetOf("www/embed/bands-styles.css", "bandsStyles"),
+  "www/embed/code-styles.js": () => sheetOf("www/embed/code-styles.css", "codeStyles"),
   "www/embed/overlay-styles.js": () => sheetOf("www/embed/overlay-styles.css", "overlayStyles"),
 };
 

@@ -1,27 +1,27 @@
-import{a as l,f as S,n as $,q as g,r as k,t as u,w as d}from"./shared-compare-course-editor-explore-forms-open-overlays-panels-scenario-share.js";import{ib as y}from"./shared.js";var q=64,w=1e4;function N(e,o,t,a){let{id:n,label:i,value:c,commit:r,problem:F}=o,b=s=>s>=t&&s<=(a??1/0),f=(s,E,v)=>{let I=()=>{let h=document.getElementById(n),x=Number(h.value)+s;b(x)&&r(h.value=String(x))},M=!b(Number(c)+s);return $(E,I,{look:"edge step",label:`${i}: ${v}`,title:v,disabled:M})},m=a===null||a-t<=q,B=l`
-    <span class=${m&&"stepper"}>
-      ${m&&f(-1,"−",e.less)}
-      <input type="number" id=${n} min=${t} max=${a} step="1" inputmode="numeric" aria-describedby="${n}-about"
-        aria-invalid=${!!F} .value=${d(n,c)} @change=${u(r)}>
-      ${m&&f(1,"+",e.more)}
-    </span>`;return p(o,B)}function T(e,o){let{id:t,value:a,commit:n,problem:i}=e,c=l`
-    <select id=${t} aria-describedby="${t}-about" aria-invalid=${!!i} @change=${u(n)}>
-      ${g(o,a)}
-    </select>`;return p(e,c)}function _(e,o){let{id:t,value:a,commit:n,problem:i}=e,c=l`
+import{a as l,f as k,j as w,n as u,q as S,r as g,t as p,w as d}from"./shared-compare-course-editor-explore-forms-open-overlays-panels-scenario-share-why.js";import{ib as x}from"./shared.js";var P=(e,t)=>u([w("steps"),e.t("why.ask")],()=>e.emit("why",{property:t}),{look:"primary with-icon",name:"why"});var q=64,N=1e4;function T(e,t,o,i){let{id:n,label:c,value:a,commit:r,problem:B}=t,b=s=>s>=o&&s<=(i??1/0),f=(s,E,h)=>{let I=()=>{let v=document.getElementById(n),y=Number(v.value)+s;b(y)&&r(v.value=String(y))},M=!b(Number(a)+s);return u(E,I,{look:"edge step",label:`${c}: ${h}`,title:h,disabled:M})},$=i===null||i-o<=q,F=l`
+    <span class=${$&&"stepper"}>
+      ${$&&f(-1,"−",e.less)}
+      <input type="number" id=${n} min=${o} max=${i} step="1" inputmode="numeric" aria-describedby="${n}-about"
+        aria-invalid=${!!B} .value=${d(n,a)} @change=${p(r)}>
+      ${$&&f(1,"+",e.more)}
+    </span>`;return m(t,F)}function _(e,t){let{id:o,value:i,commit:n,problem:c}=e,a=l`
+    <select id=${o} aria-describedby="${o}-about" aria-invalid=${!!c} @change=${p(n)}>
+      ${S(t,i)}
+    </select>`;return m(e,a)}function A(e,t){let{id:o,value:i,commit:n,problem:c}=e,a=l`
     <span class="stepper">
-      ${o}
-      <input type="text" id=${t} inputmode="decimal" autocomplete="off" spellcheck="false"
-        aria-describedby="${t}-about" aria-invalid=${!!i} .value=${d(t,a)}
-        @change=${u(r=>n(r.trim()))}>
-    </span>`;return p(e,c)}function R(e,o){return _(e,$(o,()=>e.commit(String(1+Math.floor(Math.random()*w)))))}function V(e){let{id:o,value:t,commit:a,problem:n}=e,i=l`
-    <label class="tick" for=${o}>
-      <input type="checkbox" id=${o} aria-describedby="${o}-about" aria-invalid=${!!n}
-        .checked=${S(t!=="")} @change=${u((c,{checked:r})=>a(r?"true":""))}>
-    </label>`;return p(e,i)}function X(e,o,{id:t,text:a,range:n},i){let c={...i,label:y(t,o),text:a};return n.choice?T(c,k(n.choice)):N(e,c,...n.number??[0,0])}function p({id:e,label:o,text:t,unit:a,problem:n,effect:i},c){return l`
+      ${t}
+      <input type="text" id=${o} inputmode="decimal" autocomplete="off" spellcheck="false"
+        aria-describedby="${o}-about" aria-invalid=${!!c} .value=${d(o,i)}
+        @change=${p(r=>n(r.trim()))}>
+    </span>`;return m(e,a)}function z(e,t){return A(e,u(t,()=>e.commit(String(1+Math.floor(Math.random()*N)))))}function C(e){let{id:t,value:o,commit:i,problem:n}=e,c=l`
+    <label class="tick" for=${t}>
+      <input type="checkbox" id=${t} aria-describedby="${t}-about" aria-invalid=${!!n}
+        .checked=${k(o!=="")} @change=${p((a,{checked:r})=>i(r?"true":""))}>
+    </label>`;return m(e,c)}function G(e,t,{id:o,text:i,range:n},c){let a={...c,label:x(o,t),text:i};return n.choice?_(a,g(n.choice)):T(e,a,...n.number??[0,0])}function m({id:e,label:t,text:o,unit:i,problem:n,effect:c},a){return l`
     <div class="setting">
-      <label for=${e}>${o}${a&&l`<small class="quiet"> ${a}</small>`}</label>
-      ${c}
-      <p class="quiet about" id="${e}-about" ?hidden=${!t}>${t}</p>
+      <label for=${e}>${t}${i&&l`<small class="quiet"> ${i}</small>`}</label>
+      ${a}
+      <p class="quiet about" id="${e}-about" ?hidden=${!o}>${o}</p>
       <p class="problem" role="alert">${n}</p>
-      <p class="effect" role="status">${i}</p>
-    </div>`}export{N as a,T as b,_ as c,R as d,V as e,X as f};
+      <p class="effect" role="status">${c}</p>
+    </div>`}export{P as a,T as b,_ as c,A as d,z as e,C as f,G as g};

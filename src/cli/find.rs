@@ -350,7 +350,8 @@ fn query_claim(token: &str) -> Option<Claim> {
     if get("protocol").is_some() {
         // An embed's own parameters are not about the run.
         let looks = [
-            "at", "autoplay", "loop", "speed", "controls", "height", "loading", "poster", "program",
+            "at", "autoplay", "loop", "speed", "controls", "height", "loading", "poster",
+            "program", "code",
         ];
         let is_run = |part: &&str| !looks.contains(&part.split('=').next().unwrap_or_default());
         return Some(Claim::Query(query.split('&').filter(is_run).collect::<Vec<_>>().join("&")));

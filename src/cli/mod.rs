@@ -24,6 +24,7 @@ mod sweep;
 mod task;
 mod terminal;
 mod watch;
+mod why;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -104,6 +105,9 @@ enum Command {
     /// Run randomised simulation tests: inject faults, repair them, and check safety and progress.
     #[command(after_help = sweep::ENDS)]
     Sweep(sweep::SweepArguments),
+    /// Explain a violation: its causal past, when the run was lost, and what would have saved it.
+    #[command(after_help = why::ENDS)]
+    Why(why::WhyArguments),
     /// Check recorded client histories against consistency models.
     History(history::HistoryArguments),
     /// Check the scenarios and links in Markdown or HTML, a scenario, a chapter, or a protocol or task.
@@ -187,6 +191,7 @@ pub fn main() -> ExitCode {
         Some(Command::Link { file, json }) => run::link(&file, json),
         Some(Command::Show { link, json }) => run::show(&link, json),
         Some(Command::Sweep(arguments)) => sweep::sweep(&arguments),
+        Some(Command::Why(arguments)) => why::why(&arguments),
         Some(Command::History(arguments)) => history::history(&arguments),
         Some(Command::Check(arguments)) => check::check(&arguments),
         Some(Command::Explore(arguments)) => explore::explore(&arguments).map(Ending::from),

@@ -172,6 +172,6 @@ pub(super) fn show(source: &str, as_json: bool) -> Result<Ending, BadInput> {
     Ok(Ending::Held)
 }
 
-fn decode(source: &str) -> Result<Link, BadInput> {
+pub(super) fn decode(source: &str) -> Result<Link, BadInput> {
     link::decode(source).map_err(|error| BadInput(format!("the link: {error}")))
 }

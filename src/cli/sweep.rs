@@ -152,6 +152,9 @@ fn tell(protocol: &str, without: &[String], option: &str, found: &Found) {
         say!("seed {}: {}", run.seed, run.failure.as_deref().unwrap_or_default());
         say!("  replay: consensus-playground run --link '{link}'");
     }
+    if !found.failures.is_empty() {
+        say!("`consensus-playground why LINK` reduces a failing run and explains it.");
+    }
     say!(
         "{protocol}: {} seeds, {} actions, {} operations answered, {} of {} client histories checked, \
          {} failed",

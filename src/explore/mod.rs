@@ -35,7 +35,7 @@ pub use request::{
     ANSWERED, CONVERGED, Goal, Hunt, OFFERS_MAX, Plan, Properties, Reductions, Request,
     SearchOptions, UNREPAIRED, WAIT_MS, goal_of, hunt, hunts, options,
 };
-pub(crate) use request::{LIVENESS, leads, surprise_of};
+pub(crate) use request::{LIVENESS, leads, liveness::difference, surprise_of};
 pub use result::{
     After, Caption, Exploration, ExplorationView, FoundRun, PRUNED, Story, add_second_client,
     after, minimise, open, run_caveats, run_of, search_caveats, searchable, tell, tell_with,

@@ -147,6 +147,28 @@ impl ActionKind {
     pub fn at(self, at_ms: u64) -> Action {
         Action { at_ms, kind: self }
     }
+
+    /// The message that it is about.
+    pub(crate) fn message(&self) -> Option<MessageId> {
+        match self {
+            ActionKind::Deliver(message)
+            | ActionKind::Drop(message)
+            | ActionKind::Duplicate(message)
+            | ActionKind::Delay { message, .. } => Some(*message),
+            _ => None,
+        }
+    }
+
+    /// Makes it about another message, if it is about one.
+    pub(crate) fn set_message(&mut self, to: MessageId) {
+        match self {
+            ActionKind::Deliver(message)
+            | ActionKind::Drop(message)
+            | ActionKind::Duplicate(message)
+            | ActionKind::Delay { message, .. } => *message = to,
+            _ => {}
+        }
+    }
 }
 
 /// Declares the inputs of actions: a field for the value of each, and a name for it.

@@ -38,6 +38,7 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<session::design::DesignView>();
     types.visit::<session::versions::VersionsView>();
     types.visit::<session::design::OpenChoice>();
+    types.visit::<session::code::CodeView>();
     types.visit::<session::lasso::Lasso>();
     types.visit::<explore::SearchReport>();
     types.visit::<session::setup::Setup>();
@@ -60,5 +61,8 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<course::Quiz>();
     types.visit::<course::StepReason>();
     types.visit::<crate::experiments::survey::Survey>();
+    types.visit::<crate::why::Report>();
+    types.visit::<crate::why::Escape>();
+    types.visit::<crate::why::picture::Picture>();
     types.check("src/page/types.d.ts");
 }

@@ -6,6 +6,7 @@
 //! rebuilds them from their link.
 
 mod bands;
+mod code;
 mod course;
 mod design;
 mod editing;
@@ -13,6 +14,7 @@ mod explorer;
 mod judging;
 mod lanes;
 mod opening;
+mod why;
 mod writing;
 
 use std::sync::Once;
@@ -90,7 +92,8 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 8] = ["more", "judge", "explore", "course", "qr", "bands", "lanes", "design"];
+const PARTS: [&str; 10] =
+    ["more", "judge", "explore", "course", "why", "qr", "bands", "lanes", "design", "code"];
 
 /// Tells that the code that judges histories is there from now on.
 #[wasm_bindgen(js_name = judgeLoaded)]

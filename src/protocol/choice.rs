@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use super::{Context, Protocol, TimerChange};
+use super::{Context, Definition, Protocol, TimerChange};
 use crate::model::command::OUTCOMES_MAX;
 use crate::model::ids::NodeId;
 
@@ -60,6 +60,7 @@ pub(crate) struct Oracle<'a> {
     pub is_searched: bool,
     /// How often the node has restarted.
     pub restarts: u32,
+    pub definition: &'a Option<Definition>,
 }
 
 /// The outcomes to set in order to get the combination after these choices; `None` after the last one.

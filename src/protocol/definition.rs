@@ -10,7 +10,7 @@ use crate::model::operation::Text;
 use crate::protocol::Opaque;
 use crate::protocol::Sheet;
 use crate::protocol::machine::Machine;
-use crate::protocol::source_code::SourceCode;
+use crate::protocol::source_code::{Debugger, SourceCode};
 #[cfg(not(target_arch = "wasm32"))]
 use crate::protocol::{Protocol, machine::Typed};
 use consistency::Model;
@@ -39,9 +39,11 @@ pub struct Definition {
 }
 
 /// What a checker must know of a text beside its descriptor.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Declarations {
     pub code: Option<Arc<dyn SourceCode>>,
+    /// Only in the copy of a world in which a step is traced.
+    pub debugger: Option<Arc<dyn Debugger>>,
     /// The value of `budget(…)`.
     pub budget: Option<Budget>,
     /// True if a property has the input `messages`.

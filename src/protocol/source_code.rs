@@ -4,7 +4,7 @@
 use std::any::Any;
 use std::sync::Arc;
 
-use language::{Handler, Program};
+use language::{Environment, Event, Graph, Handler, Program, Step, Surroundings};
 
 use super::cluster::ClusterState;
 use super::{Context, Opaque, Protocol};
@@ -21,6 +21,18 @@ pub(crate) type GhostVariables = Option<Arc<HashedValues>>;
 pub(crate) struct HashedValues {
     pub values: Opaque,
     pub hash: u64,
+}
+
+/// Runs handlers in place of [`Program::step`], with the same results. It is a trait so that tracing stays in
+/// a WebAssembly module of its own.
+pub(crate) trait Debugger: Send + Sync {
+    fn step(
+        &self,
+        id: NodeId,
+        call: (&Graph, &Event<'_>),
+        surroundings: Surroundings<'_>,
+        environment: Environment<'_>,
+    ) -> Step;
 }
 
 /// Source code that has been read.
@@ -49,6 +61,16 @@ pub(crate) trait SourceCode: Send + Sync {
     fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, String>;
     /// Why a property is false, with the nodes to blame.
     fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<String>;
+    /// Gives `visit` what a property sees.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    fn with_inputs(
+        &self,
+        property: &Handler,
+        cluster: ClusterState<'_>,
+        visit: &mut dyn FnMut(&language::Snapshot<'_>, Surroundings<'_>),
+    );
+    /// The fields of a node; of a crashed one, those with which it would start.
+    fn state(&self, id: NodeId, cluster: ClusterState<'_>) -> Arc<Graph>;
     /// A hash of all that properties can see of a node, or of the disk of a crashed one.
     fn node_projection(&self, id: NodeId, nodes: u16, state: &dyn Any) -> u64;
     /// The same for a message.

@@ -7,6 +7,7 @@ mod checkpoints;
 mod diagram;
 mod expectations;
 mod export;
+mod failing_goal;
 mod mermaid;
 mod open;
 mod replay;
@@ -169,6 +170,11 @@ impl Timeline {
     pub fn action(&self, branch: BranchId, index: u64) -> Option<&Action> {
         let owner = self.branch(self.owner(branch, index));
         owner.actions.get((index - owner.start()) as usize)
+    }
+
+    /// The first actions of a branch.
+    pub(crate) fn actions(&self, branch: BranchId, count: u64) -> Vec<Action> {
+        (0..count).filter_map(|index| self.action(branch, index).cloned()).collect()
     }
 
     /// The branch that holds the action after `index` on the path to `branch`.

@@ -5,7 +5,7 @@ use super::{BranchId, Moment, Timeline};
 use crate::model::action::{Action, ActionKind};
 use crate::model::ids::{RuleId, RuleSet};
 use crate::scenario::run::{self, Driver, matching, selector_of, verb_on};
-use crate::scenario::{MessageVerb, Pace, Selector, Step};
+use crate::scenario::{MessageVerb, Pace, Scenario, Selector, Step};
 use crate::world::{Refusal, World};
 
 /// The most actions that are played to learn from where on a rule keeps a promise.
@@ -70,6 +70,22 @@ impl Timeline {
             let Some((parent, at)) = holder.parent else { return found };
             (id, bound) = (parent, bound.min(at));
         }
+    }
+
+    /// The rules that are off or were, and may protect an invariant.
+    pub(crate) fn suspected_rules(&self, invariant: u8) -> RuleSet {
+        let sheet = self.scenario.sheet();
+        let mut off = self.world.rules_off_anywhere();
+        self.missed(self.cursor).iter().for_each(|(_, rules)| off.0 |= rules.0);
+        // Source code does not say what its rules are there for.
+        let is_untold = sheet.rules.iter().all(|rule| rule.protects.is_empty());
+        let (id, mut suspected) = (sheet.invariants[usize::from(invariant)].id, RuleSet::default());
+        for (place, rule) in (0..).map(RuleId).zip(sheet.rules) {
+            if off.contains(place) && (is_untold || rule.protects.contains(&id)) {
+                suspected.insert(place);
+            }
+        }
+        suspected
     }
 
     /// The rules, of those given, with which the present run keeps the promise that it has broken, and from
@@ -155,6 +171,26 @@ impl Timeline {
         perform(self, pace, rule, &deeds);
         self.seek(self.cursor.branch, from);
         Ok(())
+    }
+
+    /// Adds the run of another scenario as a branch, and goes to its beginning. The first `from` actions of
+    /// that run are those of the present branch.
+    ///
+    /// # Errors
+    /// The scenario cannot be run, it begins in another way, or a bound is reached.
+    pub fn branch_like(&mut self, other: Scenario, from: u64) -> Result<(), String> {
+        let other = Timeline::open(other).map_err(|error| error.to_string())?;
+        let fork = self.world_at(self.cursor.branch, from);
+        if fork.fingerprint() != other.world_at(BranchId(0), from).fingerprint() {
+            return Err("the run has changed".to_owned());
+        }
+        self.seek(self.cursor.branch, from);
+        // An escape may be the run without its last steps.
+        self.start_branch().map_err(|refusal| refusal.to_string())?;
+        let mut actions = (from..).map_while(|index| other.action(BranchId(0), index));
+        let result = actions.try_for_each(|action| self.act(action));
+        self.seek(self.cursor.branch, from);
+        result.map_err(|refusal| refusal.to_string())
     }
 
     /// The actions, counted from one, that crashed or woke a node.

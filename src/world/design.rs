@@ -157,7 +157,7 @@ impl World {
     }
 
     /// Once finding out has taken the work of a whole action, all further actions count as possible.
-    fn may_have_effect(&self, node: NodeId, kind: &ActionKind, work: &mut u64) -> bool {
+    pub(crate) fn may_have_effect(&self, node: NodeId, kind: &ActionKind, work: &mut u64) -> bool {
         let mut next = self.check(kind).ok().map(|()| Vec::new());
         while let Some(outcomes) = next {
             if *work > super::bounds::ACTION_WORK_MAX {

@@ -109,6 +109,7 @@ impl World {
                 down: &down,
                 is_searched: self.is_searched,
                 restarts: slot.boots.saturating_sub(1),
+                definition: &self.config.definition,
             },
             effects,
         };

@@ -15,6 +15,7 @@ mod coverage;
 pub(crate) mod describe;
 mod design;
 mod explored;
+mod fork;
 mod handling;
 mod info;
 mod lying;
@@ -27,6 +28,8 @@ pub mod repair;
 mod ruled;
 mod schedule;
 mod timers;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod tracing;
 pub mod workload;
 
 pub use client::{Client, OpenOperation};

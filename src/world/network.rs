@@ -172,11 +172,17 @@ impl Network {
 
     /// Makes a message arrive later.
     pub fn delay(&mut self, id: MessageId, now_ms: u64, by_ms: u32) {
+        if let Some(&Envelope { due_ms, lost, .. }) = self.get(id) {
+            self.set_fate(id, due_ms.max(now_ms) + u64::from(by_ms), lost);
+        }
+    }
+
+    /// Sets when a message is due, and whether it is lost then.
+    pub fn set_fate(&mut self, id: MessageId, due_ms: u64, lost: bool) {
         if let Some(place) = self.place(id) {
             let envelope = Arc::make_mut(&mut self.in_flight[place].1);
-            let before_ms = envelope.due_ms;
-            let due_ms = before_ms.max(now_ms) + u64::from(by_ms);
-            envelope.due_ms = due_ms;
+            let before_ms = std::mem::replace(&mut envelope.due_ms, due_ms);
+            envelope.lost = lost;
             self.forget(id, before_ms);
             self.expect(id, due_ms);
         }

@@ -9,7 +9,7 @@ import { browser, hold, open, server, showPanel, useBrowser } from "./lib.mjs";
 const AXE = readFileSync("node_modules/axe-core/axe.min.js", "utf8");
 const SCENARIO = "?scenario=raft/leader-election";
 const LOOKS = { light: { colorScheme: "light" }, dark: { colorScheme: "dark" }, forced: { forcedColors: "active" } };
-const TABS = ["inspector", "settings", "rules", "checks", "consistency", "explore", "scenario", "share"];
+const TABS = ["inspector", "settings", "rules", "checks", "consistency", "explore", "scenario", "share", "code"];
 
 useBrowser();
 
@@ -35,7 +35,7 @@ for (const [look, options] of Object.entries(LOOKS)) {
     await page.keyboard.press("Shift");
     for (const tab of TABS) {
       await showPanel(page, tab);
-      await page.locator(`#panel-${tab} .panel`).first().waitFor();
+      await page.locator(`#panel-${tab} :is(.panel, .code-viewer)`).first().waitFor();
       await idle(page);
       found.push(...(await faults(page, tab)));
     }

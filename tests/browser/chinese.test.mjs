@@ -64,7 +64,7 @@ for (const scenario of SCENARIOS) {
     assert.equal(await page.evaluate(() => document.documentElement.lang), "zh-Hans");
     await pause(page);
     // A node's state comes last: it stays open for what follows.
-    const panels = ["settings", "scenario", "rules", "checks", "consistency", "explore", "share", "inspector"];
+    const panels = ["settings", "scenario", "rules", "checks", "consistency", "explore", "share", "code", "inspector"];
     for (let moment = 0; moment <= MOMENTS; moment++) {
       await page.evaluate((share) => {
         probe.seek(Math.floor(probe.frame.cursor.length * share), probe.frame.cursor.branch);

@@ -20,6 +20,7 @@ const VALUES = {
   autoplay: ["", "true", "1", "yes", "false", "0", "no", "autoplay", "perhaps"],
   loop: ["", "perhaps"],
   program: ["", "perhaps"],
+  code: ["", "perhaps"],
   speed: ["0.25", "8", "fast"],
   controls: ["all", "watch", "play", "none", "some"],
   theme: ["auto", "light", "dark", "blue"],

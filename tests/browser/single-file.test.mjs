@@ -179,3 +179,10 @@ test("it speaks Chinese, too", async () => {
   calm();
   await page.close();
 });
+
+test("it explains a violation in a worker", async () => {
+  const { page, calm } = await visit("?scenario=paxos/late-accept-without-the-rule&why");
+  await page.locator(".why-drawing").getByText("no sampled future escapes").waitFor();
+  calm();
+  await page.close();
+});

@@ -18,6 +18,7 @@ mod sample;
 #[path = "../common/scratch.rs"]
 mod scratch;
 mod tasks;
+mod why;
 
 /// Waits for a condition in another process, and fails if it does not come within two minutes.
 #[cfg(target_os = "linux")]

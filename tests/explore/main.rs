@@ -21,3 +21,4 @@ mod sample;
 mod slices;
 mod spin;
 mod symmetry;
+mod why;

@@ -40,7 +40,7 @@ const MESSAGES = 20;
 const NUMBERS_OF_A_MESSAGE = 9;
 
 const table = (name) => JSON.parse(read(`words/zh/${name}.json`));
-const tables = new Map([...protocols, COMMON].map((name) => [name, table(name)]));
+const tables = new Map([...protocols, COMMON, "why"].map((name) => [name, table(name)]));
 const translatorOf = (protocol) => new Translator(wordingOf, tables.get(protocol), tables.get(COMMON));
 /** The sentences of the scenarios. @type {Set<string>} */
 const heard = new Set();

@@ -122,6 +122,7 @@ export class Playground {
   missed = this.#method("missed");
   preventions = this.#method("preventions");
   replayWith = this.#method("replayWith");
+  branchLike = this.#method("branchLike");
   searchText = this.#method("searchText");
   searchStart = this.#method("searchStart");
   checkStart = this.#method("checkStart");
@@ -133,6 +134,9 @@ export class Playground {
   knownCounterexamples = this.#method("knownCounterexamples");
   after = this.#method("after");
   checkPlan = this.#method("checkPlan");
+
+  // In `part_code`
+  code = this.#method("code");
 
   // In `part_design`
   design = this.#method("design");

@@ -10,7 +10,8 @@
  * @typedef {{name: string, found: string, expected: `embed.expected.${string}`}} Diagnostic `expected` is the key of a sentence
  * @typedef {{source: Source | null, consistency: string | null, at: Moment, autoplay: boolean, loop: boolean, speed: number,
  *   controls: Controls, theme: "auto"|"light"|"dark", lang: "en"|"zh"|null, language: "en"|"zh", height: number | null,
- *   loading: Loading, poster: string | null, program: boolean, view: "figure"|"circle"|"lanes", diagnostics: Diagnostic[]}} EmbedOptions
+ *   loading: Loading, poster: string | null, program: boolean, code: boolean,
+ *   view: "figure"|"circle"|"lanes", diagnostics: Diagnostic[]}} EmbedOptions
  */
 
 export const ATTRIBUTES = /** @type {const} */ ([
@@ -31,9 +32,10 @@ export const ATTRIBUTES = /** @type {const} */ ([
   "program",
   "view",
   "consistency",
+  "code",
 ]);
 
-export const HEIGHT = Object.freeze({ usual: 440, consistency: 740, least: 200, most: 2000 });
+export const HEIGHT = Object.freeze({ usual: 440, code: 700, consistency: 740, least: 200, most: 2000 });
 const SPEED = Object.freeze({ least: 0.25, most: 8 });
 const INDEX_MAX = 100_000;
 const MS_MAX = 10_000_000;
@@ -97,6 +99,7 @@ export function readAttributes(get, around) {
     autoplay: flag("autoplay"),
     loop: flag("loop"),
     program: flag("program"),
+    code: flag("code"),
     view: word("view", /** @type {"figure"|"circle"|"lanes"} */ ("figure"), "circle", "lanes"),
     speed: value("speed", 1, (found) => {
       const speed = /^\d*\.?\d+$/.test(found) ? Number(found) : NaN;

@@ -40,6 +40,7 @@ function upgrade() {
       run.setAttribute("program", "");
       run.setAttribute("height", String(HEIGHT.withProgram));
     }
+    if (/^\s*program\b.*# *stepped\s*$/m.test(code.textContent ?? "")) run.setAttribute("code", "");
     block.dataset.consensus = "";
     block.hidden = true;
     // A block that cannot be played stays readable.

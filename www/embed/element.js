@@ -119,7 +119,8 @@ export class ConsensusPlayground extends HTMLElementOrNone {
 
   /** The height at which nothing is cramped, in CSS pixels. */
   get wantedHeight() {
-    return this.#player?.wantedHeight() ?? this.#options().height ?? HEIGHT.usual;
+    const { height, code } = this.#options();
+    return code ? (height ?? HEIGHT.code) : (this.#player?.wantedHeight() ?? height ?? HEIGHT.usual);
   }
 
   #options() {
@@ -129,7 +130,8 @@ export class ConsensusPlayground extends HTMLElementOrNone {
 
   /** @param {EmbedOptions} options */
   #size(options) {
-    const height = options.height ?? (options.consistency === null ? null : HEIGHT.consistency);
+    const height =
+      options.height ?? (options.consistency !== null ? HEIGHT.consistency : options.code ? HEIGHT.code : null);
     if (this.#frame) this.#frame.style.height = height === null ? "" : `${height}px`;
   }
 

@@ -24,8 +24,11 @@ function fetchSheet() {
  * @param {ShadowRoot} root
  */
 export function addInteraction(stage, app, root) {
-  const adoptStyles = async () =>
-    (root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, await fetchSheet()])]);
+  const adoptStyles = async () => {
+    // Other sheets may be adopted meanwhile.
+    const sheet = await fetchSheet();
+    root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, sheet])];
+  };
   const overlays = new OverlayLoader(app, () => import("../stage/menus-and-forms.js"), adoptStyles, root);
   new StageControls(stage, app, overlays, () => overlays.module !== null);
 

@@ -25,6 +25,8 @@ import { addInteraction } from "./interaction.js";
 /** From these sizes down some of what is beside the picture is left out. */
 const NARROW = 520;
 const LOW = 360;
+/** From this width up the code stands beside the picture. */
+const WIDE = 860;
 /** The size of a comfortable picture. */
 const PICTURE = { perWidth: 0.6, least: 250, most: 420 };
 /** The width of letters, whatever font a reader has: those of Latin, and those of Chinese. */
@@ -48,6 +50,8 @@ export class Player {
   #source = "";
   /** The sentences that the run has. @type {import("../core/types.js").Words[]} */
   #notes = [];
+  /** Null until the code is asked for. @type {Promise<void> | null} */
+  #codeLoading = null;
   /** Called when there is a run, before anybody else hears of it. */
   whenOpen = () => {};
 
@@ -88,7 +92,18 @@ export class Player {
     this.nodes = h("ul", { class: "unseen" });
     this.bar = h("div", { class: "bar", part: "bar", role: "toolbar" });
     this.program = h("pre", { class: "program", part: "program", role: "group", tabindex: "0", hidden: true });
-    this.parts = [this.head, this.diagnostics, this.error, this.picture, this.nodes, this.room, this.bar, this.program];
+    this.code = h("div", { class: "code", part: "code", hidden: true });
+    this.parts = [
+      this.head,
+      this.diagnostics,
+      this.error,
+      this.picture,
+      this.nodes,
+      this.room,
+      this.bar,
+      this.program,
+      this.code,
+    ];
     const offer = /** @type {HTMLElement | null} */ (frame.querySelector(".offer"));
     for (const other of [...frame.children]) if (other !== offer) other.remove();
     frame.append(...this.parts);
@@ -175,13 +190,24 @@ export class Player {
     const app = this.#app;
     try {
       const text = await callCoreAsync(
-        () => (this.options.program && !app.closed && app.run.playground?.program()) || "",
+        () => (this.options.program && !this.options.code && !app.closed && app.run.playground?.program()) || "",
       );
       this.program.textContent = text;
       this.program.hidden = text === "";
+      if (this.options.code) await this.#loadCode();
+      this.code.hidden = !this.options.code;
+      app.changed();
     } catch (error) {
       if (!app.closed) this.#showError(error);
     }
+  }
+
+  #loadCode() {
+    this.#codeLoading ??= import("./code.js").then(({ addCode }) =>
+      addCode(this.code, this.#app, () => !this.stage.watched),
+    );
+    this.#codeLoading.catch(() => (this.#codeLoading = null));
+    return this.#codeLoading;
   }
 
   play() {
@@ -271,6 +297,7 @@ export class Player {
     const observer = new ResizeObserver(() => {
       const { frame } = this;
       frame.classList.toggle("narrow", frame.clientWidth < NARROW);
+      frame.classList.toggle("wide", frame.clientWidth >= WIDE);
       frame.classList.toggle("small", frame.clientHeight < LOW);
       if (width !== frame.clientWidth) this.#makeRoom();
       width = frame.clientWidth;

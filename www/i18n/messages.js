@@ -131,6 +131,12 @@ export class Translator {
     }
   }
 
+  /** A translator that falls back on a feature's table, and that says ids by their names. @param {Table} table */
+  with(table) {
+    const own = { names: this.names, words: Object.fromEntries(this.#words) };
+    return new Translator(this.#wordingOf, own, table, { names: {}, words: this.names });
+  }
+
   /**
    * Translates a sentence, a word or a list of the core. Text that no table knows stays as it is.
    * @param {string} text
@@ -301,7 +307,7 @@ const tables = new Map();
  * @param {string} name
  * @param {TextOf} textOf
  */
-function tableOf(name, textOf) {
+export function tableOf(name, textOf) {
   let table = tables.get(name);
   if (!table) {
     table = textOf(`words/zh/${name}.json`).then((text) => {

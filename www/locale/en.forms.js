@@ -58,6 +58,7 @@ export default {
   "card.replay": "Replay with the rule on",
   "card.shortest": "Find the shortest counterexample",
   "card.settings": "Look at the settings",
+  "card.code": "Show in the code",
   "card.protocol": "Change the protocol",
   "card.goOn": "Go on anyway",
   "card.share": "Share this step",

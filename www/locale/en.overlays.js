@@ -52,6 +52,12 @@ export default {
   "write.delete": "Delete it",
   "write.holds": "Save or cancel your text before you play the run.",
 
+  "why.ask": "Why did it break?",
+  "why.askShort": "Why?",
+  "why.back": "Back to Why",
+  "tabs.code": "Code",
+  "code.open": "Step through the code",
+  "code.openBuiltIn": "Rules and changes of this step",
   "protocol.edit": "Edit protocol",
 
   "more.history": "Check a history",

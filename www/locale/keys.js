@@ -3,6 +3,7 @@
 /**
  * The keys of all English tables. A new table gets a line here.
  * @typedef {(
+ *   | keyof typeof import("./en.code.js").default
  *   | keyof typeof import("./en.compare.js").default
  *   | keyof typeof import("./en.consistency.js").default
  *   | keyof typeof import("./en.course.js").default
@@ -21,6 +22,7 @@
  *   | keyof typeof import("./en.editor.js").default
  *   | keyof typeof import("./en.share.js").default
  *   | keyof typeof import("./en.steps.js").default
+ *   | keyof typeof import("./en.why.js").default
  *   | keyof typeof import("./en.workloads.js").default
  * )} Key
  */

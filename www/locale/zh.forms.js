@@ -59,6 +59,7 @@ export default {
   "card.replay": "开启规则，重新播放",
   "card.shortest": "寻找最短的反例",
   "card.settings": "查看设置",
+  "card.code": "在代码中查看",
   "card.protocol": "修改协议",
   "card.goOn": "继续播放",
   "card.share": "分享这一步",

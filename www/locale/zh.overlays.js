@@ -53,6 +53,12 @@ export default {
   "write.delete": "删除",
   "write.holds": "请先保存或取消正在写的内容，然后再播放。",
 
+  "why.ask": "为什么出错？",
+  "why.askShort": "为什么？",
+  "why.back": "返回原因分析",
+  "tabs.code": "代码",
+  "code.open": "逐行执行代码",
+  "code.openBuiltIn": "这一步的规则与变化",
   "protocol.edit": "编辑协议",
 
   "more.history": "检查历史记录",

@@ -4,7 +4,8 @@
  * @typedef {object} PanelRequest what a panel is asked to do as it opens
  * @property {string} [without] explore: the rule to switch off; empty for none
  * @property {boolean} [start] explore: begin the search at once
- * @property {boolean} [focus] protocol: give the editor the focus
+ * @property {"handler" | "invariant"} [at] code: what to show on the step of a violation
+ * @property {boolean} [focus] protocol, code: take the focus
  * @property {number} [line] protocol: the line to show
  * @property {import("../core/search/search.js").Search} [search] protocol: mark what this search has reached
  */

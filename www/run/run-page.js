@@ -14,6 +14,7 @@ import { UndoStack } from "./undo.js";
  * @property {void} undo the undo stack changed
  * @property {void} pace the scheduling mode changed
  * @property {void} title
+ * @property {{property: string}} why the user asks why a property is violated; empty for the first violation
  * @property {void} headline
  * @property {string} line a setup line was changed; empty if a change was taken back
  * @property {void} saved the run has a new recovery point, and a name if it is the user's own

@@ -179,9 +179,10 @@ export class Run extends Simulation {
    * Continues with another playground of the same run.
    * @param {Playground} playground
    * @param {boolean} [saves] false to leave the recovery point for later, since it takes time
+   * @param {import("./page.js").PageEvents["open"]} [detail] for a retained playground of another run
    */
-  resume(playground, saves) {
-    this.#show(playground, { isSame: true }, saves);
+  resume(playground, saves, detail = { isSame: true }) {
+    this.#show(playground, detail, saves);
   }
 
   /**

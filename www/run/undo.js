@@ -58,7 +58,7 @@ export class UndoStack {
 
   /**
    * Records an action that was just applied.
-   * @param {Action} action
+   * @param {Action | null} action null for steps that the schedule picked
    * @param {Cursor} before
    * @param {boolean} wasModified
    */
@@ -66,7 +66,7 @@ export class UndoStack {
     const { branch, index, length } = this.page.run.frame.cursor;
     // An action that was recorded anyway changes nothing.
     if (branch === before.branch && length === before.length) return;
-    this.push(() => this.#rewind(before), wasModified, { action, branch, index });
+    this.push(() => this.#rewind(before), wasModified, action && { action, branch, index });
   }
 
   /**

@@ -46,6 +46,7 @@ const PARTS: &[Part] = &[
             "playground_beginLink",
             "playground_beginRewriting",
             "playground_bounds",
+            "playground_branchLike",
             "playground_caveats",
             "playground_changed",
             "playground_checkStart",
@@ -145,6 +146,7 @@ const PARTS: &[Part] = &[
             "surveyOf",
         ],
     },
+    Part { id: "why", exports: &["whyAnswer"] },
     Part { id: "qr", exports: &["playground_qrModules"] },
     Part { id: "bands", exports: &["bandsOf"] },
     Part { id: "lanes", exports: &["playground_lanes"] },
@@ -158,6 +160,7 @@ const PARTS: &[Part] = &[
             "playground_openChoice",
         ],
     },
+    Part { id: "code", exports: &["playground_code"] },
 ];
 
 /// File names, with `/` after a folder, and their bytes.
@@ -257,6 +260,8 @@ fn make(project: &Project) -> Result<Files> {
     shell.remove_path(&apart)?;
     let Split { core, others } = split(&linked(project)?, PARTS)?;
     bind("consensus_playground", &core, &bound)?;
+    let (module, glue) = (bound.join(MODULE), bound.join(GLUE[0]));
+    cmd!(shell, "node xtask/import-names.mjs {module} {glue}").quiet().run()?;
     for (name, module) in &others {
         shell.write_file(apart.join(format!("{name}.wasm")), module)?;
     }

@@ -55,8 +55,11 @@ pub fn npm_packages(project: &Project) -> Result<()> {
         return Ok(());
     }
     println!("node_modules/ is missing or older than package-lock.json: installing.");
-    cmd!(shell, "{NPM} ci --no-audit --no-fund")
-        .run()
+    // npm does not repeat a download whose connection breaks in the middle.
+    let install = || cmd!(shell, "{NPM} ci --no-audit --no-fund").run();
+    install()
+        .or_else(|_| install())
+        .or_else(|_| install())
         .context("`npm ci` failed; the message above says why")
 }
 

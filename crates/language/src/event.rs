@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::problem::{Checked, Problem, Spot, perhaps, problem};
 use crate::program::Program;
-use crate::run::{Run, Stop};
+use crate::run::{Observer, Run, Stop};
 use crate::value::{Graph, Object, Value};
 use stdx::worded;
 
@@ -305,11 +305,22 @@ impl Program {
         surroundings: Surroundings<'_>,
         environment: Environment<'_>,
     ) -> Step {
+        self.observed_step(node, event, surroundings, environment, ())
+    }
+
+    pub(crate) fn observed_step(
+        &self,
+        node: &Node,
+        event: &Event<'_>,
+        surroundings: Surroundings<'_>,
+        environment: Environment<'_>,
+        observer: impl Observer,
+    ) -> Step {
         let Environment { ghost, now_ms, restarts, down, choose, traces_lines, names_options } =
             environment;
         let ghost = ghost.or(self.design().ghost.as_ref());
         let choose = choose.map(|choose| choose as &mut dyn FnMut(usize) -> usize);
-        let mut run = Run::new(self, surroundings);
+        let mut run = Run::observed(self, surroundings, observer);
         run.environment =
             Environment { ghost, now_ms, restarts, down, choose, traces_lines, names_options };
         let result = self.handle(&mut run, node, event).map_err(|problem| *problem);
@@ -324,7 +335,12 @@ impl Program {
         }
     }
 
-    fn handle(&self, run: &mut Run<'_>, node: &Node, event: &Event<'_>) -> Checked<Done> {
+    fn handle(
+        &self,
+        run: &mut Run<'_, impl Observer>,
+        node: &Node,
+        event: &Event<'_>,
+    ) -> Checked<Done> {
         run.my = run.heap.load(node);
         let numbers = |numbers: &[i64]| numbers.iter().copied().map(Value::Int).collect::<Vec<_>>();
         let unchanged = || Done { node: node.clone(), effects: Vec::new(), applied: 0, missed: 0 };
@@ -392,7 +408,7 @@ impl Program {
         }
     }
 
-    fn ask_obsolete(&self, run: &mut Run<'_>, message: &Message) -> Checked<bool> {
+    fn ask_obsolete(&self, run: &mut Run<'_, impl Observer>, message: &Message) -> Checked<bool> {
         let Some(function) = self.messages[usize::from(message.kind)].obsolete else {
             return Ok(false);
         };

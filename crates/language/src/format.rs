@@ -1,7 +1,7 @@
 //! F-strings: the part of Python's format specification that applies to whole numbers and texts.
 
 use crate::problem::{Checked, Spot, problem};
-use crate::run::Run;
+use crate::run::{Observer, Run};
 use crate::tree::Expression;
 use crate::value::Value;
 use crate::work::TEXT_BYTES_MAX;
@@ -92,7 +92,7 @@ impl Format {
     }
 }
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     pub fn f_string(&mut self, pieces: &[(Expression, Format)], spot: Spot) -> Checked<Value> {
         let mut text = String::new();
         for (value, format) in pieces {

@@ -32,6 +32,7 @@ mod property;
 mod resolve;
 mod run;
 mod token;
+pub mod trace;
 mod tree;
 mod value;
 mod work;

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use crate::problem::{Checked, Spot, problem};
-use crate::run::Run;
+use crate::program::Program;
+use crate::run::{Observer, Run};
 use crate::value::{Object, Value};
 use crate::work::TEXT_BYTES_MAX;
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     /// `"… %s …" % value`.
     pub fn format(&mut self, form: &Arc<str>, values: &Value, spot: Spot) -> Checked<String> {
         let mut given = match values {
@@ -83,32 +84,16 @@ impl Run<'_> {
         let number = match value {
             Value::Object(number) => *number,
             plain => {
-                match plain {
-                    Value::Bool(true) => *text += "True",
-                    Value::Bool(false) => *text += "False",
-                    Value::Int(number) => *text += &number.to_string(),
-                    Value::Text(words) => quote(words, text),
-                    _ => *text += "None",
-                }
+                print_plain(plain, text);
                 return Ok(());
             }
         };
         self.nested(depth, spot)?;
         self.spend(1, spot)?;
         let len = self.heap.object(number).len();
-        let (begin, end) = match self.heap.object(number) {
-            Object::List(_) => ("[".to_owned(), "]"),
-            Object::Tuple(_) => ("(".to_owned(), if len == 1 { ",)" } else { ")" }),
-            Object::Set(_) if len == 0 => ("set(".to_owned(), ")"),
-            Object::Set(_) | Object::Dict(_) => ("{".to_owned(), "}"),
-            Object::Record(kind, _) => (format!("{}(", self.record_name(*kind)), ")"),
-            Object::Range(from, to, step) => {
-                let step = if *step == 1 { String::new() } else { format!(", {step}") };
-                *text += &format!("range({from}, {to}{step})");
-                return Ok(());
-            }
+        let Some(end) = self.program.print_opening(self.heap.object(number), text) else {
+            return Ok(());
         };
-        *text += &begin;
         let is_dict = matches!(self.heap.object(number), Object::Dict(_));
         for place in 0..len {
             if place > 0 {
@@ -124,12 +109,45 @@ impl Run<'_> {
         *text += end;
         Ok(())
     }
+}
 
-    pub fn record_name(&self, kind: u16) -> Arc<str> {
+impl Program {
+    /// Prints what comes before the members of an object, and returns what comes after them. A range is
+    /// printed whole.
+    pub(crate) fn print_opening(&self, object: &Object, text: &mut String) -> Option<&'static str> {
+        let len = object.len();
+        let (begin, end) = match object {
+            Object::List(_) => ("[".to_owned(), "]"),
+            Object::Tuple(_) => ("(".to_owned(), if len == 1 { ",)" } else { ")" }),
+            Object::Set(_) if len == 0 => ("set(".to_owned(), ")"),
+            Object::Set(_) | Object::Dict(_) => ("{".to_owned(), "}"),
+            Object::Record(kind, _) => (format!("{}(", self.record_name(*kind)), ")"),
+            Object::Range(from, to, step) => {
+                let step = if *step == 1 { String::new() } else { format!(", {step}") };
+                *text += &format!("range({from}, {to}{step})");
+                return None;
+            }
+        };
+        *text += &begin;
+        Some(end)
+    }
+
+    pub(crate) fn record_name(&self, kind: u16) -> Arc<str> {
         match kind.checked_sub(1) {
-            Some(kind) => Arc::clone(&self.program.messages[usize::from(kind)].name),
+            Some(kind) => Arc::clone(&self.messages[usize::from(kind)].name),
             None => "node".into(),
         }
+    }
+}
+
+/// Prints a value that is no object.
+pub(crate) fn print_plain(plain: &Value, text: &mut String) {
+    match plain {
+        Value::Bool(true) => *text += "True",
+        Value::Bool(false) => *text += "False",
+        Value::Int(number) => *text += &number.to_string(),
+        Value::Text(words) => quote(words, text),
+        _ => *text += "None",
     }
 }
 

@@ -18,6 +18,7 @@ use crate::tree::Input;
 use crate::value::{Graph, Value};
 pub use design::Design;
 pub use node_numbers::NodeNumbers;
+pub(crate) use node_numbers::{Inferred, Typing};
 pub use show::SHOWN;
 pub(crate) use usage::Mentions;
 
@@ -65,7 +66,7 @@ pub struct Program {
     pub shown: Vec<(Arc<str>, Arc<str>)>,
     show_calls: Vec<show::Call>,
     /// Inferred when first asked for: a search needs none of it.
-    node_numbers: OnceLock<node_numbers::Inferred>,
+    node_numbers: OnceLock<Inferred>,
     pub(crate) start: Option<u16>,
     pub(crate) lies: Option<u16>,
     pub(crate) functions: Vec<Function>,

@@ -3,7 +3,7 @@
 use crate::event::{Message, Node, Surroundings, Verdict};
 use crate::problem::Problem;
 use crate::program::{Handler, Program};
-use crate::run::{Run, Stop};
+use crate::run::{Observer, Run, Stop};
 use crate::tree::Input;
 use crate::value::{Graph, Object, Value};
 use stdx::worded;
@@ -72,10 +72,20 @@ impl Program {
         snapshot: &Snapshot<'_>,
         surroundings: Surroundings<'_>,
     ) -> Result<Verdict, Problem> {
+        self.observed_verdict(property, snapshot, surroundings, ())
+    }
+
+    pub(crate) fn observed_verdict(
+        &self,
+        property: &Handler,
+        snapshot: &Snapshot<'_>,
+        surroundings: Surroundings<'_>,
+        observer: impl Observer,
+    ) -> Result<Verdict, Problem> {
         let down =
             (0..).zip(snapshot.everyone).filter(|(_, it)| property.detects_failures && !it.1);
         let down: Vec<u16> = down.map(|(number, _)| number).collect();
-        let mut run = Run::new(self, surroundings);
+        let mut run = Run::observed(self, surroundings, observer);
         (run.may_act, run.sees_world) = (false, true);
         (run.environment.now_ms, run.environment.down) = (snapshot.now_ms, &down);
         if let Some(ghost) = snapshot.ghost.or(self.design().ghost.as_ref()) {

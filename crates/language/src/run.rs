@@ -9,6 +9,7 @@ mod constant;
 mod cursor;
 mod design;
 mod method;
+mod observer;
 mod slice;
 
 use crate::event::{Effect, Environment, Surroundings};
@@ -19,6 +20,7 @@ use crate::tree::{
 };
 use crate::value::{Heap, Object, Value};
 pub(crate) use design::{GHOST_IS_HIDDEN, Stop};
+pub(crate) use observer::{Observation, Observer};
 
 /// The most steps of one event.
 pub const STEPS_MAX: i64 = 100_000;
@@ -35,7 +37,7 @@ const DEPTH_MAX: u32 = 150;
 const NESTING_MAX: u32 = 600;
 
 /// An event being run.
-pub(crate) struct Run<'a> {
+pub(crate) struct Run<'a, O = ()> {
     pub program: &'a Program,
     pub heap: Heap,
     /// The node's fields, its number first.
@@ -70,9 +72,10 @@ pub(crate) struct Run<'a> {
     work_max: u64,
     depth: u32,
     nesting: u32,
+    observer: O,
 }
 
-impl Drop for Run<'_> {
+impl<O> Drop for Run<'_, O> {
     fn drop(&mut self) {
         stdx::meter::add(self.heap.work());
     }
@@ -88,6 +91,16 @@ enum Flow {
 
 impl<'a> Run<'a> {
     pub fn new<'s: 'a>(program: &'a Program, surroundings: Surroundings<'s>) -> Self {
+        Run::observed(program, surroundings, ())
+    }
+}
+
+impl<'a, O: Observer> Run<'a, O> {
+    pub fn observed<'s: 'a>(
+        program: &'a Program,
+        surroundings: Surroundings<'s>,
+        observer: O,
+    ) -> Self {
         let Surroundings { nodes, rules, settings, random } = surroundings;
         Run {
             program,
@@ -115,11 +128,13 @@ impl<'a> Run<'a> {
             work_max: WORK_MAX.min(stdx::meter::left()),
             depth: 0,
             nesting: 0,
+            observer,
         }
     }
 
     /// Calls a function of the program.
     pub fn call(&mut self, function: u16, inputs: Vec<Value>) -> Checked<Value> {
+        self.note(Observation::Call(function, &inputs));
         self.enter(&self.program.functions[usize::from(function)], inputs)
     }
 
@@ -129,6 +144,7 @@ impl<'a> Run<'a> {
         self.variables.resize(self.first + usize::from(function.variables), None);
         self.heap.charge(u64::from(function.variables) / 4);
         let flow = self.block(&function.body);
+        self.note(Observation::Exit { has_failed: flow.is_err() });
         self.variables.truncate(self.first);
         self.first = first;
         match flow? {
@@ -188,6 +204,7 @@ impl<'a> Run<'a> {
                 if run.environment.traces_lines {
                     run.trace.visit(*line);
                 }
+                run.note(Observation::Statement(*line, statement));
                 match run.statement(statement)? {
                     Flow::Next => {}
                     flow => return Ok(flow),
@@ -200,16 +217,20 @@ impl<'a> Run<'a> {
     fn statement(&mut self, statement: &Statement) -> Checked<Flow> {
         self.spend(1, Spot::default())?;
         match statement {
-            Statement::Assign(target, value, spot) => {
-                let value = self.value(value)?;
+            Statement::Assign(target, source, spot) => {
+                let value = self.value(source)?;
+                self.note(Observation::Result(Some(target), Some(source), &value));
                 self.assign(target, value, *spot)?;
             }
             Statement::Change(operator, target, value, spot) => {
                 self.change(*operator, target, value, *spot)?
             }
             Statement::If(arms, other) => {
-                for (test, body) in arms {
-                    if self.holds(test)? {
+                for (place, (test, body)) in arms.iter().enumerate() {
+                    if place > 0 {
+                        self.note(Observation::Elif(body));
+                    }
+                    if self.decides(test)? {
                         return self.block(body);
                     }
                 }
@@ -219,10 +240,12 @@ impl<'a> Run<'a> {
                 let mut cursor = self.cursor(of, *spot)?;
                 while let Some(value) = self.next(&mut cursor, *spot)? {
                     self.assign(target, value, *spot)?;
+                    self.note(Observation::Turn(target));
                     if let Some(flow) = self.turn(body, *spot)? {
                         return Ok(flow);
                     }
                 }
+                self.note(Observation::Decision(false));
                 if !other.is_empty() {
                     return self.block(other);
                 }
@@ -232,12 +255,17 @@ impl<'a> Run<'a> {
             Statement::Assert(test, reason, spot) => self.assert(test, reason, *spot)?,
             Statement::Ghostly { inner, writes, spot } => self.ghostly(inner, *writes, *spot)?,
             Statement::Broken => return follow_on(),
-            Statement::Return(value) => return self.value(value).map(Flow::Return),
+            Statement::Return(source) => {
+                let value = self.value(source)?;
+                self.note(Observation::Result(None, Some(source), &value));
+                return Ok(Flow::Return(value));
+            }
             Statement::Break => return Ok(Flow::Break),
             Statement::Continue => return Ok(Flow::Continue),
             Statement::Do(value) => drop(self.value(value)?),
             Statement::Pass => {}
         }
+        self.note(Observation::Completion(statement));
         Ok(Flow::Next)
     }
 
@@ -245,7 +273,10 @@ impl<'a> Run<'a> {
     fn turn(&mut self, body: &Block, spot: Spot) -> Checked<Option<Flow>> {
         Ok(match self.block(body).map_err(|problem| problem.or_at(spot))? {
             Flow::Break => Some(Flow::Next),
-            Flow::Next | Flow::Continue => None,
+            Flow::Next | Flow::Continue => {
+                self.note(Observation::LoopHead(spot.line));
+                None
+            }
             flow => Some(flow),
         })
     }
@@ -256,7 +287,7 @@ impl<'a> Run<'a> {
         [body, other]: &[Block; 2],
         spot: Spot,
     ) -> Checked<Flow> {
-        while self.holds(test)? {
+        while self.decides(test)? {
             if let Some(flow) = self.turn(body, spot)? {
                 return Ok(flow);
             }
@@ -264,8 +295,17 @@ impl<'a> Run<'a> {
         self.block(other)
     }
 
+    /// Tests the condition of a statement.
+    #[inline(always)]
+    fn decides(&mut self, test: &Expression) -> Checked<bool> {
+        let holds = self.holds(test)?;
+        self.note(Observation::Decision(holds));
+        Ok(holds)
+    }
+
     fn holds(&mut self, test: &Expression) -> Checked<bool> {
         let value = self.value(test)?;
+        self.note(Observation::Test(test, &value));
         Ok(self.is_true(&value))
     }
 
@@ -326,6 +366,7 @@ impl<'a> Run<'a> {
             _ => self.deeper(|| expression.spot(), |run| run.chain(expression)),
         }?;
         self.heap.charge(value.weight());
+        self.note(Observation::Value(expression, &value));
         Ok(value)
     }
 
@@ -356,11 +397,13 @@ impl<'a> Run<'a> {
             }
             Expression::Not(one) => {
                 let value = self.value(one)?;
+                self.note(Observation::Test(one, &value));
                 Ok(Value::Bool(!self.is_true(&value)))
             }
             Expression::Compare(how, one, other, spot) => {
                 let one = self.value(one)?;
                 let other = self.compared(*how, other, *spot)?;
+                self.note(Observation::Operands(*spot, [&one, &other]));
                 self.compare(*how, &one, &other, *spot).map(Value::Bool)
             }
             Expression::If(parts) => {
@@ -404,6 +447,7 @@ impl<'a> Run<'a> {
         let mut left = self.value(first)?;
         for (how, right, spot) in rest {
             let right = self.compared(*how, right, *spot)?;
+            self.note(Observation::Operands(*spot, [&left, &right]));
             if !self.compare(*how, &left, &right, *spot)? {
                 return Ok(false);
             }

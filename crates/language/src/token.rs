@@ -58,17 +58,16 @@ impl Token {
 
 /// Splits a text into words, each with its place.
 pub(crate) fn split(source: &str) -> Vec<(Token, Spot)> {
-    let mut splitter = Splitter {
-        rest: source,
-        spot: Spot { line: 1, column: 1 },
-        found: Vec::new(),
-        indents: vec![0],
-        brackets: 0,
-        formats: 0,
-        is_misindented: false,
-    };
+    let mut splitter = Splitter::new(source, Spot { line: 1, column: 1 });
     splitter.all();
     splitter.found
+}
+
+/// The place after the first word of a text that begins at `spot`.
+pub(crate) fn word_end(text: &str, spot: Spot) -> Option<Spot> {
+    let mut splitter = Splitter::new(text, spot);
+    splitter.word(text.chars().next()?).ok()?;
+    Some(splitter.spot)
 }
 
 struct Splitter<'a> {
@@ -82,6 +81,18 @@ struct Splitter<'a> {
 }
 
 impl<'a> Splitter<'a> {
+    fn new(rest: &'a str, spot: Spot) -> Self {
+        Splitter {
+            rest,
+            spot,
+            found: Vec::new(),
+            indents: vec![0],
+            brackets: 0,
+            formats: 0,
+            is_misindented: false,
+        }
+    }
+
     fn all(&mut self) {
         self.indentation();
         while let Some(next) = self.rest.chars().next() {

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use crate::deadline::Compared;
 use crate::problem::{Checked, Spot, problem};
-use crate::run::Run;
+use crate::run::{Observer, Run};
 use crate::tree::{Comparison, Operator};
 use crate::value::{Object, Value};
 
@@ -17,7 +17,7 @@ const OPERATOR_WORK: u64 = 1;
 /// The deepest nesting of values that are compared or printed.
 const DEPTH_MAX: u32 = 30;
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     /// The kind of a value, for a sentence.
     pub fn kind(&self, value: &Value) -> &'static str {
         match value {

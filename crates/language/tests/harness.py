@@ -54,7 +54,8 @@ def counter(most):
     return count
 
 
-def run(source):
+def load(source):
+    """The global names of a program, given as a text or a tree."""
     my = Node()
 
     def declare(**fields):
@@ -66,6 +67,11 @@ def run(source):
         if name.startswith("on_"):
             fields = handler.__code__.co_varnames[1 : handler.__code__.co_argcount]
             names[name[3:]] = namedtuple(name[3:], fields, defaults=handler.__defaults__)
+    return names
+
+
+def run(source):
+    names = load(source)
     sys.settrace(counter(10_000))
     try:
         names["client_run"]((0, 1, 1, 0))
@@ -73,9 +79,14 @@ def run(source):
         return "error: " + type(error).__name__
     finally:
         sys.settrace(None)
-    return printed(my.out)
+    return printed(names["my"].out)
 
 
-warnings.simplefilter("ignore", SyntaxWarning)
-for line in sys.stdin:
-    print(json.dumps(run(json.loads(line))), flush=True)
+def serve(answer):
+    warnings.simplefilter("ignore", SyntaxWarning)
+    for line in sys.stdin:
+        print(json.dumps(answer(json.loads(line))), flush=True)
+
+
+if __name__ == "__main__":
+    serve(run)

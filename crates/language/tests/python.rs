@@ -1,15 +1,17 @@
 //! Runs our programs in Python itself: what the language does not refuse it does alike.
 
+mod tracing;
+
 use std::io::Write;
 use std::process::{Command, Stdio};
 
 use language::{Event, Program, Surroundings};
 
-/// Runs programs in Python.
-fn in_python(sources: &[String]) -> Vec<String> {
-    let harness = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/harness.py");
+/// Runs programs in Python, by a script of this folder.
+fn in_python(script: &str, sources: &[String]) -> Vec<String> {
+    let harness = format!("{}/tests/{script}", env!("CARGO_MANIFEST_DIR"));
     let mut child = Command::new("python3")
-        .arg(harness)
+        .args(["-B", &harness])
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()
@@ -27,7 +29,7 @@ fn in_python(sources: &[String]) -> Vec<String> {
 }
 
 fn quoted(text: &str) -> String {
-    format!("{text:?}").replace("\\'", "'")
+    format!("{text:?}")
 }
 
 fn unquoted(line: &str) -> String {
@@ -161,7 +163,7 @@ const BODIES: &[&str] = &[
 ];
 
 fn compare(sources: &[String]) -> (usize, usize) {
-    let expected = in_python(sources);
+    let expected = in_python("harness.py", sources);
     let (mut values, mut errors) = (0, 0);
     for (source, expected) in sources.iter().zip(expected) {
         match (here(source), expected.starts_with("error: ")) {
@@ -363,22 +365,22 @@ impl Maker {
     }
 }
 
+fn generated(seed: u64) -> String {
+    let mut maker = Maker { seed: seed.wrapping_mul(0x9E37_79B9_7F4A_7C15), loops: 0 };
+    let start = "i = 1\nj = 2\nx = [3, 1]\ny = [2]\ns = {1, 4}\nd = {1: 5, 0: 6}";
+    let mut lines: Vec<String> = start.lines().map(str::to_owned).collect();
+    for _ in 0..3 + maker.below(7) {
+        maker.statement(0, &mut lines);
+    }
+    lines.push("my.out = [i, j, x, y, s, d]".to_owned());
+    program(&lines.join("\n"))
+}
+
 #[test]
 fn generated_programs_do_the_same() {
     let count: u64 =
         std::env::var("PROGRAMS").ok().and_then(|count| count.parse().ok()).unwrap_or(1_500);
-    let sources: Vec<String> = (0..count)
-        .map(|seed| {
-            let mut maker = Maker { seed: seed.wrapping_mul(0x9E37_79B9_7F4A_7C15), loops: 0 };
-            let start = "i = 1\nj = 2\nx = [3, 1]\ny = [2]\ns = {1, 4}\nd = {1: 5, 0: 6}";
-            let mut lines: Vec<String> = start.lines().map(str::to_owned).collect();
-            for _ in 0..3 + maker.below(7) {
-                maker.statement(0, &mut lines);
-            }
-            lines.push("my.out = [i, j, x, y, s, d]".to_owned());
-            program(&lines.join("\n"))
-        })
-        .collect();
+    let sources: Vec<String> = (0..count).map(generated).collect();
     let (values, errors) = compare(&sources);
     println!("{values} values, {errors} errors of {count}");
     assert!(values as u64 > count / 4, "{values} values, {errors} errors");

@@ -168,13 +168,13 @@ fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<String>
 
 /// A key of which two nodes that are to hold the same hold different values, and these; `absent` where a node
 /// has none.
-pub(in crate::explore) struct Difference {
+pub(crate) struct Difference {
     pub key: String,
     pub sides: [(NodeId, String); 2],
 }
 
 /// The difference between the data of two nodes, if there is one.
-pub(in crate::explore) fn difference(world: &World) -> Option<Difference> {
+pub(crate) fn difference(world: &World) -> Option<Difference> {
     compared(world, &mut false)
 }
 

@@ -225,11 +225,7 @@ pub fn searchable(scenario: &Scenario) -> Scenario {
     scenario.open_at = 0;
     if scenario.steps.is_empty() {
         scenario.pace = Pace::ByHand;
-        let config = &mut scenario.config;
-        for conditions in std::iter::once(&mut config.network).chain(config.links.values_mut()) {
-            conditions.loss_permille = 0;
-            conditions.duplicate_permille = 0;
-        }
+        scenario.config.make_reliable();
     }
     scenario
 }

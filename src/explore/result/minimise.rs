@@ -11,7 +11,6 @@
 use crate::explore::search::{Finding, Space};
 use crate::explore::states::{Move, Situation, Worlds, key_of, message_of as find};
 use crate::model::action::{Action, ActionKind};
-use crate::model::ids::MessageId;
 use crate::world::World;
 
 /// An action whose message is known by content.
@@ -27,7 +26,7 @@ pub(super) struct Named {
 impl Named {
     /// An action that is about to happen in a world.
     pub fn new(world: &World, action: &Action) -> Self {
-        let message = message_of(&action.kind);
+        let message = action.kind.message();
         let content = message.and_then(|message| key_of(world, message));
         Named {
             action: action.clone(),
@@ -40,7 +39,7 @@ impl Named {
     pub fn action_in(&self, world: &World) -> Option<Action> {
         let mut action = self.action.clone();
         if let Some(content) = self.content {
-            set_message(&mut action.kind, find(world, content)?);
+            action.kind.set_message(find(world, content)?);
         }
         Some(action)
     }
@@ -164,25 +163,5 @@ fn is_same(one: &Finding, other: &Finding) -> bool {
             one == other
         }
         _ => false,
-    }
-}
-
-fn message_of(kind: &ActionKind) -> Option<MessageId> {
-    match kind {
-        ActionKind::Deliver(message)
-        | ActionKind::Drop(message)
-        | ActionKind::Duplicate(message)
-        | ActionKind::Delay { message, .. } => Some(*message),
-        _ => None,
-    }
-}
-
-fn set_message(kind: &mut ActionKind, to: MessageId) {
-    match kind {
-        ActionKind::Deliver(message)
-        | ActionKind::Drop(message)
-        | ActionKind::Duplicate(message)
-        | ActionKind::Delay { message, .. } => *message = to,
-        _ => {}
     }
 }

@@ -1,14 +1,10 @@
 //! A liveness counterexample: a prefix, and a loop that repeats for ever.
 
-use language::Handler;
 use serde::Serialize;
 
 use super::design::blamed_in;
 use super::{ANSWER_WORK_MAX, Session};
 use stdx::meter::Meter;
-
-/// The most evaluations of properties along a run. Each may take the work of a whole action.
-const EVALUATIONS_MAX: u64 = 256;
 
 /// The loop of the present branch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -31,7 +27,7 @@ impl Session {
     pub(crate) fn lasso(&self) -> Option<Lasso> {
         let (timeline, branch) = (&self.timeline, self.timeline.cursor().branch);
         let (start, end) = timeline.loop_of(branch)?;
-        let goal = self.failing_goal(start, end);
+        let goal = timeline.failing_goal(start, end);
         let property = goal.map(|goal| format!("eventually_{}", goal.name)).unwrap_or_default();
         let words = goal.and_then(|goal| goal.about.as_deref()).unwrap_or_default();
         let text = words.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -39,26 +35,6 @@ impl Session {
         let _meter = Meter::start(ANSWER_WORK_MAX);
         let reason = goal.and_then(|goal| first.reason_against(goal)).unwrap_or_default();
         Some(Lasso { start, end, property, text, blamed: blamed_in(&reason) })
-    }
-
-    /// Of the properties that are false where the loop begins, the one that was last met longest ago. One
-    /// that must stay true is never met.
-    fn failing_goal(&self, start: u64, end: u64) -> Option<&Handler> {
-        let (timeline, branch) = (&self.timeline, self.timeline.cursor().branch);
-        let first = timeline.world_at(branch, start);
-        let goals = self.world().config().code()?.program().goals.iter();
-        let mut met: Vec<_> = goals.filter(|it| !first.is_true(it)).map(|it| (None, it)).collect();
-        let mut world = timeline.world_at(branch, 0);
-        let end = end.min(EVALUATIONS_MAX / met.len().max(1) as u64);
-        while met.len() > 1 && world.step() < end && world.work() < ANSWER_WORK_MAX {
-            for (step, goal) in &mut met {
-                if !goal.name.starts_with("always_") && world.is_true(goal) {
-                    *step = Some(world.step());
-                }
-            }
-            world = timeline.world_from(&world, branch, world.step() + 1);
-        }
-        met.into_iter().min_by_key(|(step, _)| *step).map(|(_, goal)| goal)
     }
 }
 

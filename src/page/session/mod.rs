@@ -7,6 +7,8 @@ mod action;
 // Only the browser edits annotations and asks for leaders.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod annotations;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod code;
 mod compare;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod design;

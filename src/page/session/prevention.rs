@@ -3,7 +3,8 @@
 use serde::Serialize;
 
 use super::{Session, SessionError};
-use crate::model::ids::{RuleId, RuleSet};
+use crate::model::ids::RuleId;
+use crate::scenario::Scenario;
 use stdx::worded;
 
 /// A rule that would have kept a promise.
@@ -56,21 +57,8 @@ impl Session {
         let sheet = self.timeline.scenario().sheet();
         let place = sheet.invariants.iter().position(|one| one.id == invariant);
         let Some(place) = place else { return Vec::new() };
-        let mut off = RuleSet::default();
-        for (_, rules) in self.timeline.missed(self.timeline.cursor()) {
-            off.0 |= rules.0;
-        }
-        let states = self.rules();
-        // A protocol's text does not say what its rules are there for.
-        let is_untold = sheet.rules.iter().all(|rule| rule.protects.is_empty());
-        let mut asked = RuleSet::default();
-        for (id, (rule, state)) in (0..).map(RuleId).zip(sheet.rules.iter().zip(&states)) {
-            let was_off = !state.on || !state.off_at.is_empty() || off.contains(id);
-            if was_off && (is_untold || rule.protects.contains(&invariant)) {
-                asked.insert(id);
-            }
-        }
-        let found = self.timeline.preventions(place as u8, asked);
+        let found =
+            self.timeline.preventions(place as u8, self.timeline.suspected_rules(place as u8));
         let view = |one: crate::timeline::Prevention| PreventionView {
             rule: sheet.rules[usize::from(one.rule.0)].id,
             from: one.from,
@@ -89,5 +77,13 @@ impl Session {
         let place =
             place.ok_or_else(|| SessionError::request(worded!("there is no rule “{0}”", rule)))?;
         Ok(self.timeline.replay_with(RuleId(place as u8), from)?)
+    }
+
+    /// Adds a run that shares `from` steps with the present branch as a new branch, and goes to the fork.
+    ///
+    /// # Errors
+    /// The run does not fit this one.
+    pub fn branch_like(&mut self, other: Scenario, from: u64) -> Result<(), String> {
+        self.timeline.branch_like(other, from)
     }
 }

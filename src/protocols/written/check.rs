@@ -4,7 +4,7 @@
 use std::any::Any;
 use std::borrow::Cow;
 
-use language::{Graph, Handler, Problem, Snapshot, Verdict};
+use language::{Graph, Handler, Problem, Snapshot, Surroundings, Verdict};
 
 use super::blame::Inquiry;
 use super::state::{Code, Disk, Message, Node, Setup};
@@ -117,7 +117,7 @@ impl<'a> Checked<'a> {
             || property.reads_before()
     }
 
-    fn states(&self) -> Vec<&Graph> {
+    pub fn states(&self) -> Vec<&Graph> {
         self.members.iter().map(|member| &*member.state).collect()
     }
 
@@ -127,6 +127,17 @@ impl<'a> Checked<'a> {
 
     /// The verdict if the members had these states.
     fn verdict_on(&self, states: &[&Graph]) -> Result<Verdict, Problem> {
+        self.with_inputs(states, |snapshot, surroundings| {
+            self.code.program.evaluate(self.property, snapshot, surroundings)
+        })
+    }
+
+    /// Gives `visit` what the property would see if the members had these states.
+    pub fn with_inputs<T>(
+        &self,
+        states: &[&Graph],
+        visit: impl FnOnce(&Snapshot<'_>, Surroundings<'_>) -> T,
+    ) -> T {
         let all = || states.iter().copied().zip(&self.members);
         let nodes: Vec<_> =
             all().filter(|(_, it)| it.is_up && !it.is_liar).map(|(state, _)| state).collect();
@@ -137,7 +148,7 @@ impl<'a> Checked<'a> {
         (snapshot.messages, snapshot.ghost, snapshot.now_ms) =
             (&self.messages, self.ghost, self.now_ms as i64);
         let mut random = |least, _| least;
-        self.code.program.evaluate(self.property, &snapshot, self.setup.surroundings(&mut random))
+        visit(&snapshot, self.setup.surroundings(&mut random))
     }
 
     /// Why it does not hold, if `blames` with the nodes and values at fault; `None` where it holds.

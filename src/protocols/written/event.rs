@@ -28,7 +28,7 @@ fn key_of(event: &Event<'_>) -> u64 {
 /// Runs a handler, with the world's outcomes for its choices, and leaves its record.
 fn step(context: &mut Context<'_, Written>, node: &Node, event: &Event<'_>) -> Step {
     let (oracle, rules, now_ms) = (context.oracle, context.rules.0, context.now_ms);
-    let variables = context.ghost_variables().clone();
+    let (me, variables) = (context.me, context.ghost_variables().clone());
     let (shared, key, draws) =
         (RefCell::new(&mut *context), std::cell::OnceCell::new(), Cell::new(0));
     let outcome = |kind, name: &dyn Fn(u16) -> String| {
@@ -60,7 +60,11 @@ fn step(context: &mut Context<'_, Written>, node: &Node, event: &Event<'_>) -> S
     environment.traces_lines = oracle.is_searched;
     environment.names_options = !oracle.is_searched;
     let surroundings = Surroundings { rules, ..node.setup.surroundings(&mut random) };
-    let mut step = node.code.program.step(&node.state, event, surroundings, environment);
+    let mut step = match oracle.definition.as_ref().and_then(|it| it.declarations.debugger.as_ref())
+    {
+        Some(debugger) => debugger.step(me, (&node.state, event), surroundings, environment),
+        None => node.code.program.step(&node.state, event, surroundings, environment),
+    };
 
     for (place, choice) in places.into_iter().zip(step.choices.drain(..)) {
         if let Some(made) = place.map(|place| &mut context.record().choices[place]) {
@@ -68,7 +72,6 @@ fn step(context: &mut Context<'_, Written>, node: &Node, event: &Event<'_>) -> S
         }
     }
     if oracle.is_searched {
-        let me = context.me;
         context.record().handler = Some(handler_of(&node.code.program, event) as u16);
         let timers = step.result.iter().flat_map(|done| &done.effects).filter_map(timer_change);
         context.record().timers.extend(timers.map(|change| (me, change)));

@@ -1,6 +1,7 @@
 //! The answers of source code to worlds and searches.
 
 use std::any::Any;
+use std::sync::Arc;
 
 use language::{Graph, Handler, Object, Program, Value, Verdict};
 
@@ -24,11 +25,7 @@ impl Code {
         cluster: &Cluster<'_, super::Written>,
     ) -> Result<Graph, String> {
         let (program, setup) = (&self.program, Setup::new(cluster.node_count(), cluster.settings));
-        let state = |id| match cluster.node(id) {
-            Some(node) => node.state.clone(),
-            None => setup.node(program, id, cluster.disk(id)).into(),
-        };
-        let states: Vec<std::sync::Arc<Graph>> = cluster.ids().map(state).collect();
+        let states: Vec<_> = cluster.ids().map(|id| self.state(id, cluster.state)).collect();
         let nodes: Vec<&Graph> = states.iter().map(|state| &**state).collect();
         if let Some(place) = program.fields.iter().position(|field| *field.name == *name) {
             let Graph { roots, objects } = nodes[id.index()];
@@ -108,6 +105,28 @@ impl SourceCode for Code {
 
     fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<String> {
         Checked::new(self, &Cluster::new(cluster), property).reason(true).map(|why| why.english())
+    }
+
+    #[cfg(any(test, target_arch = "wasm32"))]
+    fn with_inputs(
+        &self,
+        property: &Handler,
+        cluster: ClusterState<'_>,
+        visit: &mut dyn FnMut(&language::Snapshot<'_>, language::Surroundings<'_>),
+    ) {
+        let checked = Checked::new(self, &Cluster::new(cluster), property);
+        checked.with_inputs(&checked.states(), visit);
+    }
+
+    fn state(&self, id: NodeId, cluster: ClusterState<'_>) -> Arc<Graph> {
+        let cluster = Cluster::<super::Written>::new(cluster);
+        match cluster.node(id) {
+            Some(node) => node.state.clone(),
+            None => {
+                let setup = Setup::new(cluster.node_count(), cluster.settings);
+                setup.node(&self.program, id, cluster.disk(id)).into()
+            }
+        }
     }
 
     fn node_projection(&self, id: NodeId, nodes: u16, state: &dyn Any) -> u64 {

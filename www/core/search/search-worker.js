@@ -1,6 +1,6 @@
 // One search in a worker of its own: advanced in slices, so that it can be paused between two of them,
 // and told of a few times a second. Bundled alone; the page starts it by its address.
-// Surveys of many seeds run here, too.
+// Surveys of many seeds and analyses of violations run here, too.
 
 import {
   Explorer,
@@ -9,6 +9,7 @@ import {
   requirementRequest,
   surveyOf,
   transcriptOf,
+  whyAnswer,
 } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync, start } from "../engine.js";
 import { withWordings } from "../worker-templates.js";
@@ -22,6 +23,7 @@ const TELL_EVERY_MS = 200;
 /**
  * @typedef {{kind: "explore", text: string, request: string} | {kind: "survey", text: string, seeds: number}
  *   | {kind: "hint", text: string, challenge: import("../../../src/page/types.js").Challenge}
+ *   | {kind: "why", text: string, fields: string}
  *   | {kind: "grade", text: string, source: string, index: number, isGoal: boolean}} Job
  */
 /** @typedef {Job | {kind: "pause"} | {kind: "go"} | {kind: "caption", caption: Caption}} Order */
@@ -31,6 +33,8 @@ const scope =
     /** @type {unknown} */ (self)
   );
 
+/** @type {ReturnType<typeof start> | undefined} */
+let started;
 let paused = false;
 /** Goes on after a pause. */
 let goOn = () => {};
@@ -61,9 +65,12 @@ function reason(error) {
 
 /** @param {Job} job */
 async function work(job) {
-  const { memory } = await start();
+  const { memory } = await (started ??= start());
   if (job.kind === "survey") {
     scope.postMessage({ kind: "done", survey: await callCoreAsync(() => surveyOf(job.text, job.seeds)) });
+  } else if (job.kind === "why") {
+    const answer = await callCoreAsync(() => whyAnswer(job.fields, job.text));
+    scope.postMessage(withWordings({ kind: "done", answer }));
   } else if (job.kind === "hint") {
     const { start, solution, goal } = job.challenge;
     await explore(job, await callCoreAsync(() => hintRequest(start, solution, goal)), memory);

@@ -6,6 +6,7 @@ import { reasonWords } from "../../i18n/reasons.js";
 import { addStyles } from "../../lib/workers.js";
 import { buttons, heading, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
+import { whyButton } from "../../ui/why-button.js";
 import { evidence } from "./evidence.js";
 import { mapOf, titleOf } from "./map.js";
 import { fileButton, limitFields, progress, subjectOf } from "./options.js";
@@ -136,6 +137,7 @@ export function create(host, app) {
         html`
           ${heading(titleOf(app, model), app.t(`consistency.available.${model.availability}`))}
           <p>${lookUp(app.language, `definition.${selected}`) ?? model.definition} <span class="quiet">${model.source}</span></p>
+          ${record.verdict(selected)?.state === "violated" && buttons(whyButton(app, selected))}
           ${evidence(app, { record, overlay, jump }, selected)}`
       }`;
   }

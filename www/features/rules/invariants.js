@@ -2,9 +2,10 @@
 
 import { formatMs } from "../../diagram/labels.js";
 import { reasonWords } from "../../i18n/reasons.js";
-import { button, heading, icon, quiet } from "../../ui/components.js";
+import { button, buttons, heading, icon, quiet } from "../../ui/components.js";
 import { html, render, repeat } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
+import { whyButton } from "../../ui/why-button.js";
 import { invariantsOf } from "./violation.js";
 
 /** The units of work that one update spends on expectations. Only a very costly run needs more than one. */
@@ -28,7 +29,7 @@ export function create(host, app) {
     const content = html`
       <p class="state"><b>${plain(id, app.run.sheet)}</b> · ${state}</p>
       <p>${text}</p>
-      ${violated && html`<p class="why">${violated.why}</p>${goTo(violated.index)}`}
+      ${violated && html`<p class="why">${violated.why}</p>${buttons(whyButton(app, id), goTo(violated.index))}`}
       ${quiet(source)}`;
     return row(violated ? "bad" : "ok", content);
   }

@@ -5,6 +5,7 @@
 import { fetchMore } from "../../core/engine.js";
 import { button, details, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
+import { whyButton } from "../../ui/why-button.js";
 import { lastViolation } from "./violation.js";
 
 /** @typedef {import("./violation.js").Violation} Violation */
@@ -96,6 +97,9 @@ export function createCard(host, app) {
             <span class="card-switch" aria-hidden="true"></span><div>${rule.text}<small>${when}</small></div>
           </dd>`
       : html`<dd>${failing.length > 0 ? failing : app.t(app.run.hasSource ? "card.allOnText" : "card.allOn")}</dd>`;
+    // Among the first violations of a run the core chooses, as it does on the command line.
+    const { checks, last } = app.run.frame;
+    const isFirst = checks.every(({ id, violated }) => !violated || last.violated.includes(id));
     const view = html`
       <dl>
         <dt>${app.t("card.invariant")}</dt><dd class="quote">${invariant}</dd>
@@ -107,10 +111,17 @@ export function createCard(host, app) {
         <dt>${app.t(rule ? "card.ruleOff" : "card.noRule")}</dt>${cause}
       </dl>
       <div class="card-actions">
-        ${rule && prevention && action("card.replay", "primary", () => replayWithRule(violation, prevention), "restart")}
-        ${failing.length > 0 && action("card.settings", "primary", open("settings"), "timer")}
+        ${whyButton(app, isFirst ? "" : last.violated[0])}
+        ${rule && prevention && action("card.replay", "edge", () => replayWithRule(violation, prevention), "restart")}
+        ${failing.length > 0 && action("card.settings", "edge", open("settings"), "timer")}
         ${action("card.shortest", "edge", () => app.panels.show("explore", { without: rule?.id ?? "", start: true }), "search")}
-        ${app.run.hasSource && action("card.protocol", "edge", open("protocol"), "command")}
+        ${
+          app.run.hasSource &&
+          html`<div class="card-pair">
+            ${action("card.code", "edge", () => app.panels.show("code", { at: "invariant" }))}
+            ${action("card.protocol", "edge", open("protocol"))}
+          </div>`
+        }
       </div>
       <div class="card-end">
         ${action("card.goOn", "plain", () => dismiss(true))}${action("card.share", "plain", open("share"))}

@@ -21,6 +21,7 @@ const KEYS = [
   ["t", "help.fire"],
   ["r", "help.request"],
   ["b", "help.branch"],
+  ["i", "code.open"],
   ["v", "help.view"],
   ["f", "view.presentation"],
   ["Ctrl z", "help.undo"],

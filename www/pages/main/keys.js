@@ -101,6 +101,8 @@ function handler(app, controls, help, event) {
       return () => app.run.setView({ figure: "circle", circle: "lanes", lanes: "figure" }[app.run.view]);
     case "b":
       return () => nextBranch(app);
+    case "i":
+      return () => app.panels.show("code", { focus: true });
     case "s":
       return () => app.panels.show("share");
     case "?":

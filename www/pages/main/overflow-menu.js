@@ -41,6 +41,12 @@ export function openOverflowMenu(app, button, onError) {
     },
     { heading: app.t("more.run") },
     { label: app.t("more.nodes"), icon: "search", run: () => app.panels.show("inspector") },
+    {
+      label: app.t(app.run.hasSource ? "code.open" : "code.openBuiltIn"),
+      icon: "steps",
+      hint: "i",
+      run: () => app.panels.show("code", { focus: true }),
+    },
     { label: app.t("tabs.settings"), icon: "timer", run: () => app.panels.show("settings") },
     { label: app.t("more.text"), icon: "command", run: () => app.panels.show("scenario") },
     { label: app.t("more.protocol"), icon: "pen", run: () => app.panels.show("protocol", { focus: true }) },

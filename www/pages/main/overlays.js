@@ -1,12 +1,13 @@
 // Everything on the main page that opens on request. It is loaded at the first sign of the user.
 
 import { offerLessonAfterCrash } from "./landing.js";
+import { createWhyButton } from "../../features/why/button.js";
 import { openGallery } from "../../features/scenarios/gallery.js";
 import { fetchWords } from "../../i18n/i18n.js";
 import { addStyles } from "../../lib/workers.js";
 import { submits } from "../../ui/popover.js";
 import { openCourse, openLesson } from "./course-loader.js";
-import { createEditButton } from "./edit-button.js";
+import { createSourceButtons } from "./source-buttons.js";
 
 /** @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./overlays.js")>} Overlays */
 
@@ -21,7 +22,8 @@ export async function prepare(app) {
     for (const toast of document.querySelectorAll(".toast:is(.offer, .info:not(:has(.edge)))")) toast.remove();
   });
   await addStyles("pages/main/overlays.css");
-  createEditButton(app);
+  createWhyButton(app);
+  createSourceButtons(app);
 }
 
 /**

@@ -6,6 +6,7 @@ import { whyOf } from "../../core/errors.js";
 import { create as inspector } from "../../features/inspector/inspector.js";
 import { fetchWords } from "../../i18n/i18n.js";
 import { PLAYING_INTERVAL_MS, throttle } from "../../lib/throttle.js";
+import { addStyles } from "../../lib/workers.js";
 import { createSheet } from "../../ui/bottom-sheet.js";
 import { button, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
@@ -20,6 +21,18 @@ const more = async () => (await Promise.all([import("./panels.js"), fetchMore()]
 /** @type {TabModule[]} */
 const TABS = [
   { id: "inspector", group: "node", load: async () => inspector },
+  {
+    id: "code",
+    group: "code",
+    load: async () =>
+      (
+        await Promise.all([
+          import("../../features/code/code.js"),
+          fetchPart("code"),
+          addStyles("features/code/code.css"),
+        ])
+      )[0].create,
+  },
   {
     id: "protocol",
     group: "run",

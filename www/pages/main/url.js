@@ -68,6 +68,8 @@ function addressOf({ run, lesson }) {
   } else hash = `#${run.recoveryLink.replace(/^#/, "")}`;
   if (run.view !== "figure") query.set("view", run.view);
   if (document.querySelector(".gallery[open]")) query.set("gallery", "1");
+  const why = document.getElementById("why");
+  if (why && !why.hidden) query.set("why", why.dataset.property ?? "");
   const text = String(query).replaceAll("%2F", "/");
   return location.pathname + (text ? `?${text}` : "") + (hash.length > 1 ? hash : "");
 }
@@ -120,6 +122,10 @@ export function followAddress(app, overlays, onError) {
     await openFromAddress(app, overlays).catch((error) => (isCoreError(error) ? onError(error) : app.fail(error)));
     navigations--;
     if (/[?&]gallery\b/.test(location.search)) overlays.open((all) => all.gallery(app, null, onError));
+    const property = new URLSearchParams(location.search).get("why");
+    if (property !== null) overlays.open(() => app.emit("why", { property }));
+    // A link may hold a failing run, whose button comes with the overlays.
+    else if (location.hash) overlays.load().catch(() => {});
     // The link of a task is about its source.
     if (/\n#: (task|checksum) /.test(run.recoveryText)) app.panels.show("protocol");
   };

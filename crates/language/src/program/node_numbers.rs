@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::Program;
 use crate::problem::Spot;
-pub(super) use inference::Inferred;
+pub(crate) use inference::{Inferred, Typing};
 
 /// Where a value has numbers that stand for nodes. By default it has none.
 #[derive(Clone, Debug, Default)]
@@ -16,6 +16,16 @@ impl NodeNumbers {
     /// True if the value, where it is a number, is that of a node.
     pub fn is_node(&self) -> bool {
         self.0 == Type::Node
+    }
+
+    /// Those of a list or set of such values.
+    pub(crate) fn collected(&self) -> Self {
+        NodeNumbers(Type::collection(self.0.clone()))
+    }
+
+    /// These, or the others if these have no node.
+    pub(crate) fn or(&self, other: &Self) -> Self {
+        if self.0.has_node() { self.clone() } else { other.clone() }
     }
 
     /// The same for the keys of a dictionary.
@@ -49,7 +59,7 @@ impl Program {
     }
 
     fn inferred(&self) -> &Inferred {
-        self.node_numbers.get_or_init(|| Inferred::of(self))
+        self.node_numbers.get_or_init(|| Inferred::of(self, false))
     }
 }
 
@@ -86,6 +96,16 @@ impl Type {
         match members.len() > TUPLE_MAX {
             true => Type::collection(Type::join_all(&members)),
             false => Type::Tuple(members.into()),
+        }
+    }
+
+    fn has_node(&self) -> bool {
+        match self {
+            Type::Node => true,
+            Type::Collection(member) => member.has_node(),
+            Type::Dictionary(pair) => pair.iter().any(Type::has_node),
+            Type::Tuple(all) => all.iter().any(Type::has_node),
+            Type::Neutral | Type::Any => false,
         }
     }
 

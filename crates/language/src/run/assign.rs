@@ -1,12 +1,12 @@
 //! Assignments, deletions and changes in place.
 
-use super::Run;
+use super::{Observation, Observer, Run};
 use crate::problem::{Checked, Spot, problem};
 use crate::program::NODE;
 use crate::tree::{Expression, Method, Name, Operator, Place, Target};
 use crate::value::{Object, Value};
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     /// An object that the program changes.
     pub fn mutable(&mut self, number: u32, spot: Spot) -> Checked<&mut Object> {
         if self.heap.is_frozen(number) {
@@ -18,6 +18,7 @@ impl Run<'_> {
         if number < self.ghost.floor {
             self.acting(spot)?;
         }
+        self.note(Observation::Write);
         Ok(self.heap.change(number))
     }
 
@@ -36,6 +37,7 @@ impl Run<'_> {
                 self.acting(field.spot)?;
                 let place = self.program.places[usize::from(NODE)][usize::from(field.number)];
                 self.my[usize::from(place)] = value;
+                self.note(Observation::Write);
             }
             Target::Item(of, place, spot) => {
                 let of = self.value(of)?;
@@ -147,6 +149,7 @@ impl Run<'_> {
             Some(new) => new,
             None => self.binary(operator, &old, &value, spot)?,
         };
+        self.note(Observation::Result(Some(target), None, &new));
         match item {
             Some((of, place)) => self.set_item(&of, place, new, spot),
             None => self.assign(target, new, spot),

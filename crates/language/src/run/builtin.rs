@@ -1,11 +1,11 @@
 //! Python's functions that take keyword arguments, or order or sum up many values.
 
-use super::Run;
+use super::{Observation, Observer, Run};
 use crate::problem::{Checked, Spot, problem};
 use crate::tree::{Builtin, Call, Expression, Operator};
 use crate::value::{Object, Value};
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     /// A function of all these values.
     pub(super) fn fold(&mut self, builtin: Builtin, all: Vec<Value>, spot: Spot) -> Checked<Value> {
         match builtin {
@@ -70,11 +70,13 @@ impl Run<'_> {
             return self.ordered(builtin, all, all, is_reversed, call.spot);
         };
         let mut keys = Vec::with_capacity(all.len());
+        self.note(Observation::ClauseStart);
         for value in all {
             self.spend(1, call.spot)?;
             self.set_variable(input, Some(value.clone()));
             keys.push(self.value(body)?);
         }
+        self.note(Observation::ClauseEnd);
         self.ordered(builtin, all, &keys, is_reversed, call.spot)
     }
 

@@ -1,6 +1,6 @@
 //! Calls: functions of the program, messages, and the functions that the language has.
 
-use super::Run;
+use super::{Observation, Observer, Run};
 
 use crate::event::{Effect, Message};
 use crate::problem::{Checked, Spot, problem};
@@ -12,7 +12,7 @@ use stdx::worded;
 /// The work of sending a message without values, in half units.
 const SEND_WORK: u64 = 8;
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     /// Refuses to act where only looking is allowed.
     pub(super) fn acting(&self, spot: Spot) -> Checked<()> {
         match self.may_act {
@@ -124,7 +124,7 @@ impl Run<'_> {
             | ("tuple", _, Some(Object::Tuple(_)))
             | ("set", _, Some(Object::Set(_)))
             | ("dict", _, Some(Object::Dict(_))) => true,
-            (_, _, Some(Object::Record(kind, _))) => self.record_name(*kind) == *name,
+            (_, _, Some(Object::Record(kind, _))) => self.program.record_name(*kind) == *name,
             _ => false,
         }
     }
@@ -143,6 +143,7 @@ impl Run<'_> {
         match (builtin, &call.arguments[..]) {
             (List | Tuple | Set, []) => self.fold(builtin, Vec::new(), spot),
             (List | Tuple | Set | Sum | Any | All, [of]) => {
+                self.note(Observation::Fold(builtin, of));
                 let all = self.gathered(of, spot)?;
                 self.fold(builtin, all, spot)
             }

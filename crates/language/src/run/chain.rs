@@ -1,6 +1,6 @@
 //! Chains of operators, fields, indices and methods, such as `a.b[c] + d + e`.
 
-use super::Run;
+use super::{Observation, Observer, Run};
 use crate::problem::{Checked, Spot, problem};
 use crate::program::ABSENT;
 use crate::tree::{Expression, Field};
@@ -9,7 +9,7 @@ use crate::value::{Object, Value};
 /// Up to so many links are computed by recursion, which needs no list.
 const SHORT_MAX: usize = 16;
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     /// The value of an expression with operands. The length of a chain costs no stack.
     pub(super) fn chain(&mut self, expression: &Expression) -> Checked<Value> {
         let Some(head) = expression.head() else { return self.composed(expression) };
@@ -48,6 +48,9 @@ impl Run<'_> {
 
     /// The value of a link whose head has the value `of`.
     fn link(&mut self, of: Value, link: &Expression) -> Checked<Value> {
+        if let Expression::Both(head, _) | Expression::Any(head, _) = link {
+            self.note(Observation::Test(head, &of));
+        }
         match link {
             Expression::Field(_, field) => self.field(&of, field),
             Expression::Item(_, place, spot) => {
@@ -62,10 +65,16 @@ impl Run<'_> {
                 let other = self.value(other)?;
                 self.binary(*operator, &of, &other, *spot)
             }
-            Expression::Both(_, other) if self.is_true(&of) => self.value(other),
-            Expression::Any(_, other) if !self.is_true(&of) => self.value(other),
+            Expression::Both(_, other) if self.is_true(&of) => self.last_operand(other),
+            Expression::Any(_, other) if !self.is_true(&of) => self.last_operand(other),
             _ => Ok(of),
         }
+    }
+
+    /// The right side of `and` or `or`.
+    #[inline(always)]
+    fn last_operand(&mut self, operand: &Expression) -> Checked<Value> {
+        self.value(operand).inspect(|value| self.note(Observation::Test(operand, value)))
     }
 
     fn field(&mut self, of: &Value, field: &Field) -> Checked<Value> {

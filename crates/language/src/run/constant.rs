@@ -2,7 +2,7 @@
 
 use std::mem::replace;
 
-use super::Run;
+use super::{Observer, Run};
 use crate::event::Surroundings;
 use crate::problem::{Checked, Spot, problem};
 use crate::program::{Computed, Program};
@@ -51,7 +51,7 @@ impl Program {
     }
 }
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     /// A value as the one root of a graph. A plain one costs no work.
     pub fn graph_of(&self, value: Value) -> Graph {
         match value {

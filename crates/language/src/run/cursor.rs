@@ -1,6 +1,6 @@
 //! Going through values one by one, as they are at each turn.
 
-use super::Run;
+use super::{Observation, Observer, Run};
 use std::sync::Arc;
 
 use crate::problem::{Checked, Spot, problem};
@@ -30,7 +30,7 @@ pub(super) enum Part {
     Pair,
 }
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     pub(super) fn cursor(&mut self, of: &Expression, spot: Spot) -> Checked<Cursor> {
         match of {
             Expression::Method(
@@ -226,10 +226,13 @@ impl Run<'_> {
     ) -> Checked<bool> {
         let Some((clause, rest)) = clauses.split_first() else {
             let value = self.value(&comprehension.value)?;
+            self.note(Observation::Element(comprehension, &value));
             return take(self, value);
         };
         let mut cursor = self.cursor(&clause.of, clause.spot)?;
+        self.note(Observation::ClauseStart);
         'values: while let Some(value) = self.next(&mut cursor, clause.spot)? {
+            self.note(Observation::ClauseTurn);
             self.assign(&clause.target, value, clause.spot)?;
             for test in &clause.only {
                 if !self.holds(test)? {
@@ -237,9 +240,11 @@ impl Run<'_> {
                 }
             }
             if self.inside(|run| run.turns(comprehension, rest, take))? {
+                self.note(Observation::ClauseEnd);
                 return Ok(true);
             }
         }
+        self.note(Observation::ClauseEnd);
         Ok(false)
     }
 

@@ -2,7 +2,7 @@
 
 use std::mem::replace;
 
-use super::Run;
+use super::{Observation, Observer, Run};
 use crate::event::{Choice, Message, NODE_VALUES_MAX, Node};
 use crate::problem::{Checked, Spot, problem};
 use crate::program::NODE;
@@ -52,14 +52,14 @@ impl Trace {
     }
 }
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     pub(super) fn assert(
         &mut self,
         test: &Expression,
         reason: &Expression,
         spot: Spot,
     ) -> Checked<()> {
-        if self.holds(test)? {
+        if self.decides(test)? {
             return Ok(());
         }
         let reason = self.value(reason)?;
@@ -93,6 +93,7 @@ impl Run<'_> {
                 return problem(spot, format!("“ghost” keeps more than {NODE_VALUES_MAX} values"));
             }
             self.ghost.written = Some(graph);
+            self.note(Observation::Write);
         }
         (self.may_act, self.ghost.writes) = outer;
         (self.ghost.floor, self.ghost.roots) = (floor, roots);
@@ -187,7 +188,7 @@ impl Run<'_> {
             "up" if kind == NODE && self.sees_world => {
                 Some(Value::Bool(!self.crashed.contains(&number)))
             }
-            "kind" if kind != NODE => Some(Value::Text(self.record_name(kind))),
+            "kind" if kind != NODE => Some(Value::Text(self.program.record_name(kind))),
             "sender" | "receiver" => {
                 let place = self.envelopes.binary_search_by_key(&number, |it| it.0).ok()?;
                 Some(Value::Int(self.envelopes[place].1[usize::from(field == "receiver")].into()))

@@ -1,13 +1,13 @@
 //! Methods of lists, sets, dictionaries and texts.
 
-use super::Run;
+use super::{Observer, Run};
 use std::sync::Arc;
 
 use crate::problem::{Checked, Spot, problem};
 use crate::tree::{Expression, Method, Operator};
 use crate::value::{Object, Value};
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     pub(super) fn method_call(
         &mut self,
         of: &Value,

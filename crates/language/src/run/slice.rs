@@ -1,6 +1,6 @@
 //! Slices: reading, replacing and deleting them.
 
-use super::Run;
+use super::{Observer, Run};
 use crate::problem::{Checked, Spot, problem};
 use crate::tree::{Ends, Expression};
 use crate::value::{Object, Value};
@@ -19,7 +19,7 @@ impl Places {
     }
 }
 
-impl Run<'_> {
+impl<O: Observer> Run<'_, O> {
     fn places(&mut self, of: &Value, ends: &Ends, spot: Spot) -> Checked<Places> {
         let mut numbers = [None; 3];
         for (end, number) in ends.iter().zip(&mut numbers) {

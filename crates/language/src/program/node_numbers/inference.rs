@@ -1,7 +1,7 @@
 //! Follows `me` and `sender` through assignments, calls and messages, up to a fixed point. The analysis is
 //! flow-insensitive, and misses changes to a collection that are made through a second name for it.
 
-use super::{DEPTH_MAX, Type};
+use super::{DEPTH_MAX, NodeNumbers, Type};
 use crate::problem::Spot;
 use crate::program::{NODE, Program};
 use crate::tree::{
@@ -18,7 +18,7 @@ const NESTING_MAX: u32 = 60;
 const MEMBERS_MAX: usize = 16;
 
 /// The types of a program's fields and variables.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Inferred {
     /// As the roots of a node: its number, then its fields.
     fields: Vec<Type>,
@@ -26,11 +26,13 @@ pub(crate) struct Inferred {
     variables: Vec<Vec<Type>>,
     /// The calls of `choose` among nodes.
     pub(super) node_choices: Vec<Spot>,
+    /// True if `a.field` has the type of the field. Only traces show the variables of properties.
+    follows_records: bool,
 }
 
 impl Inferred {
-    pub(super) fn of(program: &Program) -> Self {
-        let mut types = Inferred::default();
+    pub(crate) fn of(program: &Program, follows_records: bool) -> Self {
+        let mut types = Inferred { follows_records, ..Inferred::default() };
         let initial = program.node(0, None);
         for value in &initial.roots {
             types.fields.push(of_value(&initial, value, DEPTH_MAX));
@@ -47,7 +49,7 @@ impl Inferred {
         for handler in &program.operations {
             types.variables[usize::from(handler.function)][..handler.inputs.len()].fill(Type::Any);
         }
-        let mut pass = Pass { program, types, function: 0, has_grown: true, visits: 0, nesting: 0 };
+        let mut pass = Pass::new(program, types);
         while std::mem::take(&mut pass.has_grown) {
             pass.types.node_choices.clear();
             for (number, function) in program.functions.iter().enumerate() {
@@ -133,11 +135,46 @@ struct Pass<'a> {
     nesting: u32,
 }
 
-impl Pass<'_> {
+/// The node numbers in the variables and expressions of functions.
+pub(crate) struct Typing<'a>(Pass<'a>);
+
+impl<'a> Typing<'a> {
+    pub fn new(program: &'a Program, types: &Inferred) -> Self {
+        Typing(Pass::new(program, types.clone()))
+    }
+
+    pub fn variable(&self, function: u16, place: usize) -> NodeNumbers {
+        NodeNumbers(self.0.types.input(function, place))
+    }
+
+    pub fn expression(&mut self, function: u16, expression: &Expression) -> NodeNumbers {
+        (self.0.function, self.0.visits) = (function.into(), 0);
+        NodeNumbers(self.0.expression(expression))
+    }
+}
+
+impl<'a> Pass<'a> {
+    fn new(program: &'a Program, types: Inferred) -> Self {
+        Pass { program, types, function: 0, has_grown: true, visits: 0, nesting: 0 }
+    }
+
+    /// The type of a field in all nodes and messages that have it.
+    fn record_field(&mut self, field: &Field) -> Type {
+        let mut all: Vec<Type> = self.known(self.field(field)).cloned().into_iter().collect();
+        for kind in &self.program.messages {
+            let place = kind.fields.iter().position(|name| *name == field.text);
+            all.extend(place.map(|place| self.types.input(kind.function, place + 1)));
+        }
+        all.extend(matches!(&*field.text, "sender" | "receiver").then_some(Type::Node));
+        Type::join_all(&all)
+    }
+
     fn known(&mut self, slot: Option<Slot>) -> Option<&mut Type> {
         match slot? {
             Slot::Field(place) => self.types.fields.get_mut(place),
-            Slot::Variable(function, place) => self.types.variables[function].get_mut(place),
+            Slot::Variable(function, place) => {
+                self.types.variables.get_mut(function)?.get_mut(place)
+            }
         }
     }
 
@@ -294,6 +331,10 @@ impl Pass<'_> {
             Expression::Name(name) => self.read(self.variable(name)),
             Expression::Own(field) => self.read(self.field(field)),
             Expression::Minus(of, _) if matches!(**of, Expression::Constant(_)) => Type::Neutral,
+            Expression::Field(of, field) if self.types.follows_records => {
+                self.expression(of);
+                self.record_field(field)
+            }
             Expression::Field(of, _) | Expression::Minus(of, _) => {
                 self.expression(of);
                 Type::Any

@@ -1,0 +1,150 @@
+//! What a step did, as the worlds before and after it tell. This needs no source code.
+
+use language::trace::{Change, abridged};
+use stdx::meter::Meter;
+use stdx::worded;
+
+use super::views::{CodeChange, CodeEffect, CodeRule, CodeView};
+use crate::model::action::{Action, ActionKind};
+use crate::model::command::Command;
+use crate::model::ids::{NodeId, RuleSet};
+use crate::model::view::{Field, LOG_CELLS_MAX, NodeView};
+use crate::world::bounds::ACTION_WORK_MAX;
+use crate::world::{TimerInfo, World};
+
+/// The view of a step without its traces. The start has no action.
+pub(super) fn of(before: &World, action: Option<&Action>, after: &World) -> CodeView {
+    let last = after.last();
+    let mut view =
+        CodeView { step: after.step(), node: last.touched.map(|it| it.0), ..CodeView::default() };
+    for rule in RuleSet(last.applied.0 | last.missed.0).iter() {
+        view.rules.push(CodeRule::of((rule.0, last.applied.contains(rule)), after.sheet()));
+    }
+    for (info, label) in
+        last.sent.iter().filter_map(|id| after.message(*id).zip(after.message_label(*id)))
+    {
+        let kind = if info.to.node().is_some() { "send" } else { "reply" };
+        view.effects.push(CodeEffect {
+            kind,
+            text: label.short,
+            detail: Some(info.to.to_string()),
+        });
+    }
+    let Some((node, action)) = last.touched.zip(action) else { return view };
+    let [old, new] = source_fields([before, after], node).unwrap_or_else(|| {
+        let views = [before, after].map(|world| world.node_in_words(node));
+        view.changes = differences(&log_entries(&views, None));
+        views.each_ref().map(view_fields)
+    });
+    view.fields =
+        new.iter().map(|it| Field { name: it.name.clone(), value: abridged(&it.value) }).collect();
+    view.changes.splice(0..0, differences(&[old, new]));
+    view.effects.extend(timer_changes(before, &action.kind, after, node));
+    view
+}
+
+fn timer_changes(
+    before: &World,
+    action: &ActionKind,
+    after: &World,
+    node: NodeId,
+) -> Vec<CodeEffect> {
+    let (mut old, new) = (before.timers(node), after.timers(node));
+    old.retain(|it| *action != ActionKind::Fire { node, timer: it.timer });
+    let effect = |kind, info: &TimerInfo, detail| {
+        let text = after.sheet().timers[usize::from(info.timer.0)].name.to_owned();
+        CodeEffect { kind, text, detail }
+    };
+    let stopped = old.iter().filter(|old| new.iter().all(|new| new.timer != old.timer));
+    let set = new.iter().filter(|new| !old.contains(new));
+    let set = set.map(|it| effect("set-timer", it, Some(format!("{} ms", it.span_ms))));
+    stopped.map(|it| effect("stop-timer", it, None)).chain(set).collect()
+}
+
+/// True if a handler at `writer` can change a field of `node`. All nodes share the ghost variables.
+pub(super) fn can_write(writer: NodeId, node: NodeId, field: &str) -> bool {
+    writer == node || field.starts_with("ghost.")
+}
+
+/// True if a step changed a field of source code, or else a field, a log or a log's entry in a node's view.
+pub(super) fn has_changed(
+    before: &World,
+    action: Option<&Action>,
+    after: &World,
+    node: NodeId,
+    field: &str,
+) -> bool {
+    let starts_anew =
+        matches!(action.and_then(|it| Command::of(&it.kind)), Some(Command::InitialChoice(_)));
+    if !starts_anew && !after.last().touched.is_some_and(|writer| can_write(writer, node, field)) {
+        return false;
+    }
+    let _meter = Meter::start(ACTION_WORK_MAX);
+    let differs = |[old, new]: [Vec<Field>; 2]| {
+        let (old, new) = (value_of(&old, field), value_of(&new, field));
+        old.or(new).map(|_| old != new)
+    };
+    source_fields([before, after], node).and_then(differs).unwrap_or_else(|| {
+        let views = [before, after].map(|world| world.node_in_words(node));
+        let [old, new] = log_entries(&views, Some(field));
+        old != new
+            || differs(views.each_ref().map(view_fields))
+                .or_else(|| differs(log_entries(&views, None)))
+                == Some(true)
+    })
+}
+
+fn source_fields([before, after]: [&World; 2], node: NodeId) -> Option<[Vec<Field>; 2]> {
+    let fields = |world: &World| {
+        let all = world.source_fields(node)?.into_iter();
+        Some(all.map(|(name, value)| Field { name: name.to_string(), value }).collect())
+    };
+    Some([fields(before)?, fields(after)?])
+}
+
+fn view_fields(view: &NodeView) -> Vec<Field> {
+    let mut fields = [&view.durable[..], &view.volatile, &view.data].concat();
+    if value_of(&fields, "role").is_none() {
+        fields.insert(0, Field::new("role", view.role));
+    }
+    fields
+}
+
+/// The entries of one log or of all, before and after. Those that only one view has room for are left out.
+fn log_entries(views: &[NodeView; 2], title: Option<&str>) -> [Vec<Field>; 2] {
+    views.each_ref().map(|view| {
+        let mut entries = Vec::new();
+        for log in view.logs.iter().filter(|log| title.is_none_or(|title| title == log.title)) {
+            let both = views.iter().flat_map(|view| &view.logs).filter(|it| it.title == log.title);
+            let first =
+                both.filter(|it| it.cells.len() >= LOG_CELLS_MAX).map(|it| it.cells[0].index).max();
+            for cell in log.cells.iter().filter(|cell| Some(cell.index) >= first) {
+                // Entries of two terms may have the same text.
+                let value = match cell.period {
+                    0 => cell.text.clone(),
+                    period => worded!("{0} {1}", cell.text, format!("({period})")),
+                };
+                entries.push(Field { name: worded!("{0} {1}", log.title, cell.index), value });
+            }
+        }
+        entries
+    })
+}
+
+fn value_of<'a>(fields: &'a [Field], name: &str) -> Option<&'a str> {
+    fields.iter().find(|field| field.name == name).map(|field| &*field.value)
+}
+
+/// A client's key may have the name of a field, so each old field is paired with one new field only.
+fn differences([old, new]: &[Vec<Field>; 2]) -> Vec<CodeChange> {
+    let (mut unpaired, mut changes) = (old.iter().collect::<Vec<_>>(), Vec::new());
+    for field in new {
+        let index = unpaired.iter().position(|it| it.name == field.name);
+        let former = index.map_or("", |index| &unpaired.remove(index).value);
+        if former != field.value {
+            changes.push(Change::new(&field.name, former, &field.value));
+        }
+    }
+    changes.extend(unpaired.iter().map(|gone| Change::new(&gone.name, &gone.value, "")));
+    changes.into_iter().map(CodeChange::of).collect()
+}

@@ -1,0 +1,94 @@
+//! The door to the analysis of a violation. A worker holds one analysis. All its requests share one export,
+//! because each export adds to the first load.
+
+use std::cell::RefCell;
+
+use wasm_bindgen::prelude::*;
+
+use super::{Playground, plain, thrown};
+use crate::page::fields::Fields;
+use crate::page::session::{Session, SessionError};
+use crate::scenario::text::{parse, print};
+use crate::why::picture::{self, Target};
+use crate::why::{self, Analysis, Options};
+
+thread_local! {
+    static ANALYSIS: RefCell<Option<Analysis>> = const { RefCell::new(None) };
+}
+
+fn refused(message: impl ToString) -> JsValue {
+    thrown(SessionError::text(message.to_string()))
+}
+
+fn number(fields: Fields<'_>, name: &str) -> Option<u32> {
+    fields.get(name).parse().ok()
+}
+
+/// Answers the field `request`. `violated` and `start` take a scenario's text; `advance`, `scenario`,
+/// `escape` and `picture` are about the analysis that was started last.
+///
+/// # Errors
+/// The text is invalid or shows no violation, or there is no such request or run.
+#[wasm_bindgen(js_name = whyAnswer)]
+pub fn why_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
+    let fields = Fields(fields);
+    match fields.get("request") {
+        "violated" => {
+            crate::history::judge_is_ready().map_err(refused)?;
+            let session = Session::from_text(text).map_err(thrown)?;
+            plain(&why::violated_property(session.timeline()))
+        }
+        "start" => {
+            let mut options = Options::default();
+            options.futures = number(fields, "futures").unwrap_or(options.futures);
+            options.seed = number(fields, "seed").unwrap_or(options.seed);
+            let property = Some(fields.get("property")).filter(|id| !id.is_empty());
+            let scenario = parse(text).map_err(refused)?;
+            let analysis = Analysis::new(&scenario, property, options).map_err(refused)?;
+            ANALYSIS.with_borrow_mut(|slot| plain(&slot.insert(analysis).report()))
+        }
+        _ => ANALYSIS.with_borrow_mut(|slot| {
+            answer(slot.as_mut().ok_or_else(|| refused("no analysis has been started"))?, fields)
+        }),
+    }
+}
+
+fn answer(analysis: &mut Analysis, fields: Fields<'_>) -> Result<JsValue, JsValue> {
+    let number = |name| number(fields, name).unwrap_or(0);
+    if fields.get("request") == "advance" {
+        analysis.advance(number("work").into());
+        return plain(&analysis.report());
+    }
+    let run = number("run") as usize;
+    match (fields.get("request"), analysis.report().runs.get(run)) {
+        ("scenario", Some(_)) => plain(&print(analysis.scenario(run))),
+        ("escape", Some(_)) => plain(&analysis.escape(run, number("step"))),
+        ("picture", Some(report)) => {
+            let target = match fields.is_on("file") {
+                true => Target::File,
+                false => Target::Page { width: number("width"), height: number("height") },
+            };
+            let (english, translated) = (fields.all("english"), fields.all("translated"));
+            let untranslated = RefCell::new(Vec::new());
+            let translate = |text: &str| {
+                let known = english.iter().zip(&translated).find(|pair| *pair.0 == text);
+                if known.is_none() {
+                    untranslated.borrow_mut().push(text.to_owned());
+                }
+                known.map_or(text, |pair| pair.1).to_owned()
+            };
+            let picture = picture::draw(report, analysis.events(run), target, &translate);
+            plain(&(picture, untranslated.take()))
+        }
+        _ => Err(refused("there is no such request or run")),
+    }
+}
+
+#[wasm_bindgen]
+impl Playground {
+    /// Adds a run that shares `from` steps with the present branch as a new branch, and goes to the fork.
+    #[wasm_bindgen(js_name = branchLike)]
+    pub fn branch_like(&mut self, text: &str, from: u32) -> Result<(), JsValue> {
+        self.session.branch_like(parse(text).map_err(refused)?, from.into()).map_err(refused)
+    }
+}

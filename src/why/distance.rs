@@ -1,0 +1,248 @@
+//! The fewest further steps to the violation, for each step from the last one backwards.
+//!
+//! A reduction of the rest of the run gives an upper bound. A breadth-first search then looks for a shorter
+//! way, and makes the number exact if it ends within its limit.
+
+use std::cell::Cell;
+
+use super::failure::Failure;
+use super::futures::{COPY_WORK, Futures};
+use super::reduction::Reduction;
+use super::report::Distance;
+use super::script::{breaches, outcomes};
+use crate::explore::{Breadth, Finding, Limits, Progress, Pruned, Space, Visit};
+use crate::model::action::{Action, ActionKind};
+use crate::model::command::Command;
+use crate::protocol::choice::next_outcomes;
+use crate::timeline::{BranchId, Timeline};
+use crate::world::World;
+use stdx::stable_hash::hash_of;
+
+/// What may happen in the search.
+pub(super) const SEARCH_MODEL: &str =
+    "Any order of messages and of this run’s later timeouts, faults and requests";
+/// The most states of one search.
+const STATES_MAX: u64 = 20_000;
+/// The work after which no search begins, and that after which no further step is measured.
+const SEARCH_WORK_MAX: u64 = 40_000_000;
+const WORK_MAX: u64 = 120_000_000;
+
+enum Phase {
+    Idle,
+    Reducing(Box<Reduction>),
+    Searching(Box<Breadth<Continuations>>),
+}
+
+/// The distances as they are measured.
+pub(super) struct Distances {
+    /// From the violation backwards.
+    pub known: Vec<Distance>,
+    /// The shortest failing continuation of the last of those.
+    shortest: Vec<Action>,
+    phase: Phase,
+    /// False once a search has reached its limit: those of earlier steps are larger still.
+    searches: bool,
+    pub work: u64,
+    pub is_done: bool,
+}
+
+impl Distances {
+    pub fn new(length: u64) -> Self {
+        let known = vec![Distance { step: length as u32, steps: 0, is_exact: true }];
+        Distances {
+            known,
+            shortest: Vec::new(),
+            phase: Phase::Idle,
+            searches: true,
+            work: 0,
+            is_done: false,
+        }
+    }
+
+    /// Does a little of the work.
+    pub fn advance(&mut self, timeline: &Timeline, futures: &Futures) {
+        let phase = std::mem::replace(&mut self.phase, Phase::Idle);
+        match self.after(phase, timeline, futures).filter(|_| self.work < WORK_MAX) {
+            Some(phase) => self.phase = phase,
+            None => self.is_done = true,
+        }
+    }
+
+    fn after(&mut self, phase: Phase, timeline: &Timeline, futures: &Futures) -> Option<Phase> {
+        let last = self.known.last_mut()?;
+        Some(match phase {
+            Phase::Idle => {
+                let step = u64::from(last.step).checked_sub(1)?;
+                let world = timeline.world_at(BranchId(0), step);
+                self.shortest.insert(0, timeline.action(BranchId(0), step)?.clone());
+                Phase::Reducing(Box::new(Reduction::new(
+                    futures.clone(),
+                    &world,
+                    world.clone(),
+                    &self.shortest,
+                )?))
+            }
+            Phase::Reducing(mut reduction) => {
+                let goes_on = reduction.advance();
+                self.work += std::mem::take(&mut reduction.work);
+                if goes_on {
+                    return Some(Phase::Reducing(reduction));
+                }
+                let (step, steps) = (last.step - 1, reduction.entries().len() as u32);
+                self.known.push(Distance { step, steps, is_exact: steps <= 1 });
+                self.shortest.clone_from(&reduction.best().actions);
+                // No time passes in the search.
+                let waits = self.shortest.iter().any(|action| action.kind == ActionKind::Wait);
+                if steps <= 1 || waits || !self.searches || self.work > SEARCH_WORK_MAX {
+                    return Some(Phase::Idle);
+                }
+                let space = Continuations::new(timeline, futures, step.into());
+                Phase::Searching(Box::new(Breadth::new(
+                    space,
+                    Limits { states: STATES_MAX, depth: steps - 1 },
+                )))
+            }
+            Phase::Searching(mut search) => {
+                let progress = search.advance(1);
+                self.work += search.space().work.take();
+                match progress {
+                    Progress::Running => return Some(Phase::Searching(search)),
+                    Progress::StatesReached => self.searches = false,
+                    Progress::Exhausted | Progress::DepthReached => last.is_exact = true,
+                    Progress::Found => {
+                        let (_, steps) = search.run()?;
+                        (last.steps, last.is_exact) = (steps.len() as u32, true);
+                        self.shortest = steps.concat();
+                    }
+                }
+                Phase::Idle
+            }
+        })
+    }
+}
+
+/// The continuations of a step. Each of the run's later inputs may happen once, at any point; a loss or a
+/// duplication may meet any message.
+struct Continuations {
+    start: World,
+    inputs: Vec<ActionKind>,
+    futures: Futures,
+    work: Cell<u64>,
+}
+
+/// A world, and the places of the inputs that are left.
+type State = (World, Vec<u16>);
+
+impl Continuations {
+    fn new(timeline: &Timeline, futures: &Futures, step: u64) -> Self {
+        let start = timeline.world_at(BranchId(0), step);
+        // Elsewhere a message that never arrives is as good as lost.
+        let losses_matter = start.keeps_order() || start.config().declares(|it| it.reads_messages);
+        let later = (step..futures.length).filter_map(|index| timeline.action(BranchId(0), index));
+        let mut inputs: Vec<ActionKind> = later.map(|action| action.kind.clone()).collect();
+        inputs.retain(|kind| match kind {
+            ActionKind::Wait | ActionKind::Deliver(_) | ActionKind::Delay { .. } => false,
+            ActionKind::Drop(_) => losses_matter,
+            _ => !matches!(Command::of(kind), Some(Command::Choice(_) | Command::Action(_))),
+        });
+        inputs.iter_mut().for_each(|kind| kind.set_message(crate::model::ids::MessageId(0)));
+        Continuations { start, inputs, futures: futures.clone(), work: Cell::new(0) }
+    }
+
+    /// The enabled actions, each with the input that it uses up.
+    fn enabled(&self, (world, left): &State) -> Vec<(ActionKind, Option<u16>)> {
+        let messages = || world.envelopes().map(|it| it.id);
+        let arrivals = messages()
+            .map(ActionKind::Deliver)
+            .filter(|kind| breaches(world, &kind.clone().at(0)) == 0);
+        let mut enabled: Vec<_> =
+            arrivals.chain(world.possible_actions()).map(|kind| (kind, None)).collect();
+        let input = |place: &u16| &self.inputs[usize::from(*place)];
+        for (count, place) in left.iter().enumerate() {
+            let mut kind = input(place).clone();
+            if left[..count].iter().any(|earlier| *input(earlier) == kind) {
+                continue;
+            }
+            if kind.message().is_none() {
+                enabled.push((kind, Some(*place)));
+                continue;
+            }
+            for message in messages() {
+                kind.set_message(message);
+                enabled.push((kind.clone(), Some(*place)));
+            }
+        }
+        enabled.retain(|(kind, _)| world.check(kind).is_ok());
+        enabled
+    }
+
+    fn after(&self, world: &World, actions: &[Action]) -> Option<World> {
+        let mut next = world.clone();
+        actions.iter().try_for_each(|action| next.apply(action)).ok()?;
+        self.work.set(self.work.get() + COPY_WORK + next.work() - world.work());
+        Some(next)
+    }
+
+    /// An action with each combination of its choices, and the worlds after them.
+    fn variants(&self, world: &World, kind: ActionKind) -> Option<Vec<(Vec<Action>, World)>> {
+        let with = |outcomes: &[(_, u16)]| -> Vec<Action> {
+            let choices =
+                outcomes.iter().map(|(node, outcome)| Command::Choice(*outcome).at(*node));
+            choices.chain([kind.clone()]).map(|kind| kind.at(world.now_ms())).collect()
+        };
+        let drawn = self.after(world, &with(&[]))?;
+        let is_initial = matches!(Command::of(&kind), Some(Command::InitialChoice(_)));
+        if is_initial || drawn.choices().first().is_none_or(|choice| !choice.is_drawn) {
+            return Some(vec![(with(&[]), drawn)]);
+        }
+        let (searched, mut variants, mut next) =
+            (world.clone().searched(), Vec::new(), Some(Vec::new()));
+        while let Some(set) = next.filter(|_| (variants.len() as u64) < STATES_MAX) {
+            let probe = self.after(&searched, &with(&set))?;
+            let actions = with(&outcomes(&probe));
+            let after = self.after(world, &actions)?;
+            variants.push((actions, after));
+            next = next_outcomes(probe.choices());
+        }
+        Some(variants)
+    }
+}
+
+impl Space for Continuations {
+    type State = State;
+    type Step = Vec<Action>;
+
+    fn initial(&self) -> Vec<State> {
+        vec![(self.start.clone(), (0..self.inputs.len() as u16).collect())]
+    }
+
+    fn successors(&self, state: &State, visit: Visit<'_, Self>) -> Pruned {
+        for (kind, used) in self.enabled(state) {
+            for (actions, world) in self.variants(&state.0, kind).unwrap_or_default() {
+                let next =
+                    (world, state.1.iter().copied().filter(|place| Some(*place) != used).collect());
+                if !visit(&actions, self.fingerprint(&next), &mut || next.clone()) {
+                    return Pruned::default();
+                }
+            }
+        }
+        Pruned::default()
+    }
+
+    fn fingerprint(&self, (world, left): &State) -> u64 {
+        let is_judged = matches!(self.futures.failure, Failure::Model(_));
+        let history = is_judged.then(|| world.history().records());
+        // The cluster's fingerprint has messages as a multiset.
+        let order: Vec<u64> =
+            world.envelopes().filter(|it| world.is_ordered(it)).map(|it| it.hash).collect();
+        let is_violated = self.futures.failure.violation(world).is_some();
+        hash_of(&(world.cluster_fingerprint(), left, history, order, is_violated))
+    }
+
+    fn finding(&self, (world, _): &State) -> Option<Finding> {
+        let mut work = self.work.get();
+        let is_violated = self.futures.is_violated(world, &mut work);
+        self.work.set(work);
+        is_violated.then_some(Finding::Goal)
+    }
+}

@@ -1,0 +1,234 @@
+//! The closest future that escapes: the run itself, with as few steps added or left out as could be found.
+
+use super::events::sentence;
+use super::futures::Futures;
+use super::report::{Escape, Share};
+use super::script::{Entry, Matching, Replay, breaches, scheduled, script};
+use crate::model::action::{Action, ActionKind};
+use crate::scenario::text;
+use crate::timeline::{BranchId, Moment, Timeline};
+use crate::world::{Schedule, World};
+use stdx::stable_hash::hash_of;
+use stdx::worded;
+
+/// The lengths of the random detours after which the run goes on as before, and the tries of each.
+const DETOURS: [(u64, u32); 6] = [(1, 32), (2, 24), (4, 16), (8, 16), (20, 16), (60, 16)];
+/// The futures that test whether the violation was only put off. Some of them must escape too.
+const CHECKS: u32 = 20;
+/// The most messages that are delivered at the end, to show the outcome.
+const ENDING_STEPS: usize = 24;
+/// The work for one fork, and for all.
+const FORK_WORK_MAX: u64 = 5_000_000;
+const WORK_MAX: u64 = 30_000_000;
+/// Keeps the ids of added steps apart from those of the run.
+const DETOUR_IDS: u32 = 1 << 30;
+const ENDING_IDS: u32 = 1 << 31;
+
+struct Candidate {
+    actions: Vec<Action>,
+    /// True if it leaves out the step after the fork, and adds none.
+    is_omission: bool,
+    /// The steps added and left out, and two for each failed check.
+    cost: usize,
+    failed: u32,
+}
+
+/// The futures of one step.
+struct Fork<'a> {
+    futures: &'a Futures,
+    world: World,
+    /// The rest of the run.
+    rest: Vec<Entry>,
+    /// For each step of a run that follows the clock, whether it happened by itself; otherwise empty.
+    scheduled: &'a [bool],
+    best: Option<Candidate>,
+    work: u64,
+}
+
+/// The closest escape that leaves a run at `step`, or as shortly before it as possible.
+pub(super) fn closest(
+    timeline: &Timeline,
+    futures: &Futures,
+    curve: &[Share],
+    step: u32,
+    seed: u32,
+) -> Option<Escape> {
+    let actions = timeline.actions(BranchId(0), futures.length);
+    let scheduled = scheduled(timeline.world_at(BranchId(0), 0), &actions);
+    // An escape must not claim the loop of its run.
+    let latest = timeline.loop_of(BranchId(0)).map_or(u64::MAX, |(start, _)| start);
+    let step = u64::from(step).max(1).min(futures.length).min(latest);
+    let mut from = step.checked_sub(1)?;
+    let is_lost = |share: &&Share| share.failed == share.futures;
+    let earlier = curve.iter().rev().filter(|share| u64::from(share.step) <= from);
+    if let Some(first) = earlier.take_while(is_lost).last() {
+        from = first.step.saturating_sub(1).into();
+    }
+    let (mut work, mut stride) = (0, 0);
+    loop {
+        let world = timeline.world_at(BranchId(0), from);
+        let rest = script(&world, &actions[from as usize..], 0);
+        let mut fork = Fork { futures, world, rest, scheduled: &scheduled, best: None, work: 0 };
+        fork.search(seed);
+        if let Some(best) = fork.best {
+            return told(timeline, from, step, &best);
+        }
+        (work, stride) = (work + fork.work, stride + 1 + stride / 2);
+        if from == 0 || work > WORK_MAX {
+            return None;
+        }
+        from = from.saturating_sub(1 + stride / 8);
+    }
+}
+
+impl Fork<'_> {
+    fn search(&mut self, seed: u32) {
+        self.attempt(&[], 1);
+        let mut tried = Vec::new();
+        for (length, tries) in DETOURS {
+            for count in 0..tries {
+                let is_best = self.best.as_ref().is_some_and(|best| best.cost as u64 <= length);
+                if is_best || self.work > FORK_WORK_MAX {
+                    return;
+                }
+                let fork = self.world.fork(hash_of(&(seed, length, count)));
+                let (mut actions, is_randomised) =
+                    (Vec::new(), fork.is_randomised() || fork.config().is_design());
+                self.futures.play(fork.clone(), length, &mut self.work, &mut |it| actions.push(it));
+                let key = hash_of(&actions);
+                if !actions.is_empty() && (is_randomised || !tried.contains(&key)) {
+                    tried.push(key);
+                    self.attempt(&script(&fork, &actions, DETOUR_IDS), 0);
+                }
+            }
+        }
+    }
+
+    /// Plays a detour and then the rest of the run, without its first `skipped` steps.
+    fn attempt(&mut self, detour: &[Entry], skipped: usize) {
+        let mut replay = Replay::new(self.world.clone());
+        let mut cost =
+            detour.iter().filter_map(|entry| replay.take(entry, Matching::Strict)).count()
+                + skipped;
+        for entry in self.rest.iter().skip(skipped) {
+            if self.scheduled.get(entry.id as usize - 1) != Some(&true) {
+                cost += usize::from(replay.take(entry, Matching::Loose).is_none());
+                continue;
+            }
+            // After a change, other things are due.
+            while replay.actions.len() as u64 <= self.futures.horizon(self.world.step())
+                && let Some(due) = replay.world.next_action(Schedule::ByTime)
+                && due.at_ms <= entry.action.at_ms
+                && replay.record(entry.id, &due).is_some()
+            {}
+        }
+        let is_closer =
+            |cost, best: &Option<Candidate>| best.as_ref().is_none_or(|best| cost < best.cost);
+        let escapes = is_closer(cost, &self.best) && self.ends_well(&mut replay);
+        self.work += replay.world.work() - self.world.work();
+        if !escapes {
+            return;
+        }
+        let fails = |seed: &u32| self.futures.fails(&replay.world, (*seed).into(), &mut self.work);
+        let failed = (0..CHECKS).filter(fails).count();
+        cost += 2 * failed;
+        if failed < CHECKS as usize && is_closer(cost, &self.best) {
+            let is_omission = detour.is_empty()
+                && self.rest.first().is_some_and(|it| it.action.kind != ActionKind::Wait);
+            let (actions, failed) = (replay.actions, failed as u32);
+            self.best = Some(Candidate { actions, is_omission, cost, failed });
+        }
+    }
+
+    /// Adds the steps that show the outcome. True if that is no violation.
+    fn ends_well(&mut self, replay: &mut Replay) -> bool {
+        let is_safe = |world: &World| world.violations().len() == self.world.violations().len();
+        if self.futures.failure.is_liveness() {
+            let (fork, mut actions) = (replay.world.fork(replay.world.config().seed), Vec::new());
+            let steps = self.futures.horizon(0);
+            return !self
+                .futures
+                .play(fork.clone(), steps, &mut self.work, &mut |it| actions.push(it))
+                && script(&fork, &actions, ENDING_IDS)
+                    .iter()
+                    .all(|it| replay.take(it, Matching::Strict).is_some())
+                && is_safe(&replay.world);
+        }
+        for _ in 0..ENDING_STEPS {
+            let world = &replay.world;
+            let arrivals = world.envelopes().map(|it| ActionKind::Deliver(it.id).at(0));
+            let next =
+                { arrivals }.find(|it| world.check(&it.kind).is_ok() && breaches(world, it) == 0);
+            let Some(next) = next.filter(|_| is_safe(world)) else { break };
+            replay.record(ENDING_IDS, &next);
+        }
+        is_safe(&replay.world) && !self.futures.is_violated(&replay.world, &mut self.work)
+    }
+}
+
+/// A candidate that forks after `from` steps, for a user who asked about `step`.
+fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<Escape> {
+    let mut timeline =
+        Timeline::open(run.export(Moment { branch: BranchId(0), index: from })).ok()?;
+    timeline.seek(BranchId(0), from);
+    let schedule = timeline.scenario().pace.schedule();
+    for (place, action) in candidate.actions.iter().enumerate() {
+        // A scenario has a wait before a later action, unless that is due by itself.
+        let world = timeline.world();
+        let is_due = |action: &Action| world.next_action(schedule).as_ref() == Some(action);
+        if action.kind == ActionKind::Wait {
+            if candidate.actions.get(place + 1).is_some_and(is_due)
+                && !world.config().declares(|it| it.reads_clock)
+            {
+                continue;
+            }
+        } else if action.at_ms > world.now_ms() && !is_due(action) {
+            timeline.act(&ActionKind::Wait.at(action.at_ms)).ok()?;
+        }
+        timeline.act(action).ok()?;
+    }
+    let end = timeline.cursor();
+    let differs =
+        |index: &u64| timeline.action(end.branch, *index) != run.action(BranchId(0), *index);
+    let from = (from..end.index).find(differs).unwrap_or(end.index);
+    let mut others = sentences(&timeline, from).map(|(_, other)| other);
+    let pairs = sentences(run, from).map(|own| (own, others.next()));
+    let change = match { pairs }
+        .find(|((_, own), other)| candidate.is_omission || Some(own) != other.as_ref())
+    {
+        Some(((step, _), Some(other))) if !candidate.is_omission => {
+            worded!("In place of step {0}, {1}.", step, other)
+        }
+        Some(((step, own), _)) => match run.action(BranchId(0), step - 1)?.kind {
+            ActionKind::Deliver(_) | ActionKind::Fire { .. } => {
+                worded!("Step {0} is postponed: {1}.", step, own)
+            }
+            _ => worded!("Step {0} is left out: {1}.", step, own),
+        },
+        None if run.loop_of(BranchId(0)).is_some() => {
+            "The run leaves its loop after one round.".to_owned()
+        }
+        None => worded!("The timing differs from step {0} on.", from + 1),
+    };
+    let escaped = CHECKS - candidate.failed;
+    let mut summary = worded!(
+        "{0} This run escapes, and so do {1} of {2} futures after it.",
+        change,
+        escaped,
+        CHECKS
+    );
+    if from + 1 < step {
+        summary = worded!("No escape was found as late as step {0}. {1}", step, summary);
+    }
+    Some(Escape { from: from as u32, summary, text: text::print(&timeline.export(end)) })
+}
+
+/// The steps after `from` in words, without waits and choices.
+fn sentences(timeline: &Timeline, from: u64) -> impl Iterator<Item = (u64, String)> {
+    let mut replay = Replay::new(timeline.world_at(BranchId(0), from));
+    (from..).map_while(|index| timeline.action(BranchId(0), index)).filter_map(move |action| {
+        let before = replay.world.clone();
+        replay.record(0, action).filter(|_| action.kind != ActionKind::Wait)?;
+        Some((replay.world.step(), sentence(&before, &action.kind, &replay.world)))
+    })
+}

@@ -1,0 +1,186 @@
+//! The steps and messages of a run in its own words, and the causal past of its violation.
+
+use super::failure::is_fault;
+use super::report::{Event, Events, Message};
+use crate::model::action::ActionKind;
+use crate::model::command::Command;
+use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
+use crate::model::view::{Field, NodeView};
+use crate::timeline::{BranchId, Timeline};
+use crate::world::bounds::ACTION_WORK_MAX;
+use crate::world::{Status, World};
+use stdx::meter::Meter;
+use stdx::worded;
+
+/// The last steps of a run get labels. Earlier ones are drawn too close together.
+const LABELLED_STEPS: u64 = 500;
+/// The longest value in a label, in characters.
+const VALUE_CHARS_MAX: usize = 20;
+
+/// The first `length` steps of a run. The causal past is that of the last step and of the steps in `roots`:
+/// an invariant may compare nodes that have never heard of each other.
+pub(super) fn events(timeline: &Timeline, length: u64, roots: &[u32]) -> Events {
+    let mut world = timeline.world_at(BranchId(0), 0);
+    let (nodes, clients) = (world.config().nodes, world.config().clients);
+    let names = (0..nodes).map(|id| NodeId(id).to_string());
+    let lanes = names.chain((0..clients).map(|id| ClientId(id).to_string())).collect();
+    let mut events = Events { lanes, nodes: nodes.into(), ..Events::default() };
+    let lane = |endpoint| match endpoint {
+        Endpoint::Node(node) => node.index(),
+        Endpoint::Client(client) => usize::from(nodes) + client.index(),
+    };
+    let mut ids: Vec<MessageId> = Vec::new();
+    // For each step, those that happened directly before it: on its lane, and at the sender of its message.
+    let (mut parents, mut latest) = (Vec::new(), vec![0; events.lanes.len()]);
+    for step in 1..=length as u32 + 1 {
+        let _meter = Meter::start(ACTION_WORK_MAX);
+        let newest = ids.last().copied();
+        for envelope in world.envelopes().filter(|it| Some(it.id) > newest) {
+            ids.push(envelope.id);
+            events.messages.push(Message {
+                from: lane(envelope.from),
+                to: lane(envelope.to),
+                sent: envelope.sent_step as u32,
+                text: label_of(&world, envelope.id),
+                period: world.message_period(envelope.id),
+                ..Message::default()
+            });
+        }
+        let Some(action) =
+            timeline.action(BranchId(0), world.step()).filter(|_| world.step() < length)
+        else {
+            break;
+        };
+        let after = timeline.world_from(&world, BranchId(0), step.into());
+        let (kind, mut sent) = (&action.kind, 0);
+        if let ActionKind::Deliver(id) | ActionKind::Drop(id) = kind
+            && let Ok(place) = ids.binary_search(id)
+        {
+            let message = &mut events.messages[place];
+            (message.ended, message.is_lost) = (Some(step), matches!(kind, ActionKind::Drop(_)));
+            sent = message.sent;
+        }
+        let actor = actor(&world, kind, &after);
+        parents.push([sent, actor.map_or(0, |it| std::mem::replace(&mut latest[lane(it)], step))]);
+        events.steps.push(Event {
+            lane: actor.map(lane),
+            text: sentence(&world, kind, &after),
+            label: if length - u64::from(step) < LABELLED_STEPS {
+                label(&world, kind, &after)
+            } else {
+                String::new()
+            },
+            is_fault: is_fault(kind),
+            is_stopped: actor
+                .and_then(Endpoint::node)
+                .is_some_and(|node| after.status(node) != Status::Up),
+            is_cause: false,
+        });
+        world = after;
+    }
+    let mut open = [roots, &[length as u32]].concat();
+    while let Some(step) = open.pop() {
+        if let Some(place) = (step as usize).checked_sub(1)
+            && !std::mem::replace(&mut events.steps[place].is_cause, true)
+        {
+            open.extend(parents[place]);
+            // A choice is set just before the step that meets it.
+            let previous =
+                (place as u64).checked_sub(1).and_then(|index| timeline.action(BranchId(0), index));
+            if matches!(previous.and_then(|it| Command::of(&it.kind)), Some(Command::Choice(_))) {
+                open.push(step - 1);
+            }
+        }
+    }
+    events
+}
+
+/// The node or client at which an action happens.
+fn actor(before: &World, kind: &ActionKind, after: &World) -> Option<Endpoint> {
+    use ActionKind::*;
+    match kind {
+        Deliver(message) => Some(before.envelope(*message)?.to),
+        Invoke { client, .. } | Retry(client) | GiveUp(client) => Some(Endpoint::Client(*client)),
+        SetClockRate { node, .. } | JumpClock { node, .. } | Lie { node, .. } => {
+            Some(Endpoint::Node(*node))
+        }
+        _ => after.last().touched.map(Endpoint::Node),
+    }
+}
+
+fn label_of(world: &World, message: MessageId) -> String {
+    world.message_label(message).map(|label| label.short).unwrap_or_default()
+}
+
+/// What happens in a step, as a clause.
+pub(super) fn sentence(before: &World, kind: &ActionKind, after: &World) -> String {
+    let sheet = before.sheet();
+    let message = kind.message().and_then(|id| before.envelope(id));
+    let event = match (kind, message.map(|it| (it.from, it.to, label_of(before, it.id)))) {
+        (ActionKind::Deliver(_), Some((from, to, label))) => {
+            worded!("{0} receives “{1}” from {2}", to, label, from)
+        }
+        (ActionKind::Drop(_), Some((_, to, label))) => worded!("“{0}” to {1} is lost", label, to),
+        (ActionKind::Duplicate(_), Some((_, to, label))) => {
+            worded!("“{0}” to {1} is duplicated", label, to)
+        }
+        (_, Some((_, to, label))) => worded!("“{0}” to {1} is delayed", label, to),
+        (ActionKind::Fire { node, timer }, _) => {
+            worded!("{0}’s {1} timer fires", node, sheet.timers[usize::from(timer.0)].name)
+        }
+        (ActionKind::Invoke { client, operation, .. }, _) => {
+            worded!("{0} requests “{1}”", client, operation)
+        }
+        (ActionKind::Retry(client), _) => worded!("{0} retries", client),
+        (ActionKind::Crash(node), _) => worded!("{0} crashes", node),
+        (ActionKind::Restart(node), _) => worded!("{0} restarts", node),
+        (ActionKind::Wait, _) => worded!("{0} ms pass", after.now_ms() - before.now_ms()),
+        (ActionKind::Command { node, command, .. }, _)
+            if matches!(Command::of(kind), Some(Command::Action(_))) =>
+        {
+            worded!("{0} takes the action {1}", node, sheet.commands[usize::from(*command)].name)
+        }
+        _ if Command::of(kind) == Some(Command::Loop) => {
+            "the rest of the run repeats for ever".to_owned()
+        }
+        _ => return before.describe(kind),
+    };
+    match after.choices() {
+        [choice] => worded!("{0}, and it chooses {1}", event, choice.value),
+        _ => event,
+    }
+}
+
+/// The effect of a step in a few words.
+fn label(before: &World, kind: &ActionKind, after: &World) -> String {
+    match kind {
+        ActionKind::Invoke { operation, .. } => operation.to_string(),
+        ActionKind::Crash(_) => "crashed".to_owned(),
+        ActionKind::Pause(_) => "paused".to_owned(),
+        ActionKind::Restart(_) => "restarted".to_owned(),
+        _ if is_fault(kind) => before.describe(kind),
+        _ => effect(before, after).unwrap_or_default(),
+    }
+}
+
+/// The change that a step has made at its node: to its data, its activity, its log, or a field.
+pub(super) fn effect(before: &World, after: &World) -> Option<String> {
+    let node = after.last().touched?;
+    let [was, is] = [before, after].map(|world| world.node_in_words(node));
+    let changed = |fields: fn(&NodeView) -> &[Field]| {
+        let is_news =
+            |it: &&Field| !fields(&was).contains(it) && it.value.chars().count() <= VALUE_CHARS_MAX;
+        let field = fields(&is).iter().find(is_news)?;
+        Some(worded!("{0} {1}", field.name, format!("= {}", field.value)))
+    };
+    let [former, card] = [before, after].map(|world| world.node_card(node));
+    let activity = Some(card.activity).filter(|it| *it != former.activity && !it.is_empty());
+    let newest =
+        |view: &NodeView| view.logs.first()?.cells.last().map(|cell| (cell.index, cell.period));
+    let entry = card.cells.last().filter(|it| newest(&is) != newest(&was) && !it.text.is_empty());
+    (changed(|view| &view.data).or(activity))
+        .or_else(|| (was.role != is.role).then(|| is.role.to_owned()))
+        .or_else(|| entry.map(|cell| worded!("stores {0}", cell.text)))
+        .or_else(|| changed(|view| &view.durable))
+        .or_else(|| after.config().source().and_then(|_| changed(|view| &view.volatile)))
+}

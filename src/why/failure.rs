@@ -1,0 +1,266 @@
+//! The violation that is explained: which property a run violates, at which step, and whether another run
+//! violates it too.
+
+use consistency::{Model, Verdict};
+
+use crate::explore::{LIVENESS, difference};
+use crate::history::promise::judge_promise;
+use crate::history::{judge_is_ready, judge_run};
+use crate::model::action::ActionKind;
+use crate::model::ids::ClientId;
+use crate::model::operation::Operation;
+use crate::scenario::{Expectation, Step};
+use crate::timeline::Timeline;
+use crate::world::repair::{PROGRESS_MS, repairs};
+use crate::world::{Schedule, Violation, World};
+use stdx::{Phrase, worded};
+
+/// A run's last action may come a little before the end of its time.
+const STALL_MS: u64 = PROGRESS_MS as u64 * 19 / 20;
+/// A client that has given up asks again within this time.
+const ASKING_MS: u64 = 100;
+
+/// A violated property.
+#[derive(Clone)]
+pub(super) enum Failure {
+    /// An invariant, by its place in the protocol's descriptor, with its [`site`].
+    Invariant(u8, Option<String>),
+    /// A consistency model of the client history.
+    Model(Model),
+    /// Something that should happen does not.
+    Liveness { goal: Goal, is_repaired: bool },
+}
+
+/// What should happen eventually.
+#[derive(Clone)]
+pub(super) enum Goal {
+    /// An `eventually_` function becomes true.
+    Property(language::Handler),
+    /// A client gets an answer to this operation.
+    Answer(ClientId, Operation),
+    /// All copies of each key are equal.
+    Convergence,
+}
+
+/// The property that the present branch violates by its end: an invariant, the protocol's consistency
+/// guarantee, or `liveness`.
+pub fn violated_property(timeline: &Timeline) -> Option<String> {
+    let end = end_of(timeline);
+    Some(Failure::first(timeline, &end)?.id(&end).to_owned())
+}
+
+/// The line and column at which a handler has failed. All assertions share one invariant, as do all errors.
+fn site(violation: &Violation) -> Option<String> {
+    let Phrase::Sentence { template: "{0} failed: {1}.", values } = &violation.said else {
+        return None;
+    };
+    Some(values[1].english().split_once(':')?.0.to_owned())
+}
+
+fn end_of(timeline: &Timeline) -> World {
+    let branch = timeline.cursor().branch;
+    timeline.world_at(branch, timeline.length(branch))
+}
+
+impl Failure {
+    /// The violation of a property, or else the run's first one, with its step.
+    pub fn find(timeline: &Timeline, property: Option<&str>) -> Result<(Failure, u64), String> {
+        let end = end_of(timeline);
+        let invariants = end.sheet().invariants;
+        let invariant = invariants.iter().position(|it| Some(it.id) == property);
+        if invariant.is_none() && (property.is_some() || end.violations().is_empty()) {
+            judge_is_ready()?;
+        }
+        let is_violated = |failure: &Failure| failure.reason(&end).is_some();
+        let failure = match (property, invariant) {
+            (None, _) => Failure::first(timeline, &end).or_else(|| {
+                let expected = timeline.scenario().steps.iter().filter_map(|step| match step {
+                    Step::Expect(Expectation::History(model, false)) => Some(*model),
+                    _ => None,
+                });
+                expected.map(Failure::Model).find(is_violated)
+            }),
+            (_, Some(place)) => end
+                .violations()
+                .iter()
+                .find(|it| usize::from(it.invariant) == place)
+                .map(Failure::of),
+            (Some(LIVENESS), _) => stall(timeline, &end, true),
+            (Some(id), _) => {
+                let model = Model::of_id(id).ok_or_else(|| {
+                    let ids: Vec<&str> =
+                        invariants.iter().map(|it| it.id).chain([LIVENESS]).collect();
+                    let ids = ids.join(", ");
+                    format!(
+                        "there is no property “{id}”; expected a consistency model or one of: {ids}"
+                    )
+                })?;
+                Some(Failure::Model(model)).filter(is_violated)
+            }
+        };
+        let failure = failure.ok_or_else(|| match property {
+            Some(id) => worded!("this run does not violate “{0}”", id),
+            None => {
+                "this run has no violation; expected a failing run, as `sweep` and `explore` find"
+                    .to_owned()
+            }
+        })?;
+        // Any early read would violate this model; what went wrong is that the copies do not converge.
+        let failure = match failure {
+            Failure::Model(Model::Eventual) if difference(&end).is_some() => {
+                Failure::Liveness { goal: Goal::Convergence, is_repaired: repairs(&end).is_empty() }
+            }
+            other => other,
+        };
+        let step = failure.step(timeline, &end);
+        Ok((failure, step))
+    }
+
+    fn of(violation: &Violation) -> Failure {
+        Failure::Invariant(violation.invariant, site(violation))
+    }
+
+    fn first(timeline: &Timeline, end: &World) -> Option<Failure> {
+        // Of those of one step, the descriptor lists the main invariant first.
+        if let Some(violation) = end.violations().iter().min_by_key(|it| (it.step, it.invariant)) {
+            return Some(Failure::of(violation));
+        }
+        // The order is that of a sweep.
+        stall(timeline, end, false).or_else(|| match judge_promise(end) {
+            Ok((model, Verdict::Violated(_))) => Some(Failure::Model(model)),
+            _ => None,
+        })
+    }
+
+    fn step(&self, timeline: &Timeline, end: &World) -> u64 {
+        let (mut low, mut high) = (0, end.step());
+        // These are properties of the whole run.
+        let is_at_end = matches!(self, Failure::Liveness { .. } | Failure::Model(Model::Eventual));
+        while low < high && !is_at_end {
+            let middle = (low + high) / 2;
+            match self.reason(&timeline.world_at(timeline.cursor().branch, middle)) {
+                Some(_) => high = middle,
+                None => low = middle + 1,
+            }
+        }
+        high
+    }
+
+    pub fn is_liveness(&self) -> bool {
+        matches!(self, Failure::Liveness { .. })
+    }
+
+    pub fn id(&self, world: &World) -> &'static str {
+        match self {
+            Failure::Invariant(place, _) => world.sheet().invariants[usize::from(*place)].id,
+            Failure::Model(model) => model.info().id,
+            Failure::Liveness { .. } => LIVENESS,
+        }
+    }
+
+    /// The world's record of it, if it is an invariant. This costs nothing, so it is asked after every step.
+    pub fn violation<'a>(&self, world: &'a World) -> Option<&'a Violation> {
+        let Failure::Invariant(place, own) = self else { return None };
+        world.violations().iter().find(|it| it.invariant == *place && site(it) == *own)
+    }
+
+    /// Why the property is false in a world; for liveness, what has not happened yet.
+    pub fn reason(&self, world: &World) -> Option<String> {
+        match self {
+            Failure::Invariant(..) => Some(self.violation(world)?.said.english()),
+            Failure::Model(model) => match judge_run(world, *model) {
+                Ok(Verdict::Violated(violation)) => Some(violation.explanation.to_string()),
+                _ => None,
+            },
+            Failure::Liveness { goal: Goal::Property(goal), .. } => world.reason_against(goal),
+            Failure::Liveness { goal: Goal::Answer(client, _), .. } => {
+                Some(worded!("Client {0} gets no answer.", client))
+            }
+            Failure::Liveness { goal: Goal::Convergence, .. } => {
+                Some(worded!("The copies of {0} stay different.", difference(world)?.key))
+            }
+        }
+    }
+}
+
+impl Goal {
+    /// True if it has to stay true.
+    pub fn is_lasting(&self) -> bool {
+        matches!(self, Goal::Property(goal) if goal.name.starts_with("always_"))
+    }
+
+    /// True if it is met in a world. Only answers after the step `since` count.
+    pub fn is_met(&self, world: &World, since: u64) -> bool {
+        match self {
+            Goal::Property(goal) => world.is_true(goal),
+            Goal::Answer(client, _) => {
+                let last = world.history().records().iter().rfind(|it| it.client == *client);
+                last.and_then(|it| it.completion.as_ref()).is_some_and(|it| it.return_step > since)
+            }
+            Goal::Convergence => difference(world).is_none(),
+        }
+    }
+}
+
+/// The liveness violation of a run that ends in a loop, or that has had its time after the last fault.
+/// Protocols need not converge, nor answer while something is broken, so those count only if `is_asked`.
+fn stall(timeline: &Timeline, end: &World, is_asked: bool) -> Option<Failure> {
+    let branch = timeline.cursor().branch;
+    let is_repaired = repairs(end).is_empty();
+    if let Some((start, last)) = timeline.loop_of(branch) {
+        let goal = Goal::Property(timeline.failing_goal(start, last)?.clone());
+        return Some(Failure::Liveness { goal, is_repaired });
+    }
+    // The last state lasts until something is due, and for ever if nothing can happen any more.
+    let may_act = !end.possible_actions().is_empty() || end.config().declares(|it| it.reads_clock);
+    let due_ms = end.next_action(Schedule::ByTime).map_or(u64::MAX, |next| next.at_ms);
+    let until_ms = if may_act { end.now_ms() } else { due_ms };
+    let since_ms =
+        until_ms.checked_sub(STALL_MS).filter(|_| is_asked || (is_repaired && end.step() > 0))?;
+    let actions = (0..end.step()).rev().filter_map(|index| timeline.action(branch, index));
+    let recent: Vec<_> = actions.take_while(|action| action.at_ms > since_ms).collect();
+    if recent.iter().any(|action| is_fault(&action.kind)) {
+        return None;
+    }
+    let mut world = timeline.world_at(branch, end.step() - recent.len() as u64);
+    let goals = end.config().code().into_iter().flat_map(|code| &code.program().goals);
+    let mut left: Vec<Goal> = goals.cloned().map(Goal::Property).collect();
+    let open = end.history().records().iter().filter(|it| {
+        it.call_ms <= since_ms + ASKING_MS
+            && it.completion.is_none()
+            && it.gave_up_step.is_none_or(|step| step > world.step())
+    });
+    left.extend(open.map(|record| Goal::Answer(record.client, record.operation.clone())));
+    left.extend(is_asked.then_some(Goal::Convergence));
+    let since = world.step();
+    left.retain(|goal| !goal.is_met(end, since));
+    for action in recent.iter().rev() {
+        if left.is_empty() || world.apply(action).is_err() {
+            break;
+        }
+        left.retain(|goal| !goal.is_met(&world, since));
+    }
+    Some(Failure::Liveness { goal: left.into_iter().next()?, is_repaired })
+}
+
+/// True for a fault of a node, a link, a disk or a clock, and for its repair.
+pub(super) fn is_fault(kind: &ActionKind) -> bool {
+    use ActionKind::*;
+    matches!(
+        kind,
+        Crash(_)
+            | Restart(_)
+            | Pause(_)
+            | Resume(_)
+            | LoseDisk(_)
+            | HoldDisk(_)
+            | SyncDisk(_)
+            | Cut { .. }
+            | Partition(_)
+            | Heal { .. }
+            | HealAll
+            | SetClockRate { .. }
+            | JumpClock { .. }
+            | Corrupt(_)
+    )
+}

@@ -1,0 +1,246 @@
+//! Explains a violation (docs/why.md): a shorter run that fails in the same way, the causal past, the share
+//! of failing futures at each step, and the closest future that escapes.
+//!
+//! Work is counted and never timed, so a result depends on the run and the options alone: not on the machine,
+//! nor on the slices in which it was computed.
+
+mod curve;
+mod distance;
+mod escape;
+mod events;
+mod failure;
+mod futures;
+pub mod picture;
+mod reduction;
+pub mod report;
+mod run;
+mod script;
+
+pub use failure::violated_property;
+pub use report::{Escape, Events, Report, RunReport};
+
+use crate::model::action::ActionKind;
+use crate::scenario::bounds::WORDS_BYTES_MAX;
+use crate::scenario::{Expectation, Language, Pace, Scenario, Step};
+use crate::timeline::{BranchId, Timeline};
+use crate::world::Schedule;
+use crate::world::repair::{PROGRESS_MS, repairs};
+use failure::{Failure, Goal};
+use futures::Futures;
+use reduction::Reduction;
+use run::Run;
+use stdx::worded;
+
+/// The latest step at which a violation can be explained.
+pub const STEPS_MAX: u64 = 100_000;
+/// The most futures of a step.
+pub const FUTURES_MAX: u32 = 100_000;
+/// A run of up to so many steps is short enough as it is.
+const SHORT_STEPS: u64 = 20;
+/// The work of a reduction.
+const REDUCTION_WORK_MAX: u64 = 80_000_000;
+
+/// The sample of an analysis.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Options {
+    /// The futures of each step; a costly run gets fewer.
+    pub futures: u32,
+    /// Their seed.
+    pub seed: u32,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Options { futures: 400, seed: 1 }
+    }
+}
+
+/// An analysis under way.
+pub struct Analysis {
+    options: Options,
+    property: &'static str,
+    futures: Futures,
+    /// The given run, until its reduction has ended.
+    given: Option<Timeline>,
+    reduction: Option<Reduction>,
+    runs: Vec<Run>,
+}
+
+impl Analysis {
+    /// Begins to explain the violation of a property, or else the first one of the run.
+    ///
+    /// # Errors
+    /// The scenario cannot be run, it has no such violation, or a limit is exceeded.
+    pub fn new(
+        scenario: &Scenario,
+        property: Option<&str>,
+        options: Options,
+    ) -> Result<Self, String> {
+        if !(1..=FUTURES_MAX).contains(&options.futures) {
+            return Err(format!("expected 1 to {FUTURES_MAX} futures, found {}", options.futures));
+        }
+        let open = |scenario| Timeline::open(scenario).map_err(|error| error.to_string());
+        let timeline = open(scenario.clone())?;
+        let (failure, length) = Failure::find(&timeline, property)?;
+        if length > STEPS_MAX {
+            return Err(worded!(
+                "the violation is at step {0}; at most {1} steps can be explained",
+                length,
+                STEPS_MAX
+            ));
+        }
+        let is_loop = failure.is_liveness() && timeline.loop_of(BranchId(0)).is_some();
+        let (origin, start) =
+            (timeline.world_at(BranchId(0), 0), open(setup(scenario))?.world().clone());
+        let actions = timeline.actions(BranchId(0), length);
+        let is_timed = scenario.pace == Pace::ByTime
+            || failure.is_liveness()
+            || !script::scheduled(origin.clone(), &actions).is_empty();
+        let futures =
+            Futures { schedule: schedule(scenario, is_timed && !is_loop), failure, length };
+        // A loop is found by a search, and is no loop without all of its steps.
+        let reduction =
+            if is_loop { None } else { Reduction::new(futures.clone(), &origin, start, &actions) };
+        Ok(Analysis {
+            options,
+            property: futures.failure.id(&origin),
+            futures,
+            given: Some(timeline),
+            reduction: reduction.map(Reduction::keeping_the_cause),
+            runs: Vec::new(),
+        })
+    }
+
+    fn work(&self) -> u64 {
+        self.reduction.as_ref().map_or(0, |it| it.work)
+            + self.runs.iter().map(Run::work).sum::<u64>()
+    }
+
+    /// Does about so many units of work. True once all is done.
+    pub fn advance(&mut self, work: u64) -> bool {
+        let until = self.work().saturating_add(work);
+        while self.work() < until {
+            if self.given.is_some() {
+                if !self
+                    .reduction
+                    .as_mut()
+                    .is_some_and(|it| it.work < REDUCTION_WORK_MAX && it.advance())
+                {
+                    self.end_reduction();
+                }
+                continue;
+            }
+            // The run that is shown first gets most of the time.
+            let open = self.runs.iter_mut().zip([1, 4]).filter(|(run, _)| !run.is_done());
+            let Some((run, _)) = open.min_by_key(|(run, weight)| run.work() * weight) else {
+                return true;
+            };
+            run.advance();
+        }
+        false
+    }
+
+    fn end_reduction(&mut self) {
+        let Some(given) = self.given.take() else { return };
+        let (scenario, length) = (given.scenario(), self.futures.length);
+        let best = self.reduction.as_ref().map(Reduction::best);
+        let shorter =
+            best.filter(|best| length > SHORT_STEPS && 3 * best.actions.len() as u64 <= 2 * length);
+        // An empty run makes no progress because nothing was asked of it.
+        let reduced = shorter
+            .filter(|best| !best.actions.is_empty())
+            .and_then(|best| self.reduced(scenario, best));
+        let notes = scenario.steps.iter().filter(|step| matches!(step, Step::Note(..))).count();
+        // Without a reduction, no step is known to be needless.
+        let roots = best.map_or_else(|| (1..=length as u32).collect(), |best| best.ids.clone());
+        self.runs.extend(reduced);
+        self.runs.push(Run::new(given, self.futures.clone(), Some(&roots), self.options));
+        // The user has just watched a narrated run, and knows its steps.
+        if notes > 1 && length <= curve::DENSE_STEPS_MAX {
+            self.runs.reverse();
+        }
+    }
+
+    /// The reduced run, as a scenario that expects its violation.
+    fn reduced(&self, given: &Scenario, best: &script::Replay) -> Option<Run> {
+        let mut timeline = Timeline::open(setup(given)).ok()?;
+        best.actions.iter().try_for_each(|action| timeline.act(action)).ok()?;
+        let (mut scenario, end) = (timeline.export(timeline.cursor()), timeline.world());
+        for (language, title) in scenario.title.iter_mut() {
+            let mark = if *language == Language::Zh { "（缩减）" } else { " (reduced)" };
+            if title.len() + mark.len() <= WORDS_BYTES_MAX {
+                title.push_str(mark);
+            }
+        }
+        let failure = self.futures.failure.clone();
+        let (steps, violations) = (&mut scenario.steps, end.violations().iter());
+        steps.extend(violations.map(|it| Step::Expect(Expectation::Invariant(it.invariant, true))));
+        match &failure {
+            Failure::Invariant(..) => {}
+            Failure::Model(model) => steps.push(Step::Expect(Expectation::History(*model, false))),
+            Failure::Liveness { goal, is_repaired } => {
+                steps.extend(repairs(end).into_iter().filter(|_| *is_repaired).map(Step::Act));
+                if let Goal::Answer(client, operation) = goal.clone()
+                    && end.is_idle(client)
+                {
+                    steps.push(Step::Act(ActionKind::Invoke { client, node: None, operation }));
+                }
+                steps.push(Step::Run(PROGRESS_MS));
+            }
+        }
+        let schedule = schedule(given, end.now_ms() > 0 || failure.is_liveness());
+        let futures = Futures { failure, schedule, length: end.step() };
+        Some(Run::new(Timeline::open(scenario).ok()?, futures, None, self.options))
+    }
+
+    /// The results so far.
+    pub fn report(&self) -> Report {
+        let phase = match self.runs.iter().find(|run| !run.is_done()) {
+            _ if self.given.is_some() => "reducing",
+            Some(run) if run.curve.is_done => "searching",
+            Some(_) => "sampling",
+            None => "done",
+        };
+        let reduced = self.reduction.as_ref().map_or(u64::MAX, |it| it.best().actions.len() as u64);
+        Report {
+            property: self.property.to_owned(),
+            seed: self.options.seed,
+            phase: phase.to_owned(),
+            shortest: reduced.min(self.futures.length) as u32,
+            runs: self.runs.iter().map(Run::report).collect(),
+        }
+    }
+
+    /// The steps and messages of the run at this place of [`Report::runs`].
+    pub fn events(&self, run: usize) -> &Events {
+        &self.runs[run].events
+    }
+
+    /// The scenario of that run.
+    pub fn scenario(&self, run: usize) -> &Scenario {
+        self.runs[run].timeline.scenario()
+    }
+
+    /// The closest future that leaves that run at a step, or before it, and avoids the violation.
+    pub fn escape(&self, run: usize, step: u32) -> Option<Escape> {
+        let Run { timeline, futures, curve, .. } = self.runs.get(run)?;
+        escape::closest(timeline, futures, &curve.shares(), step, self.options.seed)
+    }
+}
+
+/// The schedule of futures. A design that relies on time gets its timers on time in any run.
+fn schedule(scenario: &Scenario, is_timed: bool) -> Schedule {
+    let needs_time =
+        scenario.config.design().is_some_and(|it| it.reads_clock || it.has_ordered_timers);
+    if is_timed || needs_time { Schedule::ByTime } else { Schedule::Random }
+}
+
+/// The start of a reduced run: nothing happens in it but its steps.
+fn setup(given: &Scenario) -> Scenario {
+    let (steps, about) = Default::default();
+    let mut setup = Scenario { steps, about, pace: Pace::ByHand, open_at: 0, ..given.clone() };
+    setup.config.make_reliable();
+    setup.config.workload = None;
+    setup
+}

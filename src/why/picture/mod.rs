@@ -1,0 +1,221 @@
+//! The picture of an analysis, for the page and for `why --svg`: the share of failing futures above the lanes
+//! of the run, on one step axis. Its size depends on its width, not on the length of the run.
+
+mod axis;
+mod canvas;
+mod chart;
+mod lanes;
+#[cfg(test)]
+mod tests;
+
+use serde::Serialize;
+use stdx::{phrase, worded};
+
+use super::report::{Events, RunReport};
+use axis::Axis;
+use canvas::{Anchor, Canvas, Colour, Font, INK, Label, RED, SEARCH, SOFT};
+use chart::Chart;
+use lanes::{Lanes, visible_lanes};
+
+/// Where a picture is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Target {
+    /// A file, with its own colours and a headline.
+    File,
+    /// The page, with the colours of its palette.
+    Page {
+        /// In pixels.
+        width: u32,
+        /// The height to fill. The picture is higher if its lanes need that.
+        height: u32,
+    },
+}
+
+/// A picture with the steps that can be selected in it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyPicture"))]
+#[non_exhaustive]
+pub struct Picture {
+    /// An `svg` element.
+    pub markup: String,
+    /// The top of the chart.
+    pub top: i32,
+    /// The bottom of the lanes.
+    pub bottom: i32,
+    /// All steps of a short run, and some of a long one.
+    pub columns: Vec<Column>,
+}
+
+/// A step in a picture.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyColumn"))]
+#[non_exhaustive]
+pub struct Column {
+    /// The step.
+    pub step: u32,
+    /// Its position.
+    pub x: i32,
+    /// What happens in it, in English.
+    pub text: String,
+}
+
+/// A paragraph below the lanes.
+type Note = (String, Colour);
+
+/// What all parts of a picture share.
+struct Scene<'a> {
+    run: &'a RunReport,
+    events: &'a Events,
+    translate: &'a dyn Fn(&str) -> String,
+    axis: Axis,
+    margin: i32,
+    /// The ends of the axis.
+    left: i32,
+    right: i32,
+    /// The size of ordinary text.
+    size: i32,
+}
+
+/// The picture as a standalone file in English.
+pub fn svg(run: &RunReport, events: &Events) -> String {
+    draw(run, events, Target::File, &str::to_owned).markup
+}
+
+/// The picture, with every text passed through `translate` before it is measured.
+pub fn draw(
+    run: &RunReport,
+    events: &Events,
+    target: Target,
+    translate: &dyn Fn(&str) -> String,
+) -> Picture {
+    let (width, height) = match target {
+        Target::File => (1280, 760),
+        Target::Page { width, height } => (width.clamp(280, 8000) as i32, height.min(1100) as i32),
+    };
+    let (size, margin, right) = match width {
+        ..600 => (12, 10, width - 20),
+        600..1000 => (14, 18, width - 30),
+        _ => (15, 18, width - 150),
+    };
+    let lanes = visible_lanes(events);
+    let names = lanes.iter().map(|lane| Font::bold(size + 1, INK).width(&events.lanes[*lane]));
+    let left = margin + 22 + names.fold(2 * size, i32::max).min(width / 8);
+    let axis = Axis::new(run, events, left, right);
+    let scene = Scene { run, events, translate, axis, margin, left, right, size };
+    let mut canvas = Canvas::new(width, target == Target::File);
+
+    let (mut top, mut title) = (2, String::new());
+    if target == Target::File {
+        title = scene.say(&run.summary);
+        let headline = Label::new(&title, Font::plain(20, RED), width - 2 * margin, 4);
+        top = canvas.paragraph(&headline, (margin, margin)) + 14;
+    }
+    top = scene.heading(&mut canvas, top) + 20;
+    let share = if lanes.len() > 5 { 24 } else { 31 };
+    let chart = Chart { scene: &scene, top, bottom: top + ((height - top) * share / 100).max(104) };
+    let mut notes = chart.draw(&mut canvas);
+    notes.extend(scene.notes(&lanes));
+    let font = |colour| Font::plain(if colour == SOFT { 11 } else { size.min(13) }, colour);
+    let label = |(text, colour): &Note| Label::new(text, font(*colour), width - 2 * margin, 12);
+    let notes: Vec<Label> = notes.iter().map(label).collect();
+    let notes_height = notes.iter().map(|note| note.height() + 2).sum::<i32>() + 4;
+
+    let lanes = scene.lanes(&lanes, chart.bottom + 28, height - notes_height);
+    let end = notes.iter().fold(lanes.bottom, |y, note| canvas.paragraph(note, (margin, y)) + 2);
+    lanes.draw(&mut canvas);
+    let column = |step: u32| Column {
+        step,
+        x: scene.axis.x(step),
+        text: events.steps[step as usize - 1].text.clone(),
+    };
+    Picture {
+        markup: canvas.finish(end + if target == Target::File { margin } else { 2 }, &title),
+        top,
+        bottom: lanes.bottom,
+        columns: scene.axis.selectable().map(column).collect(),
+    }
+}
+
+impl Scene<'_> {
+    fn say(&self, english: &str) -> String {
+        (self.translate)(english)
+    }
+
+    /// Prefixes a translated text with its step.
+    fn at_step(&self, step: u32, text: &str) -> String {
+        format!("{} · {text}", self.say(&worded!("Step {0}", step)))
+    }
+
+    /// Says what the chart shows, and returns the bottom of that.
+    fn heading(&self, canvas: &mut Canvas, top: i32) -> i32 {
+        let Scene { run, margin, size, .. } = *self;
+        let room = canvas.width - 2 * margin;
+        let title = phrase!("Share of futures that end in this violation").english();
+        let title = Label::new(&self.say(&title), Font::bold(size + 1, INK), room, 2);
+        let mut bottom = canvas.paragraph(&title, (margin, top));
+        let sample = Label::new(&self.say(&run.sample), Font::plain(size - 1, SOFT), room, 3);
+        let beside = ((margin + room, (top + bottom) / 2), Anchor::End);
+        if !canvas.place(&sample, &[beside]) {
+            bottom = canvas.paragraph(&sample, (margin, bottom));
+        }
+        if run.is_rare {
+            let mut text = self
+                .say(&phrase!("For most of the run, random futures almost never fail.").english());
+            if !run.distances.is_empty() {
+                let key = phrase!("Fewest further steps to the violation: ● exact, ○ upper bound.");
+                text = format!("{text} {}", self.say(&key.english()));
+            }
+            let label = Label::new(&text, Font::plain(size - 1, SEARCH), room, 4);
+            bottom = canvas.paragraph(&label, (margin, bottom + 1));
+        }
+        bottom
+    }
+
+    /// The missing rules, the violation, the key and the models.
+    fn notes(&self, lanes: &[usize]) -> Vec<Note> {
+        let mut notes = Vec::new();
+        for rule in &self.run.missing_rules {
+            let text = self.say(&worded!("Missing rule: {0}", rule.text));
+            notes.push((self.at_step(rule.step, &text), RED));
+        }
+        // A reason may end with the whole state of the nodes.
+        let reason = Font::plain(13, RED).truncated(&self.say(&self.run.reason), 1100);
+        notes.push((self.at_step(self.run.length, &reason), RED));
+        let mut sentences =
+            vec![phrase!("Grey: not in the causal past of the violation.").english()];
+        if self.axis.is_dense {
+            sentences.push(phrase!("The axis is stretched at the decisive steps.").english());
+        }
+        let hidden = self.events.lanes.len() - lanes.len();
+        if hidden > 0 && lanes.len() == lanes::LANES_MAX {
+            sentences.push(worded!("Lanes not shown: {0}.", hidden));
+        }
+        sentences.push(worded!("Futures: {0}.", self.run.fault_model));
+        if !self.run.distances.is_empty() {
+            sentences.push(worded!("Search: {0}.", self.run.search_model));
+        }
+        let sentences: Vec<String> = sentences.iter().map(|text| self.say(text)).collect();
+        notes.push((sentences.join(" "), SOFT));
+        notes
+    }
+
+    /// Spreads the lanes between two heights, or beyond if they need more room. Clients get less than nodes.
+    fn lanes(&self, lanes: &[usize], top: i32, bottom: i32) -> Lanes<'_> {
+        let weight = |lane: &usize| if *lane < self.events.nodes { 5 } else { 2 };
+        let total: i32 = lanes.iter().skip(1).map(weight).sum();
+        let has_network = self.events.steps.iter().any(|it| it.is_fault && it.lane.is_none());
+        let mut y = top + if has_network { 44 } else { 27 };
+        let gaps = lanes.len().max(1) as i32 - 1;
+        let least = if lanes.len() > 4 { 2 } else { 5 };
+        let spare = (bottom - 28 - y - 28 * gaps).clamp(least * total, 20 * total);
+        let mut rows = Vec::new();
+        for lane in lanes {
+            if !rows.is_empty() {
+                y += 28 + spare * weight(lane) / total;
+            }
+            rows.push((*lane, y));
+        }
+        Lanes { scene: self, rows, top, bottom: y + 28 }
+    }
+}

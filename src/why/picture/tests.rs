@@ -1,0 +1,133 @@
+//! Pictures of made-up runs, checked by their markup.
+
+use super::canvas::Rect;
+use super::*;
+use crate::why::report::{Distance, Event, Jump, Message, MissingRule, Share};
+
+/// A message goes round the nodes. Every third step is no cause, and the curve rises twice in the middle.
+fn sample(length: u32, nodes: usize, text: &str) -> (RunReport, Events) {
+    let lane = |step: u32| step as usize % nodes;
+    let event = |step| Event {
+        lane: Some(lane(step)),
+        label: text.to_owned(),
+        is_cause: step % 3 != 0,
+        is_fault: step % 17 == 0,
+        is_stopped: step % 17 == 0,
+        ..Event::default()
+    };
+    let message = |step| Message {
+        from: lane(step - 1),
+        to: lane(step),
+        sent: step - 1,
+        ended: Some(step),
+        text: format!("{text}?"),
+        ..Message::default()
+    };
+    let events = Events {
+        lanes: (1..=nodes).map(|node| format!("n{node}")).collect(),
+        nodes,
+        steps: (1..=length).map(event).collect(),
+        messages: (1..=length).map(message).collect(),
+    };
+    let middle = length / 2;
+    let shares = [(0, 0), (middle, 50), (middle + 1, 100), (length, 100)];
+    let jump =
+        |step, after| Jump { step, before: after - 50, after, text: format!("jump{after} {text}") };
+    let run = RunReport {
+        length,
+        summary: text.to_owned(),
+        sample: text.to_owned(),
+        fault_model: text.to_owned(),
+        curve: shares.map(|(step, failed)| Share { step, futures: 100, failed }).to_vec(),
+        jumps: vec![jump(middle, 50), jump(middle + 1, 100)],
+        suspect: middle,
+        no_escape_from: Some(middle + 1),
+        missing_rules: vec![MissingRule { step: middle, rule: "r".into(), text: text.to_owned() }],
+        ..RunReport::default()
+    };
+    (run, events)
+}
+
+fn attribute<'a>(element: &'a str, name: &str) -> &'a str {
+    element.split(&format!(" {name}=\"")).nth(1).map_or("", |rest| rest.split('"').next().unwrap())
+}
+
+fn text_box(element: &str) -> Rect {
+    let tag = element.split('>').next().unwrap();
+    let number = |name| attribute(tag, name).parse::<i32>().unwrap();
+    let text: String = element.split('<').filter_map(|it| Some(it.split_once('>')?.1)).collect();
+    let font = Font { size: number("font-size"), is_bold: tag.contains("weight"), colour: INK };
+    let anchor =
+        ["start", "middle", "end"].iter().position(|it| *it == attribute(tag, "text-anchor"));
+    let width = font.width(&text);
+    let x = number("x") - width * anchor.unwrap() as i32 / 2;
+    Rect { x, y: number("y") - font.size, width, height: font.size + 2 }
+}
+
+#[test]
+fn texts_stay_inside_and_apart_and_every_jump_is_named() {
+    for (length, nodes) in [(0, 1), (1, 1), (16, 3), (90, 5), (400, 9), (5000, 40)] {
+        for text in ["accepts 13", "节点接受了提案，并且回复了提议者", &"W".repeat(300)]
+        {
+            for width in [320, 800, 1280] {
+                let (run, events) = sample(length, nodes, text);
+                let target = Target::Page { width, height: 480 };
+                let Picture { markup, .. } = draw(&run, &events, target, &str::to_owned);
+                assert!(markup.contains("jump50") && markup.contains("jump100"));
+                let texts = markup.lines().filter(|line| line.starts_with("<text"));
+                let boxes: Vec<_> = texts.map(|line| (text_box(line), line)).collect();
+                for (index, (rect, line)) in boxes.iter().enumerate() {
+                    assert!(rect.x >= 0 && rect.x + rect.width <= width as i32, "{line}");
+                    let other = boxes[..index].iter().find(|other| other.0.overlaps(*rect));
+                    assert!(other.is_none(), "{length} steps, {width} px: {line} and {other:?}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn user_text_is_escaped() {
+    let (run, mut events) = sample(8, 2, "<b>&\u{1}");
+    events.lanes[0] = "<b>".to_owned();
+    let markup = svg(&run, &events);
+    assert!(
+        markup.contains("&lt;b&gt;&amp;␣") && !markup.contains("<b>") && !markup.contains('\u{1}')
+    );
+    assert!(!markup.contains("var("), "a file has its own colours");
+}
+
+#[test]
+fn only_the_causal_past_is_in_ink() {
+    let (run, events) = sample(8, 3, "x");
+    let picture = draw(&run, &events, Target::Page { width: 1280, height: 500 }, &str::to_owned);
+    let steps = |fill: &str| -> Vec<u32> {
+        let dots = picture.markup.lines().filter(|line| attribute(line, "fill") == fill);
+        let column =
+            |dot| picture.columns.iter().find(|it| it.x.to_string() == attribute(dot, "cx"));
+        dots.filter_map(column).map(|column| column.step).collect()
+    };
+    assert_eq!((steps("var(--grey)"), steps("var(--ink)")), (vec![3, 6], vec![1, 2, 4, 5, 7, 8]));
+    let arrows = picture.markup.lines().filter(|line| attribute(line, "d").contains('Q'));
+    assert_eq!(arrows.filter(|line| line.contains("--grey")).count(), 2);
+}
+
+#[test]
+fn a_long_run_makes_a_small_picture_that_keeps_its_decisive_steps_apart() {
+    let (run, events) = sample(100_000, 9, "appends");
+    let Picture { markup, columns, .. } = draw(&run, &events, Target::File, &str::to_owned);
+    assert!(markup.len() < 120_000 && columns.len() < 300, "{} bytes", markup.len());
+    let x = |step| columns.iter().find(|column| column.step == step).unwrap().x;
+    assert!(x(50_001) - x(50_000) >= 10);
+}
+
+#[test]
+fn an_upper_bound_is_not_drawn_as_an_exact_distance() {
+    let (mut run, events) = sample(40, 3, "x");
+    run.is_rare = true;
+    run.distances = [(2, 33, false), (12, 27, true)]
+        .map(|(step, steps, is_exact)| Distance { step, steps, is_exact })
+        .to_vec();
+    let markup = svg(&run, &events);
+    assert!(markup.contains("almost never") && markup.contains(">≤33<") && markup.contains(">27<"));
+}

@@ -1,0 +1,271 @@
+//! Reduces a failing run by delta debugging: groups and ever shorter stretches of steps are left out, as long
+//! as the rest fails in the same way.
+
+use std::ops::Range;
+
+use super::failure::{Failure, Goal};
+use super::futures::{COPY_WORK, Futures};
+use super::script::{Entry, Matching, Replay, script};
+use crate::model::action::{Action, ActionKind};
+use crate::model::ids::{Endpoint, RuleId, TimerId};
+use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::world::World;
+use stdx::Phrase;
+
+/// The entries between two worlds that are kept.
+const CHECKPOINT_ENTRIES: usize = 16;
+
+/// Steps that often matter all together or not at all.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Group {
+    Receiver(Endpoint),
+    Messages(u8),
+    Timers(TimerId),
+    Clocks,
+    Actions(std::mem::Discriminant<ActionKind>),
+}
+
+fn groups(entry: &Entry) -> [Group; 2] {
+    match (&entry.action.kind, entry.message) {
+        (ActionKind::Deliver(_), Some(name)) => {
+            [Group::Receiver(name.to), Group::Messages(name.kind)]
+        }
+        (ActionKind::Fire { node, timer }, _) => {
+            [Group::Receiver(Endpoint::Node(*node)), Group::Timers(*timer)]
+        }
+        (ActionKind::Invoke { client, .. }, _) => [Group::Receiver(Endpoint::Client(*client)); 2],
+        (ActionKind::SetClockRate { .. } | ActionKind::JumpClock { .. }, _) => [Group::Clocks; 2],
+        (kind, _) => [Group::Actions(std::mem::discriminant(kind)); 2],
+    }
+}
+
+/// A change of the script.
+#[derive(Clone)]
+enum Edit {
+    Without(Group),
+    Cut(Range<usize>, Matching),
+    /// These entries no longer wait for their time.
+    Untimed(Range<usize>),
+}
+
+/// A reduction under way.
+pub(super) struct Reduction {
+    futures: Futures,
+    /// The sentence of the violation's reason, without its values.
+    template: Option<&'static str>,
+    /// The start with all rules on, if the run then passes. A reduced run must pass there too.
+    control: Option<World>,
+    entries: Vec<Entry>,
+    /// The replay of `entries`.
+    best: Replay,
+    checkpoints: Vec<World>,
+    /// The edits of this pass. Later stretches are taken first, so that the places of the others stay.
+    edits: Vec<Edit>,
+    /// The length of this pass's stretches; 0 before a round of passes.
+    stretch: usize,
+    has_shrunk: bool,
+    pub work: u64,
+}
+
+impl Reduction {
+    /// Begins with the actions that follow `origin`, replayed from `start`: the same world, or one with a
+    /// reliable network. `None` if they do not fail there.
+    pub fn new(futures: Futures, origin: &World, start: World, actions: &[Action]) -> Option<Self> {
+        let entries = match origin.config() == start.config() {
+            true => script(origin, actions, 0),
+            false => script_with_copies(origin, actions),
+        };
+        let mut reduction = Reduction {
+            futures,
+            template: None,
+            control: None,
+            entries,
+            best: Replay::new(start.clone()),
+            checkpoints: vec![start],
+            edits: Vec::new(),
+            stretch: 0,
+            has_shrunk: true,
+            work: 0,
+        };
+        reduction.attempt(&Edit::Cut(0..0, Matching::Strict), usize::MAX).then_some(reduction)
+    }
+
+    /// Accepts only runs that fail for the same reason, and not with all rules on.
+    pub fn keeping_the_cause(mut self) -> Self {
+        self.template = self.template_in(&self.best.world);
+        let mut control = self.checkpoints[0].clone();
+        for rule in (0..control.sheet().rules.len() as u8).map(RuleId) {
+            // It is refused for a rule that is on.
+            let _ = control.apply(&ActionKind::SetRule { rule, on: true }.at(0));
+        }
+        self.control = Some(control);
+        if self.fails_with_all_rules(self.entries.len(), &[]) {
+            self.control = None;
+        }
+        self
+    }
+
+    /// The shortest failing run so far.
+    pub fn best(&self) -> &Replay {
+        &self.best
+    }
+
+    /// Its steps, without waits and choices.
+    pub fn entries(&self) -> &[Entry] {
+        &self.entries
+    }
+
+    /// Tries one edit. False once no edit makes the run shorter.
+    pub fn advance(&mut self) -> bool {
+        if let Some(edit) = self.edits.pop() {
+            self.has_shrunk |= self.attempt(&edit, self.best.actions.len());
+            return true;
+        }
+        let length = self.entries.len();
+        if self.stretch <= 1 {
+            if !std::mem::take(&mut self.has_shrunk) {
+                return false;
+            }
+            self.stretch = length.max(2);
+        }
+        self.stretch = self.stretch.min(length.max(1)).div_ceil(2);
+        for start in (0..length).step_by(self.stretch) {
+            let range = start..start + self.stretch;
+            self.edits.push(Edit::Untimed(range.clone()));
+            self.edits
+                .extend([Matching::Strict, Matching::Loose].map(|it| Edit::Cut(range.clone(), it)));
+        }
+        let mut all = Vec::new();
+        for group in self.entries.iter().flat_map(groups) {
+            if !all.contains(&group) {
+                all.push(group);
+            }
+        }
+        self.edits.extend(all.into_iter().map(Edit::Without));
+        true
+    }
+
+    /// True for a step of a clock whose skew is bounded. Without some of those, or at other times, the clock
+    /// would leave its bound.
+    fn is_pinned(&self, entry: &Entry) -> bool {
+        let (ActionKind::SetClockRate { node, .. } | ActionKind::JumpClock { node, .. }) =
+            entry.action.kind
+        else {
+            return false;
+        };
+        matches!(self.checkpoints[0].tolerance(FaultKind::ClockSkew, node), Ok(Tolerance::UpTo(_)))
+    }
+
+    /// The first entry that an edit changes.
+    fn first_changed(&self, edit: &Edit) -> Option<usize> {
+        match edit {
+            Edit::Without(group) => self.entries.iter().position(|it| groups(it).contains(group)),
+            Edit::Cut(range, _) => (range.start < self.entries.len().max(1)).then_some(range.start),
+            Edit::Untimed(range) => range
+                .clone()
+                .find(|place| self.entries.get(*place).is_some_and(|it| it.action.at_ms > 0)),
+        }
+    }
+
+    /// Keeps an edit if the run then has fewer than `bound` actions, and still fails.
+    fn attempt(&mut self, edit: &Edit, bound: usize) -> bool {
+        let Some(first) = self.first_changed(edit) else { return false };
+        let checkpoint = first / CHECKPOINT_ENTRIES;
+        let (from, world) = (checkpoint * CHECKPOINT_ENTRIES, &self.checkpoints[checkpoint]);
+        let shared = (world.step() - self.checkpoints[0].step()) as usize;
+        let mut replay =
+            Replay { ids: self.best.ids[..shared].to_vec(), ..Replay::new(world.clone()) };
+        let (mut kept, mut checkpoints) = (Vec::new(), Vec::new());
+        for (place, entry) in self.entries.iter().enumerate().skip(from) {
+            if self.futures.failure.violation(&replay.world).is_some() {
+                break;
+            }
+            let is_in = |range: &Range<usize>| range.contains(&place) && !self.is_pinned(entry);
+            let taken = match edit {
+                Edit::Without(group) if groups(entry).contains(group) => None,
+                Edit::Cut(range, _) if is_in(range) => None,
+                Edit::Cut(_, matching) => replay.take(entry, *matching),
+                Edit::Untimed(range) if is_in(range) => {
+                    let mut untimed = entry.clone();
+                    untimed.action.at_ms = 0;
+                    replay.take(&untimed, Matching::Strict)
+                }
+                _ => replay.take(entry, Matching::Strict),
+            };
+            let Some(taken) = taken else { continue };
+            kept.push(taken);
+            if kept.len() % CHECKPOINT_ENTRIES == 0 {
+                checkpoints.push(replay.world.clone());
+            }
+        }
+        self.work +=
+            COPY_WORK + replay.world.work() - world.work() + 4 * (self.entries.len() - from) as u64;
+        if shared + replay.actions.len() >= bound
+            || !self.fails(&replay.world)
+            || self.fails_with_all_rules(from, &kept)
+        {
+            return false;
+        }
+        self.entries.truncate(from);
+        self.entries.append(&mut kept);
+        self.checkpoints.truncate(checkpoint + 1);
+        self.checkpoints.append(&mut checkpoints);
+        self.best.actions.truncate(shared);
+        self.best.actions.append(&mut replay.actions);
+        (self.best.world, self.best.ids) = (replay.world, replay.ids);
+        true
+    }
+
+    fn template_in(&self, world: &World) -> Option<&'static str> {
+        match self.futures.failure.violation(world)?.said {
+            // The reason for source code is made from its state, and its form says nothing about the cause.
+            Phrase::Sentence { template, .. } if world.config().source().is_none() => {
+                Some(template)
+            }
+            _ => None,
+        }
+    }
+
+    fn fails(&mut self, world: &World) -> bool {
+        let is_unasked = matches!(
+            &self.futures.failure,
+            Failure::Liveness { goal: Goal::Answer(client, _), .. }
+                if world.history().records().iter().all(|it| it.client != *client)
+        );
+        !is_unasked
+            && self.template.is_none_or(|template| self.template_in(world) == Some(template))
+            && self.futures.is_violated(world, &mut self.work)
+    }
+
+    /// True if the first `shared` entries, followed by `rest`, fail in the control.
+    fn fails_with_all_rules(&mut self, shared: usize, rest: &[Entry]) -> bool {
+        let Some(mut replay) = self.control.clone().map(Replay::new) else { return false };
+        for entry in self.entries[..shared].iter().chain(rest) {
+            if !matches!(
+                entry.action.kind,
+                ActionKind::SetRule { .. } | ActionKind::SetRuleAt { .. }
+            ) {
+                replay.take(entry, Matching::Strict);
+            }
+        }
+        self.work += replay.world.work();
+        self.futures.is_violated(&replay.world, &mut self.work)
+    }
+}
+
+/// The script of a run for a reliable network: each copy that chance made becomes a step.
+fn script_with_copies(origin: &World, actions: &[Action]) -> Vec<Entry> {
+    let (mut replay, mut entries) = (Replay::new(origin.clone()), Vec::new());
+    let mut sent: Vec<_> = origin.envelopes().map(|it| it.id).collect();
+    for (id, action) in (1..).zip(actions) {
+        let hash = |message| replay.world.envelope(message).map(|it| it.hash);
+        let copied = sent.windows(2).filter(|pair| hash(pair[0]) == hash(pair[1]));
+        entries
+            .extend(copied.map(|pair| replay.entry(id - 1, &ActionKind::Duplicate(pair[0]).at(0))));
+        entries.extend(replay.record(id, action));
+        sent.clone_from(&replay.world.last().sent);
+    }
+    // Such a copy joins its link behind the other messages of its step. The first replay counts anew.
+    entries.iter_mut().for_each(|entry| entry.breaches = usize::MAX);
+    entries
+}

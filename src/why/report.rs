@@ -1,0 +1,193 @@
+//! The results of an analysis as plain data, for JSON, the command line, the picture and the page.
+//!
+//! Steps count from one; step 0 is the start of the run. A value at a step describes the state after it.
+
+use serde::Serialize;
+
+/// What is known about a violation so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyReport"))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Report {
+    /// The id of the invariant or consistency model, or `liveness`.
+    pub property: String,
+    /// The seed of the futures.
+    pub seed: u32,
+    /// The present work: `reducing`, `sampling`, `searching` or `done`.
+    pub phase: String,
+    /// The length of the shortest failing run so far.
+    pub shortest: u32,
+    /// The given run and, if that is long, its reduction. The first is the one to show first. Empty during
+    /// the reduction.
+    pub runs: Vec<RunReport>,
+}
+
+/// The analysis of one run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyRun"))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct RunReport {
+    /// False for the run that was given.
+    pub is_reduced: bool,
+    /// The step of the violation.
+    pub length: u32,
+    /// Why the property is false there.
+    pub reason: String,
+    /// The result in a sentence or two.
+    pub summary: String,
+    /// The size of the sample: "400 random futures a step".
+    pub sample: String,
+    /// What may happen in a future, and how long it is.
+    pub fault_model: String,
+    /// The steps that were sampled, in order: all of a short run, some of a long one.
+    pub curve: Vec<Share>,
+    /// The largest significant rises of the curve, in the order of their steps.
+    pub jumps: Vec<Jump>,
+    /// The step whose code to read first.
+    pub suspect: u32,
+    /// The step from which every sampled future fails, if that is before the violation.
+    pub no_escape_from: Option<u32>,
+    /// True if random futures almost never fail for most of the run.
+    pub is_rare: bool,
+    /// For such a run, if it is short, the distances that are known so far, in the order of their steps.
+    pub distances: Vec<Distance>,
+    /// What may happen in the search for those.
+    pub search_model: String,
+    /// The rules that were off, each at the step where it would have decided.
+    pub missing_rules: Vec<MissingRule>,
+}
+
+/// The futures of one step.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyShare"))]
+#[non_exhaustive]
+pub struct Share {
+    /// The step.
+    pub step: u32,
+    /// The number of futures that were run.
+    pub futures: u32,
+    /// The number of those that end in the violation.
+    pub failed: u32,
+}
+
+impl Share {
+    /// The share in per cent. It is 0 only if no future failed, and 100 only if all did.
+    pub fn percent(self) -> u32 {
+        match self.failed {
+            0 => 0,
+            failed if failed == self.futures => 100,
+            failed => ((200 * failed + self.futures) / (2 * self.futures)).clamp(1, 99),
+        }
+    }
+}
+
+/// A rise of the curve at one step.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyJump"))]
+#[non_exhaustive]
+pub struct Jump {
+    /// The step.
+    pub step: u32,
+    /// The share before it, in per cent.
+    pub before: u32,
+    /// The share after it.
+    pub after: u32,
+    /// What happens in it.
+    pub text: String,
+}
+
+/// The fewest further steps from one step to the violation.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyDistance"))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Distance {
+    /// The step.
+    pub step: u32,
+    /// The length of the shortest failing continuation that was found.
+    pub steps: u32,
+    /// True if a search has shown that none is shorter; otherwise `steps` is an upper bound.
+    pub is_exact: bool,
+}
+
+/// A rule that was off.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyMissingRule"))]
+#[non_exhaustive]
+pub struct MissingRule {
+    /// The step at which it would have decided.
+    pub step: u32,
+    /// Its id.
+    pub rule: String,
+    /// Its statement.
+    pub text: String,
+}
+
+/// The events of a run up to its violation.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Events {
+    /// The names of the nodes, and then those of the clients.
+    pub lanes: Vec<String>,
+    /// The number of lanes that are nodes.
+    pub nodes: usize,
+    /// The steps, from step 1 on.
+    pub steps: Vec<Event>,
+    /// The messages, in the order in which they were sent.
+    pub messages: Vec<Message>,
+}
+
+/// One step.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Event {
+    /// Its lane; `None` for the network and for waits.
+    pub lane: Option<usize>,
+    /// What happens, as a clause: "n2 receives prepare 13".
+    pub text: String,
+    /// Its effect in a few words, for the lane: "promised 13". It may be empty.
+    pub label: String,
+    /// True for a crash, a partition, a lost disk and the like, and for their repairs.
+    pub is_fault: bool,
+    /// True if its node is crashed or paused afterwards.
+    pub is_stopped: bool,
+    /// True if it is in the causal past of the violation.
+    pub is_cause: bool,
+}
+
+/// A message. It is in the causal past if the step of its arrival is.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Message {
+    /// The lane of its sender.
+    pub from: usize,
+    /// The lane of its receiver.
+    pub to: usize,
+    /// The step that sent it, or its original if it is a copy.
+    pub sent: u32,
+    /// The step at which it arrived or was lost; `None` if it is still in flight.
+    pub ended: Option<u32>,
+    /// True if it was lost.
+    pub is_lost: bool,
+    /// Its label.
+    pub text: String,
+    /// The term or ballot whose colour it has; 0 for none.
+    pub period: u64,
+}
+
+/// A run that is close to the failing one and avoids the violation.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyEscape"))]
+#[non_exhaustive]
+pub struct Escape {
+    /// The number of steps that it shares with the failing run.
+    pub from: u32,
+    /// What is different, in a sentence or two.
+    pub summary: String,
+    /// The whole run as a scenario.
+    pub text: String,
+}

@@ -1,0 +1,281 @@
+//! The analysis of one run, and its report.
+
+use super::Options;
+use super::curve::{Curve, DENSE_STEPS_MAX, is_jump};
+use super::distance::{Distances, SEARCH_MODEL};
+use super::events::{effect, events};
+use super::failure::Failure;
+use super::futures::Futures;
+use super::report::{Events, Jump, MissingRule, RunReport, Share};
+use crate::model::action::ActionKind;
+use crate::model::ids::{RuleId, RuleSet};
+use crate::timeline::{BranchId, Moment, Timeline};
+use stdx::{compact_sort, worded};
+
+/// The work of a curve, for each future that a step should get. A long run gets less: its futures are long,
+/// and its reduction says more.
+const FUTURE_WORK: u64 = 1_000_000;
+const LONG_RUN_FUTURE_WORK: u64 = 250_000;
+/// The most jumps and rules that are named.
+const JUMPS_MAX: usize = 4;
+const RULES_MAX: usize = 3;
+/// A jump is named with its effect if both have at most so many characters.
+const JUMP_CHARS_MAX: usize = 50;
+/// Failures are rare if at most so many per cent of the futures fail, for two thirds of the run.
+const RARE_PERCENT: u32 = 1;
+/// Fewer futures than these cannot show that.
+const RARE_FUTURES_MIN: u32 = 16;
+
+pub(super) struct Run {
+    pub timeline: Timeline,
+    pub futures: Futures,
+    pub events: Events,
+    pub curve: Curve,
+    pub distances: Option<Distances>,
+    missing_rules: Vec<MissingRule>,
+    is_reduced: bool,
+}
+
+impl Run {
+    /// `roots` are the steps that the reduction has kept; `None` for the reduced run itself.
+    pub fn new(
+        mut timeline: Timeline,
+        futures: Futures,
+        roots: Option<&[u32]>,
+        options: Options,
+    ) -> Self {
+        let length = futures.length;
+        timeline.seek(BranchId(0), length);
+        let events = events(&timeline, length, roots.unwrap_or(&Vec::from_iter(1..=length as u32)));
+        let each = if length <= DENSE_STEPS_MAX { FUTURE_WORK } else { LONG_RUN_FUTURE_WORK };
+        let work_max = each * u64::from(options.futures.max(100));
+        let curve = Curve::new(&timeline, length, options.seed, options.futures, work_max);
+        let missing_rules = missing_rules(&timeline, &futures.failure, &events);
+        Run {
+            timeline,
+            futures,
+            events,
+            curve,
+            distances: None,
+            missing_rules,
+            is_reduced: roots.is_none(),
+        }
+    }
+
+    pub fn work(&self) -> u64 {
+        self.curve.work + self.distances.as_ref().map_or(0, |it| it.work)
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.curve.is_done && self.distances.as_ref().is_none_or(|it| it.is_done)
+    }
+
+    /// Does a little of the work.
+    pub fn advance(&mut self) {
+        if let Some(distances) = &mut self.distances
+            && !distances.is_done
+            && (self.curve.is_done || distances.work < 3 * self.curve.work)
+        {
+            return distances.advance(&self.timeline, &self.futures);
+        }
+        let round = self.curve.round;
+        self.curve.advance(&self.timeline, &self.futures);
+        let Futures { failure, length, .. } = &self.futures;
+        if (self.curve.is_done || self.curve.round > round)
+            && self.distances.is_none()
+            && *length <= DENSE_STEPS_MAX
+            && !failure.is_liveness()
+            && self.is_rare(&self.curve.shares())
+        {
+            self.distances = Some(Distances::new(*length));
+        }
+    }
+
+    fn is_rare(&self, curve: &[Share]) -> bool {
+        let is_low =
+            |share: &Share| share.futures >= RARE_FUTURES_MIN && share.percent() <= RARE_PERCENT;
+        let low = curve
+            .windows(2)
+            .filter(|pair| is_low(&pair[0]))
+            .map(|pair| pair[1].step - pair[0].step);
+        3 * u64::from(low.sum::<u32>()) > 2 * self.futures.length
+    }
+
+    /// The largest jumps, the largest first.
+    fn jumps(&self, curve: &[Share]) -> Vec<Jump> {
+        // A rise that the run takes back later was a near miss.
+        let lasts = |it: &[Share]| {
+            it[1..].iter().all(|later| 4 * later.percent() > 3 * it[0].percent() + it[1].percent())
+        };
+        let tails = (1..curve.len()).map(|place| &curve[place - 1..]);
+        let rises =
+            tails.filter(|it| it[0].step + 1 == it[1].step && is_jump(it[0], it[1]) && lasts(it));
+        let jump = |it: &[Share]| Jump {
+            step: it[1].step,
+            before: it[0].percent(),
+            after: it[1].percent(),
+            text: String::new(),
+        };
+        let mut jumps: Vec<Jump> = rises.map(jump).collect();
+
+        compact_sort::by_number(&mut jumps, |it| {
+            !compact_sort::pair(it.after - it.before, it.step)
+        });
+        jumps.truncate(JUMPS_MAX);
+        for jump in &mut jumps {
+            let before = self.timeline.world_at(BranchId(0), u64::from(jump.step) - 1);
+            let after = self.timeline.world_from(&before, BranchId(0), jump.step.into());
+            let event = &self.events.steps[jump.step as usize - 1];
+            let fits =
+                |effect: &str| event.text.chars().chain(effect.chars()).count() <= JUMP_CHARS_MAX;
+            jump.text = match effect(&before, &after).filter(|it| !event.is_fault && fits(it)) {
+                Some(effect) => worded!("{0} ({1})", event.text, effect),
+                None => event.text.clone(),
+            };
+        }
+        jumps
+    }
+
+    fn summary(&self, largest: Option<&Jump>, curve: &[Share]) -> String {
+        let Futures { failure, length, .. } = &self.futures;
+        let what = match failure.is_liveness() {
+            true => worded!("There is no progress after step {0}.", length),
+            false => {
+                worded!("“{0}” is violated at step {1}.", failure.id(self.timeline.world()), length)
+            }
+        };
+        let is_doomed = curve.iter().all(|share| share.failed == share.futures);
+        match largest {
+            Some(Jump { step, before, after, .. }) => {
+                worded!(
+                    "{0} The odds turned at step {1}, from {2}% to {3}%.",
+                    what,
+                    step,
+                    before,
+                    after
+                )
+            }
+            _ if !self.curve.is_done || *length == 0 => what,
+            _ if self.is_rare(curve) => {
+                worded!("{0} Random futures almost never end in this way.", what)
+            }
+            _ if is_doomed => worded!("{0} Every sampled future fails, from the start.", what),
+            _ => worded!("{0} The sample shows no step that turned the odds.", what),
+        }
+    }
+
+    /// The step of a missing rule, or else the first in the causal past at which a node acts, from the
+    /// largest jump on.
+    fn suspect(&self, largest: Option<&Jump>) -> u32 {
+        let length = self.futures.length as u32;
+        let start = largest.map_or(length, |jump| jump.step).max(1);
+        let is_at_node = |step: &u32| {
+            let event = &self.events.steps[*step as usize - 1];
+            (event.is_cause || *step == start)
+                && !event.is_stopped
+                && event.lane.is_some_and(|it| it < self.events.nodes)
+        };
+        let handled = (start..=length).chain((1..start).rev()).find(is_at_node);
+        self.missing_rules
+            .first()
+            .map(|rule| rule.step)
+            .or(self.crash_before(start))
+            .or(handled)
+            .unwrap_or(length)
+    }
+
+    /// If a step restarts a node that has kept its disk and lost its memory, the crash.
+    fn crash_before(&self, step: u32) -> Option<u32> {
+        let kind = |step: u32| Some(&self.timeline.action(BranchId(0), u64::from(step) - 1)?.kind);
+        let ActionKind::Restart(node) = *kind(step)? else { return None };
+
+        let crash = (1..step).rfind(|step| kind(*step) == Some(&ActionKind::Crash(node)))?;
+        let [was, is] = [crash - 1, step]
+            .map(|step| self.timeline.world_at(BranchId(0), step.into()).node_view(node));
+        (was.durable == is.durable && was.volatile != is.volatile).then_some(crash)
+    }
+
+    pub fn report(&self) -> RunReport {
+        let (curve, length) = (self.curve.shares(), self.futures.length as u32);
+        let mut jumps = self.jumps(&curve);
+        let (summary, suspect) = (self.summary(jumps.first(), &curve), self.suspect(jumps.first()));
+        compact_sort::by_number(&mut jumps, |jump| jump.step.into());
+        let counts = || curve.iter().map(|share| share.futures);
+        let sample = match (counts().min().unwrap_or(0), counts().max().unwrap_or(0)) {
+            (fewest, most) if fewest < most => {
+                worded!("{0} to {1} random futures a step", fewest, most)
+            }
+            (_, most) if self.futures.length <= DENSE_STEPS_MAX => {
+                worded!("{0} random futures a step", most)
+            }
+            (_, most) => worded!("{0} random futures at each of {1} steps", most, curve.len()),
+        };
+        let is_rare = self.is_rare(&curve);
+        let lost = curve.iter().rev().take_while(|share| share.failed == share.futures).last();
+        RunReport {
+            is_reduced: self.is_reduced,
+            length,
+            reason: self.futures.failure.reason(self.timeline.world()).unwrap_or_default(),
+            summary,
+            sample,
+            fault_model: self.futures.fault_model(),
+            jumps,
+            suspect,
+            no_escape_from: lost.map(|share| share.step).filter(|step| *step < length),
+            is_rare,
+            distances: self
+                .distances
+                .iter()
+                .filter(|_| is_rare)
+                .flat_map(|it| it.known.iter().rev().copied())
+                .collect(),
+            search_model: SEARCH_MODEL.to_owned(),
+            missing_rules: self.missing_rules.clone(),
+            curve,
+        }
+    }
+}
+
+/// The rules with which a replay keeps the invariant. Without such a replay, those that would have decided a
+/// step of the causal past, each at the last such step.
+fn missing_rules(timeline: &Timeline, failure: &Failure, events: &Events) -> Vec<MissingRule> {
+    let (mut found, mut left) = (Vec::<(RuleId, u64)>::new(), RuleSet(u64::MAX));
+    if let Failure::Invariant(invariant, _) = *failure {
+        left = timeline.suspected_rules(invariant);
+        let preventions = timeline.preventions(invariant, left);
+        // A rule that no handler asks for shows at a fault, or else only in the violation.
+        let fault = events.steps.iter().rposition(|it| it.is_cause && it.is_fault);
+        let unasked = |from: u64| {
+            if from > 0 { from + 1 } else { fault.map_or(u64::MAX, |it| it as u64 + 1) }
+        };
+        found.extend(preventions.iter().map(|it| (it.rule, it.at.unwrap_or(unasked(it.from)))));
+    }
+    if found.is_empty() {
+        let mut missed = timeline.missed(Moment { branch: BranchId(0), index: u64::MAX });
+        if failure.is_liveness() {
+            // The first chance to make progress is the one that was lost.
+            missed.reverse();
+        } else {
+            missed.retain(|(step, _)| {
+                events.steps.get(*step as usize - 1).is_some_and(|it| it.is_cause)
+            });
+        }
+        for (step, rules) in missed.iter().rev() {
+            found.extend(RuleSet(rules.0 & left.0).iter().map(|rule| (rule, *step)));
+            left.0 &= !rules.0;
+        }
+    }
+    if found.is_empty() {
+        let at_start = timeline.world_at(BranchId(0), 0).coverage().missed();
+        found.extend(RuleSet(at_start.0 & left.0).iter().map(|rule| (rule, 0)));
+    }
+    let named = |(rule, step): (RuleId, u64)| {
+        let rule = &timeline.world().sheet().rules[usize::from(rule.0)];
+        MissingRule {
+            step: step.min(timeline.cursor().index) as u32,
+            rule: rule.id.to_owned(),
+            text: rule.text.to_owned(),
+        }
+    };
+    found.into_iter().take(RULES_MAX).map(named).collect()
+}

@@ -1,0 +1,198 @@
+//! A run as a script that can be replayed with steps left out or added.
+//!
+//! Leaving a step out changes the ids of later messages, and often their terms and indices. So a script names
+//! a message by the step that sent it, and only then by its content.
+
+use crate::model::action::{Action, ActionKind};
+use crate::model::command::Command;
+use crate::model::ids::{Endpoint, MessageId, NodeId};
+use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::world::{Envelope, Schedule, World};
+
+/// A step of a script. Waits and choices are part of the step that they precede.
+#[derive(Clone)]
+pub(super) struct Entry {
+    /// Its step in the run that it came from.
+    pub id: u32,
+    pub action: Action,
+    pub message: Option<MessageName>,
+    outcomes: Vec<(NodeId, u16)>,
+    /// See [`breaches`]. A replay skips the entry where it would have more.
+    pub breaches: usize,
+}
+
+/// A message, as another run can find it.
+#[derive(Clone, Copy)]
+pub(super) struct MessageName {
+    /// The id of the entry that sent it.
+    sender: u32,
+    pub from: Endpoint,
+    pub to: Endpoint,
+    pub kind: u8,
+    hash: u64,
+}
+
+/// What may stand in for a message whose sender was left out.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Matching {
+    /// One with the same content.
+    Strict,
+    /// The newest of its kind on its link.
+    Loose,
+}
+
+/// A script as it is played.
+#[derive(Clone)]
+pub(super) struct Replay {
+    pub world: World,
+    /// The id of the entry behind each of the world's latest steps. Earlier steps are their own ids.
+    pub ids: Vec<u32>,
+    /// The actions so far.
+    pub actions: Vec<Action>,
+}
+
+impl Replay {
+    pub fn new(world: World) -> Self {
+        Replay { world, ids: Vec::new(), actions: Vec::new() }
+    }
+
+    fn sender(&self, envelope: &Envelope) -> u32 {
+        let age = (self.world.step() - envelope.sent_step) as usize;
+        self.ids.iter().rev().nth(age).copied().unwrap_or(envelope.sent_step as u32)
+    }
+
+    fn apply(&mut self, id: u32, action: Action) -> Option<()> {
+        self.world.apply(&action).ok()?;
+        self.ids.push(id);
+        self.actions.push(action.kind.at(self.world.now_ms()));
+        Some(())
+    }
+
+    /// The entry of an action that is about to happen.
+    pub fn entry(&self, id: u32, action: &Action) -> Entry {
+        let name = |message| {
+            let (envelope, kind) =
+                (self.world.envelope(message)?, self.world.message(message)?.kind);
+            let Envelope { from, to, hash, .. } = *envelope;
+            Some(MessageName { sender: self.sender(envelope), from, to, kind, hash })
+        };
+        let (message, breaches) =
+            (action.kind.message().and_then(name), breaches(&self.world, action));
+        Entry { id, action: action.clone(), message, outcomes: Vec::new(), breaches }
+    }
+
+    /// Takes an action of this very run, and returns its entry if it gets one.
+    pub fn record(&mut self, id: u32, action: &Action) -> Option<Entry> {
+        let mut entry = self.entry(id, action);
+        self.apply(id, action.clone())?;
+        match Command::of(&action.kind) {
+            Some(Command::Choice(_) | Command::Loop) => return None,
+            Some(Command::InitialChoice(_)) => {}
+            _ => entry.outcomes = outcomes(&self.world),
+        }
+        // An invariant that reads the clock may become false by a wait alone.
+        (action.kind != ActionKind::Wait || self.world.config().declares(|it| it.reads_clock))
+            .then_some(entry)
+    }
+
+    /// Takes an entry of another run if that is possible, and returns it as an entry of this run.
+    pub fn take(&mut self, entry: &Entry, matching: Matching) -> Option<Entry> {
+        let mut action = entry.action.clone();
+        if let Some(name) = &entry.message {
+            action.kind.set_message(self.find(name, matching)?);
+        }
+        self.world.within_bounds().and_then(|()| self.world.check(&action.kind)).ok()?;
+        let mut taken = self.entry(entry.id, &action);
+        let is_later = action.at_ms > self.world.now_ms();
+        if taken.breaches > entry.breaches || (action.kind == ActionKind::Wait && !is_later) {
+            return None;
+        }
+        if is_later && action.kind != ActionKind::Wait {
+            self.apply(entry.id, ActionKind::Wait.at(action.at_ms))?;
+        }
+        if !entry.outcomes.is_empty() {
+            let mut trial = self.world.clone();
+            trial.apply(&action).ok()?;
+            if !trial.choices().is_empty() && outcomes(&trial) != entry.outcomes {
+                for (node, outcome) in &entry.outcomes {
+                    self.apply(entry.id, Command::Choice(*outcome).at(*node).at(0))?;
+                }
+            }
+            taken.outcomes.clone_from(&entry.outcomes);
+        }
+        self.apply(entry.id, action)?;
+        Some(taken)
+    }
+
+    fn find(&self, name: &MessageName, matching: Matching) -> Option<MessageId> {
+        let mut best: Option<(u8, MessageId)> = None;
+        for envelope in self.world.envelopes().filter(|it| (it.from, it.to) == (name.from, name.to))
+        {
+            let score = 2 * u8::from(self.sender(envelope) == name.sender)
+                + u8::from(envelope.hash == name.hash);
+            let is_better = match best {
+                Some((0, _)) | None => score > 0 || matching == Matching::Loose,
+                Some((most, _)) => score > most,
+            };
+            if is_better && self.world.message(envelope.id)?.kind == name.kind {
+                best = Some((score, envelope.id));
+            }
+        }
+        Some(best?.1)
+    }
+}
+
+/// The script of the actions that follow a world. Its ids are their steps plus `offset`.
+pub(super) fn script(world: &World, actions: &[Action], offset: u32) -> Vec<Entry> {
+    let mut replay = Replay::new(world.clone());
+    let ids = world.step() as u32 + offset + 1..;
+    ids.zip(actions).filter_map(|(id, action)| replay.record(id, action)).collect()
+}
+
+/// For each action, whether it was due by itself. Empty unless most were, so that the run follows the clock.
+pub(super) fn scheduled(mut world: World, actions: &[Action]) -> Vec<bool> {
+    let is_due = |action: &Action| {
+        let is_due = world.next_action(Schedule::ByTime).as_ref() == Some(action);
+        world.apply(action).is_ok() && is_due
+    };
+    let all: Vec<bool> = actions.iter().map(is_due).collect();
+    let events = actions.iter().filter(|action| action.kind != ActionKind::Wait).count();
+    if 2 * all.iter().filter(|it| **it).count() > events { all } else { Vec::new() }
+}
+
+pub(super) fn outcomes(world: &World) -> Vec<(NodeId, u16)> {
+    world.choices().iter().map(|choice| (choice.node, choice.outcome)).collect()
+}
+
+/// How far an action departs from what the protocol may assume: the messages that it overtakes on an ordered
+/// link, the ordered timers that it passes, a loss without a fault, a fault that is not tolerated.
+pub(super) fn breaches(world: &World, action: &Action) -> usize {
+    let config = world.config();
+    let is_untolerated = |fault, node| world.tolerance(fault, node) == Ok(Tolerance::UpTo(0));
+    let envelope = action.kind.message().and_then(|message| world.envelope(message));
+    let is_lost = |own: &Envelope| own.lost && config.crash_loses_messages() == Some(true);
+    let own = match (&action.kind, envelope) {
+        (ActionKind::Deliver(_), Some(own)) => {
+            let is_ordered = world.is_ordered(own);
+            let older = world.envelopes().take_while(|it| is_ordered && it.id < own.id);
+            older.filter(|it| (it.from, it.to) == (own.from, own.to)).count()
+                + usize::from(is_lost(own))
+        }
+        (ActionKind::Drop(_), Some(own)) => {
+            usize::from(!is_lost(own) && !world.is_undeliverable(own))
+        }
+        (ActionKind::Crash(node), _) => is_untolerated(FaultKind::Crash, *node).into(),
+        (ActionKind::LoseDisk(node), _) => is_untolerated(FaultKind::DiskLoss, *node).into(),
+        _ => 0,
+    };
+    if !config.design().is_some_and(|design| design.has_ordered_timers) {
+        return own;
+    }
+    let now_ms = action.at_ms.max(world.now_ms());
+    let fired = world
+        .due_times()
+        .find(|((node, timer), _)| action.kind == ActionKind::Fire { node: *node, timer: *timer });
+    let due_ms = fired.map_or(now_ms, |(_, due_ms)| due_ms);
+    own + usize::from(due_ms > now_ms)
+        + world.due_times().filter(|(_, other)| *other < due_ms).count()
+}

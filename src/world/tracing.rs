@@ -1,0 +1,122 @@
+//! Traces of source code. A step is traced by applying it to a copy of its world, so no run records any.
+
+use std::sync::{Arc, Mutex};
+
+use language::trace::{Trace, Tracer, Variable};
+use language::{Environment, Event, Graph, Program, Step, Surroundings};
+use stdx::meter::Meter;
+
+use super::World;
+use super::bounds::ACTION_WORK_MAX;
+use crate::model::action::Action;
+use crate::model::ids::NodeId;
+use crate::protocol::seen;
+use crate::protocol::source_code::{Debugger, SourceCode};
+
+/// Traces the worlds of one user-defined protocol.
+#[derive(Clone)]
+pub(crate) struct Tracing {
+    code: Arc<dyn SourceCode>,
+    pub tracer: Arc<Tracer>,
+}
+
+struct Recording {
+    tracing: Tracing,
+    has_values: bool,
+    traces: Mutex<Vec<(NodeId, Trace)>>,
+}
+
+impl Debugger for Recording {
+    fn step(
+        &self,
+        id: NodeId,
+        call: (&Graph, &Event<'_>),
+        surroundings: Surroundings<'_>,
+        environment: Environment<'_>,
+    ) -> Step {
+        let Tracing { code, tracer } = &self.tracing;
+        let (step, trace) =
+            tracer.step(code.program(), call, surroundings, environment, self.has_values);
+        if !trace.lines.is_empty()
+            && let Ok(mut traces) = self.traces.lock()
+        {
+            traces.push((id, trace));
+        }
+        step
+    }
+}
+
+/// The copy of a world whose handlers are traced.
+pub(crate) struct TracedWorld {
+    pub world: World,
+    recording: Arc<Recording>,
+}
+
+impl TracedWorld {
+    /// Applies an action, or else starts the cluster anew, and returns the traces of the handlers. `None` if
+    /// the action is refused.
+    pub fn step(&mut self, action: Option<&Action>) -> Option<Vec<(NodeId, Trace)>> {
+        let _meter = Meter::start(ACTION_WORK_MAX);
+        match action {
+            Some(action) => self.world.apply(action).ok()?,
+            None => self.world.start_anew(&[]),
+        }
+        Some(std::mem::take(&mut *self.recording.traces.lock().ok()?))
+    }
+}
+
+impl Tracing {
+    /// `None` for a protocol without source code.
+    pub fn of(world: &World) -> Option<Self> {
+        let definition = world.config.definition.as_ref()?;
+        let code = definition.declarations.code.clone()?;
+        Some(Tracing { tracer: Arc::new(Tracer::new(code.program(), definition.source())), code })
+    }
+
+    pub fn program(&self) -> &Program {
+        self.code.program()
+    }
+
+    /// For `has_values`, see [`Tracer::step`].
+    pub fn attach(&self, world: &World, has_values: bool) -> TracedWorld {
+        let recording =
+            Arc::new(Recording { tracing: self.clone(), has_values, traces: Mutex::default() });
+        let mut world = world.clone();
+        if let Some(definition) = &mut Arc::make_mut(&mut world.config).definition {
+            Arc::make_mut(&mut definition.declarations).debugger = Some(recording.clone());
+        }
+        TracedWorld { world, recording }
+    }
+
+    /// The traces of the invariants that the last action made false.
+    pub fn violations(&self, world: &World) -> Vec<Trace> {
+        let (program, members, mut traces) = (self.program(), world.members(), Vec::new());
+        let _meter = Meter::start(ACTION_WORK_MAX);
+        let new = world.violations.iter().filter(|violation| violation.step == world.step);
+        for property in new.filter_map(|it| program.invariants.get(usize::from(it.invariant))) {
+            let cluster = world.cluster(&members, &[], &[]);
+            self.code.with_inputs(property, cluster, &mut |snapshot, surroundings| {
+                traces.push(self.tracer.property(program, property, snapshot, surroundings));
+            });
+        }
+        traces
+    }
+
+    /// True if a line is in a function that a handler can call.
+    pub fn is_in_handler(&self, line: u32) -> bool {
+        let functions = self.tracer.functions(self.program());
+        let function = functions.iter().find(|(_, lines)| lines.contains(&line));
+        function
+            .is_some_and(|(_, lines)| self.code.handler_lines().iter().any(|it| lines.contains(it)))
+    }
+}
+
+impl World {
+    /// The fields that source code gives a node, and the ghost variables.
+    pub(crate) fn source_fields(&self, node: NodeId) -> Option<Vec<Variable>> {
+        let code = self.config.code()?;
+        let state = code.state(node, self.cluster(&self.members(), &[], &[]));
+        let ghost = self.variables.as_ref().map(|it| seen(&*it.values));
+        Some(language::trace::fields(code.program(), self.config.nodes, &state, ghost))
+    }
+}

@@ -1,0 +1,117 @@
+// The place in the code: the core's record of the step at the cursor, and the present line in it. It has no DOM.
+
+import { fieldsOf } from "../../core/fields.js";
+
+/** @import { CodeLine, CodeTrace, CodeView } from "../../../src/page/types.js" */
+
+export class Stepper {
+  /** Null until `follow` is called. @type {CodeView} */
+  view = /** @type {any} */ (null);
+  /** Null if no line ran. @type {CodeView["focus"]} */
+  place = null;
+  /** What `view` was read from. @type {Partial<Pick<import("../../run/run.js").Run, "playground" | "frame">>} */
+  #origin = {};
+
+  /** @param {import("../../run/run-page.js").RunPage} page @param {() => boolean} mayAct */
+  constructor(page, mayAct) {
+    this.mayAct = mayAct;
+    this.page = page;
+  }
+
+  /** @returns {CodeTrace | null} */
+  get trace() {
+    return this.place && this.view.traces[this.place.trace];
+  }
+
+  /** @returns {CodeLine | null} */
+  get line() {
+    return this.place && this.view.traces[this.place.trace].lines[this.place.position];
+  }
+
+  get isAtStart() {
+    return this.view.step === 0 && !this.place?.trace && !this.place?.position;
+  }
+
+  /**
+   * Reads the step at the cursor, unless it is known.
+   * @param {"handler" | "invariant"} [at] where to open
+   * @returns {boolean} whether it was read
+   */
+  follow(at) {
+    const { playground, frame } = this.page.run;
+    const [origin, place] = [this.#origin, this.place];
+    if (!at && origin.frame === frame) return false;
+    this.#adopt(this.#query(at ? { at } : {}));
+    // Another language or pace makes a new frame of the same step.
+    const { branch, index } = origin.frame?.cursor ?? {};
+    const isSame = origin.playground === playground && branch === frame.cursor.branch && index === frame.cursor.index;
+    if (!at && isSame && place && this.view.traces[place.trace]?.lines[place.position]) this.place = place;
+    return true;
+  }
+
+  /** Goes to the next or the previous line that ran, which may be in another step. @param {1 | -1} direction */
+  move(direction) {
+    const [{ place }, { step }] = [this, this.view];
+    const places = this.#places();
+    const at = places.findIndex(({ trace, position }) => trace === place?.trace && position === place.position);
+    const neighbour = places[at + direction];
+    if (neighbour) {
+      this.place = neighbour;
+      return;
+    }
+    this.page.playback.step(direction);
+    this.follow();
+    if (this.view.step !== step) this.place = this.#places().at(direction > 0 ? 0 : -1) ?? null;
+  }
+
+  /** Goes to the start of one of this step's traces. @param {number} trace */
+  enter(trace) {
+    this.place = this.#places().find((place) => place.trace === trace) ?? this.place;
+  }
+
+  /** Runs until a line is next reached, but not beyond what a lesson has revealed. @param {number} line */
+  runTo(line) {
+    const { lesson, run } = this.page;
+    const until = run.byHand && !this.mayAct() ? run.frame.cursor.length : lesson.revealedUntil;
+    return this.#search({ line, ...this.place, ...(until !== Infinity && { until }) });
+  }
+
+  /** Goes to the last step before this one that changed a field. @param {string} field */
+  goToChange(field) {
+    return this.#search({ field, node: this.view.node ?? 0, earlier: true });
+  }
+
+  /** @param {object} query */
+  #search(query) {
+    const { run, playback } = this.page;
+    const before = run.frame.cursor;
+    const view = this.#query(query);
+    if (view.search !== "found") return view;
+    playback.jump();
+    // A timed run would have come to these steps by itself.
+    if (run.byHand && run.frame.cursor.length > before.length) {
+      this.page.undo.record(null, { ...before, index: before.length }, run.isModified);
+      run.markModified();
+      this.page.emit("act", before);
+    }
+    this.#adopt(view);
+    return view;
+  }
+
+  /** @param {object} query @returns {CodeView} */
+  #query(query) {
+    return this.page.run.playground.code(fieldsOf(query));
+  }
+
+  /** @param {CodeView} view */
+  #adopt(view) {
+    const { playground, frame } = this.page.run;
+    this.#origin = { playground, frame };
+    this.view = view;
+    this.place = view.focus;
+  }
+
+  #places() {
+    return this.view.traces.flatMap(({ lines }, trace) => lines.map((_, position) => ({ trace, position })));
+  }
+}

@@ -1,0 +1,99 @@
+// What a step did as a whole: the rules that decided it, the fields that it changed, and what it sent.
+
+import { h } from "../../lib/dom.js";
+import { difference, effectWords } from "./notes.js";
+
+/** @import { CodeEffect, CodeView } from "../../../src/page/types.js" */
+/** @import { Key } from "../../locale/keys.js" */
+
+/** @type {[Key, CodeEffect["kind"][]][]} */
+const EFFECTS = [
+  ["code.sent", ["send", "broadcast", "reply", "redirect"]],
+  ["code.timer", ["set-timer", "stop-timer"]],
+];
+
+/**
+ * The groups of a description list.
+ * @param {import("../../run/run-page.js").RunPage} page
+ * @param {CodeView} view
+ * @param {(field: string) => void} goToChange
+ */
+export function summaryOf(page, view, goToChange) {
+  const isBuiltIn = view.source === null;
+  // The names and values of a user's source code are never translated.
+  const say = (/** @type {string} */ text) => (isBuiltIn ? page.say(text) : text);
+  const group = (/** @type {Key} */ title, /** @type {(Node | string)[]} */ items, look = "") =>
+    items.length > 0 &&
+    h(
+      "div",
+      { class: look },
+      h("dt", null, page.t(title)),
+      items.map((item) => h("dd", null, item)),
+    );
+  /** @param {string} name @param {string} whole @param {(Node | string)[]} value */
+  const field = (name, whole, value) =>
+    h(
+      "button",
+      {
+        type: "button",
+        class: "code-field",
+        title: `${page.t("code.toChange", { field: say(name) })}\n${whole}`,
+        data: { key: `field ${name}` },
+        onclick: () => goToChange(name),
+      },
+      h("span", null, say(name)),
+      " ",
+      value,
+    );
+  const changed = view.changes.map((change) => {
+    const said = { ...change, old: say(change.old), new: say(change.new) };
+    const [old, now] = difference(said);
+    return field(change.name, `${said.old} → ${said.new}`, [
+      change.old ? h("del", null, old) : old,
+      " → ",
+      h("ins", null, now),
+    ]);
+  });
+  const unchanged = view.fields
+    .filter(({ name }) => !view.changes.some((change) => change.name === name))
+    .map(({ name, value }) => field(name, say(value), [say(value)]));
+  const hasFailed = view.traces.some(({ node, lines }) => node !== null && lines.some(({ error }) => error));
+  const rules = view.rules.map(({ id, on }) =>
+    h(
+      "span",
+      null,
+      h(
+        "b",
+        { data: { tone: on ? "ok" : "bad" } },
+        page.t(on ? "code.ruleOn" : "code.ruleOff", { rule: page.run.named([id]) }),
+      ),
+      page.run.sheet.rules.find((rule) => rule.id === id)?.text,
+    ),
+  );
+  return [
+    isBuiltIn && group("code.rules", rules.length > 0 ? rules : [page.t("code.noRule")], "code-rules"),
+    group("code.changed", changed.length > 0 ? changed : [page.t(hasFailed ? "code.undone" : "code.nothing")]),
+    ...EFFECTS.map(([title, kinds]) =>
+      group(
+        title,
+        merged(view.effects.filter(({ kind }) => kinds.includes(kind))).map((effect) =>
+          effectWords(page, { ...effect, text: say(effect.text) }),
+        ),
+      ),
+    ),
+    group("code.unchanged", unchanged, "code-unchanged"),
+  ];
+}
+
+/** One message that is sent to several nodes in a row is named once. @param {CodeEffect[]} effects */
+function merged(effects) {
+  /** @type {CodeEffect[]} */
+  const result = [];
+  for (const effect of effects) {
+    const last = result.at(-1);
+    if (effect.kind === "send" && last?.kind === "send" && last.text === effect.text)
+      last.detail += `, ${effect.detail}`;
+    else result.push({ ...effect });
+  }
+  return result;
+}

@@ -1,0 +1,89 @@
+// One analysis as the page holds it: the report so far, its pictures in the page's language, and its escapes.
+
+import { WhyWorker } from "../../core/search/why-worker.js";
+
+/** The work of one request, about 50 ms. Other requests are served between two of them. */
+const SLICE_WORK = 1_000_000;
+
+export class Analysis {
+  /** @type {import("../../../src/page/types.js").WhyReport | null} */
+  report = null;
+  /** @type {"running" | "stopped" | "done" | "failed"} */
+  state = "running";
+  /** Why it has failed. @type {unknown} */
+  error = null;
+  #worker = new WhyWorker();
+  #isAdvancing = false;
+  /** The English texts that pictures have used. @type {Set<string>} */
+  #texts = new Set();
+
+  /** @param {string} text the run @param {string} property empty for the first violation @param {() => void} onChange */
+  constructor(text, property, onChange) {
+    this.onChange = onChange;
+    this.#worker.ask("start", { property }, text).then((report) => {
+      this.report = report;
+      return this.#advance();
+    }, this.fail);
+  }
+
+  fail = (/** @type {unknown} */ error) => {
+    [this.state, this.error] = ["failed", error];
+    this.onChange();
+  };
+
+  async #advance() {
+    if (this.#isAdvancing || !this.report) return;
+    this.#isAdvancing = true;
+    try {
+      while (this.state === "running") {
+        this.report = await this.#worker.ask("advance", { work: SLICE_WORK });
+        if (this.report.phase === "done") this.state = "done";
+        this.onChange();
+      }
+    } catch (error) {
+      this.fail(error);
+    }
+    this.#isAdvancing = false;
+  }
+
+  /** Stops or continues an unfinished analysis. @param {boolean} isRunning */
+  setRunning(isRunning) {
+    if (this.state === "done" || this.state === "failed") return;
+    this.state = isRunning ? "running" : "stopped";
+    void this.#advance();
+    this.onChange();
+  }
+
+  /**
+   * The core lays texts out by their widths, so it draws again once it has the translations that it lacked.
+   * @param {number} run
+   * @param {{width: number, height: number} | {file: true}} target
+   * @param {(english: string) => string} say
+   */
+  async picture(run, target, say) {
+    for (;;) {
+      const english = [...this.#texts];
+      const fields = { run, ...target, english, translated: english.map(say) };
+      const [picture, untranslated] = await this.#worker.ask("picture", fields);
+      // NUL separates fields.
+      const missing = untranslated.filter((text) => say(text) !== text && !text.includes("\0"));
+      if (missing.length === 0) return picture;
+      for (const text of missing) this.#texts.add(text);
+    }
+  }
+
+  /** @param {number} run */
+  scenario(run) {
+    return this.#worker.ask("scenario", { run });
+  }
+
+  /** @param {number} run @param {number} step */
+  escape(run, step) {
+    return this.#worker.ask("escape", { run, step });
+  }
+
+  end() {
+    this.onChange = () => {};
+    this.#worker.end();
+  }
+}

@@ -1,0 +1,81 @@
+// The button beside the name of a failing run. It opens the analysis, which is fetched then, or leads back to it.
+
+import { FLAGS, FLAG_VIOLATED, ROW } from "../../core/action-rows.js";
+import { fetchMore } from "../../core/engine.js";
+import { WhyWorker } from "../../core/search/why-worker.js";
+import { h } from "../../lib/dom.js";
+
+/** The last steps of a run, in which the page itself looks for a violated invariant. */
+const ENDING_STEPS = 100;
+
+/** @param {import("../../run/app.js").App} app */
+export function createWhyButton(app) {
+  /** @type {import("./why.js").WhyView | null} */
+  let view = null;
+  /** The branch that ended in a violation when the run was opened; -1 for none. */
+  let failingBranch = -1;
+  /** @type {WhyWorker | undefined} */
+  let prober;
+  const [long, short] = [h("span", { class: "wide-only" }), h("span", { class: "narrow-only" })];
+  const onclick = () => (view && !view.isEnded ? view.show() : open(""));
+  const button = h("button", { type: "button", class: "to-why", hidden: true, onclick }, long, short);
+  document.querySelector("#name .chooser")?.after(button);
+
+  function update() {
+    const { frame } = app.run;
+    if (!frame) return;
+    if (view?.isEnded) view = null;
+    const fails =
+      frame.checks.some(({ violated }) => violated) ||
+      app.playback.loop?.property ||
+      frame.cursor.branch === failingBranch;
+    button.hidden = !view && (!fails || Boolean(app.lesson.id));
+    const words = app.t(view ? "why.back" : "why.ask");
+    if (long.textContent !== words) [long.textContent, short.textContent] = [words, app.t("why.askShort")];
+  }
+
+  /** @param {string} property */
+  async function open(property) {
+    const { playground } = app.run;
+    try {
+      const { WhyView, prepare } = await import("./why.js");
+      await prepare(app);
+      if (!playground || playground !== app.run.playground) return;
+      app.guard(() => {
+        if (!view?.explains(property)) view?.end();
+        if (!view || view.isEnded) view = new WhyView(app, property);
+        view.show();
+      });
+    } catch (error) {
+      app.reportNotFetched(error);
+    }
+  }
+
+  /** The run of a sweep or a search opens long before its violation. A built-in scenario keeps its ending to itself. */
+  async function probe() {
+    const { playground, frame, scenarioId, about } = app.run;
+    if (!frame?.cursor.length || scenarioId || app.lesson.id) return;
+    const { branch, length } = frame.cursor;
+    const rows = playground.diagram(branch, Math.max(0, length - ENDING_STEPS), length);
+    if (rows.some((value, at) => at % ROW === FLAGS && value & FLAG_VIOLATED)) failingBranch = branch;
+    // Checking consistency and progress fetches large modules. Sweeps and searches give their runs a title.
+    if (failingBranch >= 0 || !app.words(about.title)) return;
+    await fetchMore();
+    if (playground !== app.run.playground) return;
+    const worker = (prober = new WhyWorker());
+    if (await worker.ask("violated", {}, playground.text()).finally(() => worker.end())) failingBranch = branch;
+  }
+
+  // The user has not asked for this check, so its failure is not reported.
+  const probeQuietly = () => void probe().then(update, () => {});
+  app.on("open", ({ isSame, replaces }) => {
+    prober?.end();
+    failingBranch = -1;
+    if (!isSame && !replaces) probeQuietly();
+  });
+  app.on("why", ({ property }) => void open(property));
+  // The stage finds a run's loop during `change`.
+  app.on("tick", update);
+  probeQuietly();
+  update();
+}

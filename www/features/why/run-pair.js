@@ -1,0 +1,70 @@
+// A failing run and its reduction. One is open on the page; the other keeps its branches, undo stack and drafts.
+
+/** @typedef {import("../../run/app.js").App} App */
+
+export class RunPair {
+  isReduced = false;
+  /** True while the run that the page opens is one of these two. */
+  isSwitching = false;
+  /** @type {ReturnType<typeof setAside> | null} */
+  #other = null;
+  #originalBranch;
+
+  /** @param {App} app */
+  constructor(app) {
+    this.app = app;
+    this.#originalBranch = app.run.frame.cursor.branch;
+  }
+
+  /** The failing branch of the open run. */
+  get branch() {
+    return this.isReduced ? 0 : this.#originalBranch;
+  }
+
+  /** Opens the other run. @param {string} text its scenario, for the first time */
+  async switch(text) {
+    const { app } = this;
+    let left = this.#other;
+    const off = app.on("closing", () => {
+      left = setAside(app);
+      this.isSwitching = true;
+    });
+    try {
+      if (this.#other) this.#other.restore();
+      else if (!(await app.run.openText(text, { isModified: false, plays: false }))) return false;
+      this.#other = left;
+      this.isReduced = !this.isReduced;
+      return true;
+    } finally {
+      off();
+      this.isSwitching = false;
+    }
+  }
+
+  end() {
+    try {
+      this.#other?.playground.free();
+    } catch {
+      // Its memory went with a panic.
+    }
+  }
+}
+
+/** Keeps the run that is closing. @param {App} app */
+function setAside(app) {
+  const { run, savedRuns } = app;
+  const [{ scenarioId, isModified }, { drafts }] = [run, savedRuns];
+  const [playground, restoreUndo] = [run.retain(), app.undo.clear()];
+  function restore() {
+    app.emit("closing");
+    playground.translator = run.playground.translator;
+    run.setOrigin({ scenarioId, isModified });
+    run.resume(playground, true, {});
+    restoreUndo();
+    savedRuns.setDraft("protocol", drafts.protocol);
+    savedRuns.setDraft("scenario", drafts.scenario);
+    app.emit("undo");
+    app.emit("restored");
+  }
+  return { playground, restore };
+}

@@ -1,0 +1,79 @@
+// The controls above the picture: the choice of run, the ways to the code, progress, and Close.
+
+import { whyOf } from "../../core/errors.js";
+import { button, icon } from "../../ui/components.js";
+import { html } from "../../ui/html.js";
+import { say } from "./words.js";
+
+/** @typedef {import("./why.js").WhyView} WhyView */
+
+/** @param {WhyView} view */
+export function toolbar(view) {
+  const { app, analysis, run } = view;
+  const { state } = analysis;
+  const isBad = state === "failed" || view.notice?.key === "why.noEscape";
+  /** @param {"download" | "close"} name @param {string} iconName @param {() => unknown} onclick */
+  const tool = (name, iconName, onclick) =>
+    button(icon(iconName), onclick, {
+      look: "plain square",
+      name,
+      label: app.t(`why.${name}`),
+      title: app.t(`why.${name}`),
+    });
+  return html`
+    <div class="why-bar">
+      ${runButtons(view)}${codeButtons(view)}
+      <div class="why-end">
+        <p role="status" class=${isBad && "bad"}>${status(view)}</p>
+        ${
+          (state === "running" || state === "stopped") &&
+          button(
+            app.t(state === "running" ? "why.stop" : "why.continue"),
+            () => analysis.setRunning(state !== "running"),
+            { name: "stop" },
+          )
+        }
+        ${state === "failed" && button(app.t("error.again"), () => app.emit("why", { property: view.property }))}
+        ${run && tool("download", "download", () => view.download().catch(analysis.fail))}
+        ${tool("close", "cross", () => view.close())}
+      </div>
+    </div>`;
+}
+
+/** @param {WhyView} view */
+function status({ app, analysis: { state, report, error }, notice }) {
+  if (state === "failed") return app.t("why.failed", { why: say(app, whyOf(app, error)) });
+  if (notice) return app.t(notice.key, { step: notice.step });
+  if (state === "stopped") return app.t("why.stopped");
+  return app.t(`why.phase.${report?.phase ?? "starting"}`, {
+    count: report?.shortest.toLocaleString(app.language) ?? 0,
+  });
+}
+
+/** @param {WhyView} view */
+function runButtons(view) {
+  const { app, analysis } = view;
+  const choices = (analysis.report?.runs ?? []).map(({ isReduced, length }, index) => {
+    const name = isReduced ? "reduced" : "original";
+    const words = app.t(`why.${name}`, { count: length.toLocaleString(app.language) });
+    return button(words, () => view.selectRun(index).catch(analysis.fail), { name, pressed: index === view.runIndex });
+  });
+  return (
+    choices.length > 1 && html`<div class="why-runs" role="group" aria-label=${app.t("why.runs")}>${choices}</div>`
+  );
+}
+
+/** The suspect step first, then the other jumps and missing rules. @param {WhyView} view */
+function codeButtons(view) {
+  const { app, run } = view;
+  if (!run) return null;
+  const texts = new Map([...run.missingRules, ...run.jumps].map(({ step, text }) => [step, say(app, text)]));
+  const others = [...texts.keys()].filter((step) => step !== run.suspect).sort((one, other) => one - other);
+  const key = view.hasSource ? "why.code" : "why.rules";
+  const words = [icon("command", 14), app.t(key, { step: run.suspect })];
+  return html`
+    <div class="why-code">
+      ${button(words, () => view.showCode(run.suspect), { look: "primary with-icon", name: "code", title: texts.get(run.suspect) })}
+      ${others.map((step) => button(step, () => view.showCode(step), { label: app.t(key, { step }), title: texts.get(step) }))}
+    </div>`;
+}

@@ -1,0 +1,249 @@
+// "Why did it break?": the analysis of one violation, shown in place of the stage. It stays while the user plays
+// escapes or reads code, and ends when another run is opened.
+
+import { fetchWords } from "../../i18n/i18n.js";
+import { fetchMore } from "../../core/engine.js";
+import { h } from "../../lib/dom.js";
+import { fileName, saveFile } from "../../lib/save.js";
+import { prefersReducedMotion } from "../../lib/theme.js";
+import { throttle } from "../../lib/throttle.js";
+import { addStyles } from "../../lib/workers.js";
+import { render } from "../../ui/html.js";
+import { Analysis } from "./analysis.js";
+import { createPlot } from "./plot.js";
+import { RunPair } from "./run-pair.js";
+import { toolbar } from "./toolbar.js";
+import { say } from "./words.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+/** @typedef {import("../../run/run.js").Headline} Headline */
+
+const REDRAW_MS = 200;
+
+/** Fetches what a view needs. English stands in for words that cannot be fetched. @param {App} app */
+export const prepare = (app) =>
+  Promise.all([addStyles("features/why/why.css"), fetchMore(), fetchWords(app.language).catch(() => {})]);
+
+export class WhyView {
+  /** The search for an escape, or its failure. @type {{key: "why.escaping" | "why.noEscape", step: number} | null} */
+  notice = null;
+  isEnded = false;
+  #host = h("section", { id: "why", tabindex: -1, hidden: true });
+  #plot = createPlot(
+    (column) => this.#describe(column),
+    (step) => void this.#playEscape(step).catch(this.analysis.fail),
+  );
+  #frame = h("div", { class: "why-frame" }, this.#plot.element);
+  #updateSoon = throttle(
+    () => this.#update(),
+    () => (this.analysis.state === "running" ? REDRAW_MS : 0),
+  );
+  #resizing = new ResizeObserver(this.#updateSoon);
+  #pair;
+  #listeners;
+  /** The first run of the report is opened once; after that the user chooses. */
+  #hasSelected = false;
+  #isSelecting = false;
+  /** True if Close has stopped the analysis, which then continues when it is shown again. */
+  #isSuspended = false;
+  /** The escapes that are branches already. @type {{run: number, step: number, branch: number, from: number, summary: string}[]} */
+  #escapes = [];
+  /** This view's headline, and the one that it covers. @type {{own: Headline | null, covered: Headline | null}} */
+  #headlines = { own: null, covered: null };
+  /** Pictures are requested one at a time, and again if anything has changed meanwhile. */
+  #isDrawing = false;
+  #isOutdated = false;
+
+  /** @param {App} app @param {string} property empty for the first violation */
+  constructor(app, property) {
+    this.app = app;
+    this.property = this.#host.dataset.property = property;
+    this.hasSource = app.run.hasSource;
+    this.analysis = new Analysis(app.run.playground.text(), property, this.#updateSoon);
+    this.#pair = new RunPair(app);
+    this.#listeners = [
+      app.on("open", () => this.#pair.isSwitching || this.end()),
+      app.on("language", this.#updateSoon),
+      app.on("headline", () => this.#showHeadline()),
+      app.on("act", () => this.#hide()),
+      app.on("refresh", () => app.playback.playing || this.#plot.follow(app.run.frame.cursor.index)),
+      app.on(["change", "play"], () => {
+        if (app.playback.playing || !this.#isOnBranch) this.#hide();
+        this.#showHeadline();
+      }),
+    ];
+    this.#host.addEventListener("keydown", ({ key }) => key === "Escape" && !app.panels.current && this.close());
+    this.#resizing.observe(this.#frame);
+    document.getElementById("stage")?.after(this.#host);
+  }
+
+  /** The place of the page's run in the report; -1 until it is there. */
+  get runIndex() {
+    return this.analysis.report?.runs.findIndex(({ isReduced }) => isReduced === this.#pair.isReduced) ?? -1;
+  }
+
+  get run() {
+    return this.analysis.report?.runs[this.runIndex];
+  }
+
+  get #isOnBranch() {
+    return this.app.run.frame.cursor.branch === this.#pair.branch;
+  }
+
+  /** True if this is the analysis of a property on the present branch. @param {string} property */
+  explains(property) {
+    const { state, report } = this.analysis;
+    return state !== "failed" && this.#isOnBranch && [this.property, report?.property].includes(property);
+  }
+
+  show() {
+    const { app } = this;
+    app.panels.show("");
+    app.playback.seek(this.#pair.branch, this.run?.length ?? app.run.frame.cursor.index);
+    app.playback.invite(false);
+    this.#host.hidden = false;
+    if (this.#isSuspended) this.analysis.setRunning(true);
+    this.#isSuspended = false;
+    this.#update();
+    this.#host.focus({ preventScroll: true });
+  }
+
+  #hide() {
+    if (this.#host.hidden) return;
+    if (this.#host.contains(document.activeElement)) document.getElementById("bar")?.focus({ preventScroll: true });
+    this.#host.hidden = true;
+    this.notice = null;
+    this.app.changed();
+  }
+
+  close() {
+    this.#isSuspended = this.analysis.state === "running";
+    this.analysis.setRunning(false);
+    this.#hide();
+  }
+
+  end() {
+    if (this.isEnded) return;
+    this.isEnded = true;
+    this.#hide();
+    this.#escapes = [];
+    this.#showHeadline();
+    for (const off of this.#listeners) off();
+    this.#resizing.disconnect();
+    this.#host.remove();
+    this.analysis.end();
+    this.#pair.end();
+  }
+
+  /** Opens a run of the report on the page. @param {number} index */
+  async selectRun(index) {
+    if (this.#isSelecting) return;
+    this.#isSelecting = true;
+    try {
+      if (index !== this.runIndex && !(await this.#pair.switch(await this.analysis.scenario(index)))) return this.end();
+    } finally {
+      this.#isSelecting = false;
+    }
+    this.notice = null;
+    this.app.playback.seek(this.#pair.branch, this.run?.length ?? 0);
+    this.#update();
+  }
+
+  /** @param {number} step */
+  showCode(step) {
+    this.app.playback.seek(this.#pair.branch, step);
+    this.app.panels.show("code", { at: "handler" });
+  }
+
+  async download() {
+    const { app } = this;
+    const { markup } = await this.analysis.picture(this.runIndex, { file: true }, (text) => say(app, text));
+    const name = fileName(app.words(app.run.about.title), app.run.sheet.id);
+    saveFile(`${name}-why.svg`, new Blob([markup], { type: "image/svg+xml" }));
+  }
+
+  /** @param {number} step */
+  async #playEscape(step) {
+    const { app, runIndex: run } = this;
+    let escape = this.#escapes.find((known) => known.run === run && known.step === step);
+    if (!escape) {
+      const notice = (this.notice = { key: /** @type {const} */ ("why.escaping"), step });
+      this.#update();
+      const found = await this.analysis.escape(run, step);
+      if (this.notice !== notice) return;
+      if (!found) {
+        this.notice = { key: "why.noEscape", step };
+        return this.#update();
+      }
+      app.run.playground.branchLike(found.text, found.from);
+      app.run.markModified();
+      escape = { ...found, run, step, branch: app.run.playground.cursor().branch };
+      this.#escapes.push(escape);
+    }
+    this.#hide();
+    app.playback.seek(escape.branch, escape.from);
+    if (prefersReducedMotion()) app.playback.invite();
+    else app.playback.play();
+  }
+
+  /** @param {import("../../../src/page/types.js").WhyColumn} column */
+  #describe({ step, text }) {
+    const { app, run } = this;
+    const share = run?.curve.find((one) => one.step === step);
+    const distance = run?.distances.find((one) => one.step === step);
+    return [
+      app.t("why.step", { step, text: say(app, text) }),
+      share && app.t("why.share", share),
+      distance && app.t(distance.isExact ? "why.distance" : "why.distanceBound", { count: distance.steps }),
+    ]
+      .filter(Boolean)
+      .join(" · ");
+  }
+
+  /** The summary of the picture or of the escape that is shown. */
+  #showHeadline() {
+    const { app } = this;
+    const { headline, frame } = app.run;
+    const headlines = this.#headlines;
+    const isOwn = headline !== null && headline === headlines.own;
+    if (!isOwn) headlines.covered = headline;
+    const escape = this.#escapes.find(({ run, branch }) => run === this.runIndex && branch === frame.cursor.branch);
+    // An escape that is played on may meet a violation after all, whose headline then counts.
+    const words = this.#host.hidden
+      ? !headlines.covered && escape && say(app, escape.summary)
+      : say(app, this.run?.summary ?? "") || app.t("why.ask");
+    if (words ? isOwn && headline.words === words : !isOwn) return;
+    headlines.own = words ? { words, mood: this.#host.hidden ? "ok" : "bad" } : null;
+    app.run.setHeadline(headlines.own ?? headlines.covered);
+  }
+
+  #update() {
+    const { app, analysis } = this;
+    if (this.#host.hidden || this.#isSelecting) return;
+    if (this.run && !this.#hasSelected) {
+      this.#hasSelected = true;
+      // Opening another run would end a lesson.
+      return void this.selectRun(app.lesson.id ? this.runIndex : 0).catch(analysis.fail);
+    }
+    this.#host.setAttribute("aria-label", app.t("why.ask"));
+    this.#plot.element.setAttribute("aria-label", app.t("why.plot"));
+    render([toolbar(this), this.#frame], this.#host);
+    this.#showHeadline();
+    this.#draw().catch(analysis.fail);
+  }
+
+  async #draw() {
+    const { app, analysis } = this;
+    const { state } = analysis;
+    if (this.run && state !== "failed") {
+      this.#isOutdated = this.#isDrawing;
+      if (this.#isDrawing) return;
+      this.#isDrawing = true;
+      const size = { width: this.#frame.clientWidth, height: this.#frame.clientHeight };
+      this.#plot.show(await analysis.picture(this.runIndex, size, (text) => say(app, text)));
+      this.#isDrawing = false;
+      if (this.#isOutdated) this.#updateSoon();
+    }
+    this.#host.dataset.state = state;
+  }
+}

@@ -1,0 +1,26 @@
+// The words of the analysis: the view's catalogue, and a table for the core's sentences that is not in the first load.
+
+import { addWords } from "../../i18n/i18n.js";
+import { textOf } from "../../lib/files.js";
+import english from "../../locale/en.why.js";
+
+/** @typedef {import("../../i18n/messages.js").Translator} Translator */
+
+/** @type {import("../../i18n/messages.js").Table | undefined} */
+let table;
+/** By the translator of a run. @type {WeakMap<Translator, Translator>} */
+const translators = new WeakMap();
+
+addWords(english, async () => {
+  table = await (await import("../../i18n/messages.js")).tableOf("why", textOf);
+  return import("../../locale/zh.why.js");
+});
+
+/** Translates a sentence of the analysis. @param {import("../../run/app.js").App} app @param {string} text */
+export function say(app, text) {
+  const { translator } = app.run.playground;
+  if (!translator || !table) return text;
+  const own = translators.get(translator) ?? translator.with(table);
+  translators.set(translator, own);
+  return own.say(text);
+}

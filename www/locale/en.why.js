@@ -1,0 +1,27 @@
+// The words of the analysis of a violation, in English.
+
+export default {
+  "why.phase.starting": "Replaying the run…",
+  "why.phase.reducing": "Reducing the run: {count|step|steps} so far…",
+  "why.phase.sampling": "Sampling futures… Click a step to play an escape.",
+  "why.phase.searching": "Searching for distances… Click a step to play an escape.",
+  "why.phase.done": "Click a step to play the closest future that escapes.",
+  "why.stopped": "Stopped. The result is incomplete.",
+  "why.failed": "The analysis failed: {why}",
+  "why.stop": "Stop",
+  "why.continue": "Continue",
+  "why.close": "Close",
+  "why.download": "Download as SVG",
+  "why.runs": "Run",
+  "why.reduced": "Reduced: {count|step|steps}",
+  "why.original": "Original: {count|step|steps}",
+  "why.code": "Code of step {step}",
+  "why.rules": "Rules of step {step}",
+  "why.plot": "Steps of the run. Enter plays the closest future that escapes.",
+  "why.step": "Step {step}: {text}",
+  "why.share": "{failed} of {futures} futures fail",
+  "why.distance": "{count|step|steps} from the violation",
+  "why.distanceBound": "at most {count|step|steps} from the violation",
+  "why.escaping": "Searching for an escape at step {step}…",
+  "why.noEscape": "No escape was found at step {step}. Try an earlier one.",
+};
