@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ELEMENT, useHost, visit } from "./host.mjs";
 import { state } from "./internals.mjs";
-import { STILL, browser, open, server } from "./lib.mjs";
+import { STILL, browser, hold, open, server } from "./lib.mjs";
 
 useHost();
 
@@ -22,11 +22,17 @@ test("the checker names the anomaly of the user's interleaving, which another le
   calm();
 });
 
-test("an embed switches the level by keyboard, in Chinese", async () => {
+test("an embed switches the level by keyboard, in Chinese, before the row of actions has come", async () => {
   const attributes = 'scenario="written/isolation-write-skew" at="8" lang="zh" height="560"';
-  const { page, calm } = await visit("isolation", `<${ELEMENT} ${attributes}></${ELEMENT}>`);
+  const { page, calm } = await visit("isolation", "");
+  const { release } = await hold(page, "part_design.wasm");
+  await page.evaluate((markup) => (document.body.innerHTML = markup), `<${ELEMENT} ${attributes}></${ELEMENT}>`);
   await button(page, "快照隔离：写偏斜", true).waitFor();
   await button(page, "两阶段锁：T2 中止").press("Enter");
   await button(page, "两阶段锁：T2 中止", true).waitFor();
+  // The focus has stayed.
+  for (const key of ["Shift+Tab", "Enter"]) await page.keyboard.press(key);
+  await button(page, "两阶段锁：T2 中止", false).waitFor();
+  release();
   calm();
 });

@@ -23,7 +23,6 @@ import { keepTheme, startTheme } from "../lib/theme.js";
  * @property {void} language
  * @property {void} theme
  * @property {void} layout the stage has placed its nodes anew
- * @property {number} level the user has picked this isolation level on the stage
  * @property {import("../core/quorums.js").QuorumSets | null} quorums the quorums to mark on the stage
  * @property {{text: string, kind: string, button?: ToastButton}} toast
  * @property {{permille: number, stop: () => void} | null} progress of a long replay; null when it is over

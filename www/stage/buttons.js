@@ -18,6 +18,9 @@ export function createButtons(stage, app) {
   const total = () => nodeCount() + app.run.frame.clients.length;
   const endpointOf = (/** @type {number} */ at) => (at < nodeCount() ? at : CLIENT_BASE + at - nodeCount());
 
+  // The figure's own buttons stand beside this group, and keep the focus when a run is replaced.
+  const group = stage.overlay.appendChild(h("div", { role: "group", class: "endpoints" }));
+
   const rebuild = () => {
     buttons = Array.from({ length: total() }, (_, at) =>
       h("button", {
@@ -27,7 +30,8 @@ export function createButtons(stage, app) {
         "aria-haspopup": "true",
       }),
     );
-    fill(stage.overlay, h("div", { role: "group", "aria-label": app.t("a11y.nodes"), class: "endpoints" }, buttons));
+    group.setAttribute("aria-label", app.t("a11y.nodes"));
+    fill(group, buttons);
   };
 
   const place = () => {

@@ -5,7 +5,6 @@ import { fetchPart } from "../core/engine.js";
 import { plain } from "../core/names.js";
 import { activeBeside, fill, h } from "../lib/dom.js";
 import { prefersReducedMotion } from "../lib/theme.js";
-import { changeSetup } from "../run/change-setup.js";
 import { offerChoice, offerInitialChoice } from "./choices.js";
 import { addTextFields } from "./text-fields.js";
 
@@ -188,12 +187,6 @@ export async function addDesignBar(controls) {
     if (kind !== "act" || former?.next || !next || !figure?.isDesign) return;
     if (!run.byHand && last.violated.length === 0 && !prefersReducedMotion()) playback.play();
   });
-  app.on("level", (level) =>
-    fetchPart("more").then(
-      () => changeSetup(app, "level", String(level)),
-      (error) => app.reportNotFetched(error),
-    ),
-  );
   app.on("change", () => app.guard(update));
   app.changed();
 }

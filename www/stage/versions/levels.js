@@ -1,6 +1,8 @@
 // The isolation levels, each with the verdict on the same interleaving. A button on each opens the run at that level.
 
+import { fetchMore } from "../../core/engine.js";
 import { h } from "../../lib/dom.js";
+import { changeSetup } from "../../run/change-setup.js";
 import { paint, roundRect, write } from "../pen.js";
 import { signed } from "./verdict.js";
 
@@ -50,6 +52,16 @@ function newHost(stage) {
   return host;
 }
 
+/** @param {Stage} stage @param {number} level */
+function openAt(stage, level) {
+  // The stages of other pages are only watched, and have no buttons.
+  const page = /** @type {import("../../run/run-page.js").RunPage} */ (stage.page);
+  fetchMore().then(
+    () => changeSetup(page, "level", String(level)),
+    (error) => page.reportNotFetched(error),
+  );
+}
+
 /** @param {Stage} stage @param {VersionsView} view @param {Rect[]} rects */
 function showButtons(stage, view, rects) {
   const host = hosts.get(stage) ?? newHost(stage);
@@ -60,7 +72,7 @@ function showButtons(stage, view, rects) {
   rects.forEach((rect, level) => {
     const onclick = (/** @type {Event} */ event) => {
       event.stopPropagation();
-      if (button.ariaPressed !== "true") stage.page.emit("level", level);
+      if (button.ariaPressed !== "true") openAt(stage, level);
     };
     const button = /** @type {HTMLElement} */ (
       host.children[level] ?? host.appendChild(h("button", { type: "button", onclick }))
