@@ -97,9 +97,6 @@ export function createCard(host, app) {
             <span class="card-switch" aria-hidden="true"></span><div>${rule.text}<small>${when}</small></div>
           </dd>`
       : html`<dd>${failing.length > 0 ? failing : app.t(app.run.hasSource ? "card.allOnText" : "card.allOn")}</dd>`;
-    // Among the first violations of a run the core chooses, as it does on the command line.
-    const { checks, last } = app.run.frame;
-    const isFirst = checks.every(({ id, violated }) => !violated || last.violated.includes(id));
     const view = html`
       <dl>
         <dt>${app.t("card.invariant")}</dt><dd class="quote">${invariant}</dd>
@@ -111,7 +108,7 @@ export function createCard(host, app) {
         <dt>${app.t(rule ? "card.ruleOff" : "card.noRule")}</dt>${cause}
       </dl>
       <div class="card-actions">
-        ${whyButton(app, isFirst ? "" : last.violated[0])}
+        ${whyButton(app, violation.id)}
         ${rule && prevention && action("card.replay", "edge", () => replayWithRule(violation, prevention), "restart")}
         ${failing.length > 0 && action("card.settings", "edge", open("settings"), "timer")}
         ${action("card.shortest", "edge", () => app.panels.show("explore", { without: rule?.id ?? "", start: true }), "search")}

@@ -14,7 +14,7 @@ import { isMoreThere } from "../../core/engine.js";
  * @typedef {{rule: string, from: number, at: number | null}} Prevention
  */
 /**
- * @typedef {{invariant: string, why: string, state: string, rule: Sheet["rules"][number] | undefined,
+ * @typedef {{id: string, invariant: string, why: string, state: string, rule: Sheet["rules"][number] | undefined,
  *   prevention: Prevention | undefined, formulas: Formula[]}} Violation `formulas` are those that fail, if no rule was off
  */
 
@@ -48,12 +48,15 @@ export function invariantsOf({ run: { sheet, frame } }) {
     .sort((one, other) => Number(other.violated !== null) - Number(one.violated !== null));
 }
 
-/** The first violation by the last action. @param {App} app @returns {Violation} */
+/**
+ * The violation by the last action. Of several, the protocol lists its main invariant first, which Why explains too.
+ * @param {App} app
+ * @returns {Violation}
+ */
 export function lastViolation(app) {
   const { frame, sheet, playground } = app.run;
-  const [id] = frame.last.violated;
-  const { why, state } = reasonOf(app, frame.checks.find((check) => check.id === id)?.violated);
-  const invariant = sheet.invariants.find((one) => one.id === id)?.text ?? "";
+  const [{ id, text: invariant, violated }] = invariantsOf(app).filter((one) => frame.last.violated.includes(one.id));
+  const { why, state } = reasonOf(app, violated);
   /** @type {Prevention | undefined} */
   const prevention = isMoreThere() ? playground.preventions(id)[0] : undefined;
   const off = frame.rules.filter(({ on, offAt }) => !on || offAt.length > 0).map((rule) => rule.id);
@@ -62,5 +65,5 @@ export function lastViolation(app) {
   );
   const formulas =
     rule || !isMoreThere() ? [] : playground.formulas().filter((/** @type {Formula} */ { holds }) => !holds);
-  return { invariant, why, state, rule, prevention, formulas };
+  return { id, invariant, why, state, rule, prevention, formulas };
 }
