@@ -23,6 +23,7 @@ const press = (where, name) => where.getByRole("button", { name }).click();
 const headline = (page, text) => page.locator("#sentence").getByText(text).waitFor();
 const reaches = (page, state) => page.locator(`#why[data-state=${state}]`).waitFor();
 const picture = (page) => page.locator(".why-drawing svg");
+const showsReduced = (page) => page.getByRole("button", { name: /^Reduced/, pressed: true }).waitFor();
 const cursor = (page) => page.evaluate(() => probe.frame.cursor);
 
 // Here and not in tests/wasm/, which runs before the binary is built.
@@ -46,6 +47,8 @@ test("the same seed gives the same report in WebAssembly as natively", async () 
 test("the card leads to the picture, a step to its escape, and a button back", async () => {
   const { runs, escape } = native("why", LATE_ACCEPT, "--escape", "10");
   const { page, calm } = await visit(`?scenario=${LATE_ACCEPT}&at=16`);
+  // This step violates three invariants.
+  await headline(page, runs[0].reason);
   await press(page.locator("#card"), "Why did it break?");
   await reaches(page, "done");
   await headline(page, runs[0].summary);
@@ -144,13 +147,27 @@ test("a long run is reduced, and the original keeps the user's branch", async ()
   const back = await cursor(page);
   assert.deepEqual([back.length, back.branches, await page.evaluate(() => probe.undoCount)], [length, 2, 1]);
   await press(page, /^Reduced/);
-  await page.getByRole("button", { name: /^Reduced/, pressed: true }).waitFor();
+  await showsReduced(page);
   const code = page.locator("#why [data-do=code]");
   await code.click();
   assert.equal(await code.textContent(), `Code of step ${(await cursor(page)).index}`);
   await page.evaluate(() => probe.openScenario("raft/who-leads"));
   await page.locator("#why").waitFor({ state: "detached" });
   await page.locator(".to-why").waitFor({ state: "hidden" });
+  calm();
+  await page.close();
+});
+
+test("both runs come back after a reload, and by the Back button", async () => {
+  const { page, calm } = await visit(`?why${sweepLink("election", "one-vote-a-term", 2)}`);
+  const runs = async () => (await showsReduced(page), page.locator(".why-runs").innerText());
+  const both = await runs();
+  await page.reload();
+  assert.equal(await runs(), both);
+  await press(page.locator("#why"), "Close");
+  await page.waitForURL((address) => !address.searchParams.has("why"));
+  await page.goBack();
+  assert.equal(await runs(), both);
   calm();
   await page.close();
 });

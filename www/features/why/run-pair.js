@@ -9,6 +9,8 @@ export class RunPair {
   /** @type {ReturnType<typeof setAside> | null} */
   #other = null;
   #originalBranch;
+  /** The original, while the reduced run is open. @type {import("../../run/app.js").AddressedRun | null} */
+  original = null;
 
   /** @param {App} app */
   constructor(app) {
@@ -26,6 +28,7 @@ export class RunPair {
     const { app } = this;
     let left = this.#other;
     const off = app.on("closing", () => {
+      this.original = this.isReduced ? null : { ...app.run, work: app.savedRuns.name };
       left = setAside(app);
       this.isSwitching = true;
     });

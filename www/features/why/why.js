@@ -57,7 +57,7 @@ export class WhyView {
   /** @param {App} app @param {string} property empty for the first violation */
   constructor(app, property) {
     this.app = app;
-    this.property = this.#host.dataset.property = property;
+    this.property = property;
     this.hasSource = app.run.hasSource;
     this.analysis = new Analysis(app.run.playground.text(), property, this.#updateSoon);
     this.#pair = new RunPair(app);
@@ -86,6 +86,10 @@ export class WhyView {
     return this.analysis.report?.runs[this.runIndex];
   }
 
+  get original() {
+    return this.#pair.original;
+  }
+
   get #isOnBranch() {
     return this.app.run.frame.cursor.branch === this.#pair.branch;
   }
@@ -102,6 +106,7 @@ export class WhyView {
     app.playback.seek(this.#pair.branch, this.run?.length ?? app.run.frame.cursor.index);
     app.playback.invite(false);
     this.#host.hidden = false;
+    app.why = this;
     if (this.#isSuspended) this.analysis.setRunning(true);
     this.#isSuspended = false;
     this.#update();
@@ -112,6 +117,7 @@ export class WhyView {
     if (this.#host.hidden) return;
     if (this.#host.contains(document.activeElement)) document.getElementById("bar")?.focus({ preventScroll: true });
     this.#host.hidden = true;
+    this.app.why = null;
     this.notice = null;
     this.app.changed();
   }

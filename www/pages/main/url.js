@@ -54,8 +54,8 @@ async function openFromAddress(app, overlays) {
   else await run.openScenario(DEFAULT_SCENARIO);
 }
 
-/** @param {App} app */
-function addressOf({ run, lesson }) {
+/** @param {App} app @param {Omit<import("../../run/app.js").AddressedRun, "work">} run */
+function addressOf({ run: { view }, lesson, why }, run) {
   const { index } = run.frame.cursor;
   const query = new URLSearchParams(pageSettings());
   let hash = "";
@@ -66,10 +66,9 @@ function addressOf({ run, lesson }) {
     query.set("scenario", run.scenarioId);
     if (index !== run.about.openAt) query.set("at", String(index));
   } else hash = `#${run.recoveryLink.replace(/^#/, "")}`;
-  if (run.view !== "figure") query.set("view", run.view);
+  if (view !== "figure") query.set("view", view);
   if (document.querySelector(".gallery[open]")) query.set("gallery", "1");
-  const why = document.getElementById("why");
-  if (why && !why.hidden) query.set("why", why.dataset.property ?? "");
+  if (why) query.set("why", why.property);
   const text = String(query).replaceAll("%2F", "/");
   return location.pathname + (text ? `?${text}` : "") + (hash.length > 1 ? hash : "");
 }
@@ -94,10 +93,11 @@ export function followAddress(app, overlays, onError) {
     timer = navigations ? window.setTimeout(write, FOLLOWS_MS) : 0;
     // The last action has no link yet; `saved` follows when it has.
     if (timer || !run.frame || run.isDirty) return;
+    const named = app.why?.original ?? { ...run, work: app.savedRuns.name };
     /** @type {State} */
-    const state = { work: run.isModified ? app.savedRuns.name : "", plays: playback.playing };
+    const state = { work: named.isModified ? named.work : "", plays: playback.playing };
     try {
-      history[isNew ? "pushState" : "replaceState"](state, "", addressOf(app));
+      history[isNew ? "pushState" : "replaceState"](state, "", addressOf(app, named));
       known = location.href;
     } catch {
       // A page from a file or in a sandbox has no address of its own, and one that changes too often must wait.
