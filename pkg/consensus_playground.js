@@ -767,7 +767,7 @@ export class Playground {
      * The code that the present step ran, opened `at` its `handler` or its `invariant`. Before that, the
      * field `line` goes to where that line next runs after `trace` and `position`, at most `until` a
      * step, and `field` to where that field of `node` last changed: with `earlier`, before the present
-     * step.
+     * step. With `playing`, liveness is not checked.
      * @param {string} fields
      * @returns {CodeView}
      */

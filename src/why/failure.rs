@@ -10,7 +10,7 @@ use crate::model::action::ActionKind;
 use crate::model::ids::ClientId;
 use crate::model::operation::Operation;
 use crate::scenario::{Expectation, Step};
-use crate::timeline::Timeline;
+use crate::timeline::{Moment, Timeline};
 use crate::world::repair::{PROGRESS_MS, repairs};
 use crate::world::{Schedule, Violation, World};
 use stdx::{Phrase, worded};
@@ -47,6 +47,20 @@ pub(super) enum Goal {
 pub fn violated_property(timeline: &Timeline) -> Option<String> {
     let end = end_of(timeline);
     Some(Failure::first(timeline, &end)?.id(&end).to_owned())
+}
+
+/// The `eventually_` function that the present branch violates, if the cursor is at the step that shows it:
+/// the end of its loop, or else its last one.
+pub(crate) fn violated_goal(timeline: &Timeline) -> Option<language::Handler> {
+    let (Moment { branch, index }, world) = (timeline.cursor(), timeline.world());
+    let end = timeline.loop_of(branch).map_or(timeline.length(branch), |(_, end)| end);
+    if index != end || world.config().code()?.program().goals.is_empty() {
+        return None;
+    }
+    match stall(timeline, world, false)? {
+        Failure::Liveness { goal: Goal::Property(goal), .. } => Some(goal),
+        _ => None,
+    }
 }
 
 /// The line and column at which a handler has failed. All assertions share one invariant, as do all errors.

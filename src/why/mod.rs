@@ -16,6 +16,7 @@ pub mod report;
 mod run;
 mod script;
 
+pub(crate) use failure::violated_goal;
 pub use failure::violated_property;
 pub use report::{Escape, Events, Report, RunReport};
 

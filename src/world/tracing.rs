@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 
 use language::trace::{Trace, Tracer, Variable};
-use language::{Environment, Event, Graph, Program, Step, Surroundings};
+use language::{Environment, Event, Graph, Handler, Program, Step, Surroundings};
 use stdx::meter::Meter;
 
 use super::World;
@@ -88,12 +88,13 @@ impl Tracing {
         TracedWorld { world, recording }
     }
 
-    /// The traces of the invariants that the last action made false.
-    pub fn violations(&self, world: &World) -> Vec<Trace> {
+    /// The traces of the invariants that the last action made false, and of a liveness property.
+    pub fn violations(&self, world: &World, goal: Option<&Handler>) -> Vec<Trace> {
         let (program, members, mut traces) = (self.program(), world.members(), Vec::new());
         let _meter = Meter::start(ACTION_WORK_MAX);
         let new = world.violations.iter().filter(|violation| violation.step == world.step);
-        for property in new.filter_map(|it| program.invariants.get(usize::from(it.invariant))) {
+        let invariants = new.filter_map(|it| program.invariants.get(usize::from(it.invariant)));
+        for property in invariants.chain(goal) {
             let cluster = world.cluster(&members, &[], &[]);
             self.code.with_inputs(property, cluster, &mut |snapshot, surroundings| {
                 traces.push(self.tracer.property(program, property, snapshot, surroundings));

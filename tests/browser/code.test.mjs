@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import axe from "axe-core";
 import { ELEMENT, framed, opened, stateOf, useHost, visit } from "./host.mjs";
+import { openText } from "./internals.mjs";
 import { STILL, browser, open, server } from "./lib.mjs";
 
 useHost();
@@ -83,6 +84,23 @@ test("a built-in protocol shows the rule that decided and the changed fields", a
   calm();
 });
 
+test("the end of a livelock opens at its liveness property", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en", STILL);
+  const source = `memory(on=False)
+def action_flip():
+    my.on = not my.on
+def eventually_always_on(everyone):
+    return all(node.on for node in everyone)
+`;
+  const steps = "pace by-hand\nloop\naction n1 flip\naction n1 flip";
+  await openText(page, `protocol written\nnodes 1\n${steps}\nprogram\n${source}`);
+  await page.keyboard.press("End");
+  await page.keyboard.press("i");
+  await page.locator(".code-title", { hasText: "Violated: eventually_always_on" }).waitFor();
+  await standsAt(page, "with node = n1");
+  calm();
+});
+
 const LOOP = `protocol written
 nodes 1
 program # stepped
@@ -109,6 +127,29 @@ test("embeds fetch and show the code when they are asked to, also under trusted 
   assert.equal((await stateOf(page)).index, 3);
   await page.locator(ELEMENT).evaluate((element) => element.removeAttribute("code"));
   await page.locator("[part=code]").waitFor({ state: "hidden" });
+  calm();
+});
+
+test("an embed keeps the styles of its code when those of its menus come later", async () => {
+  const { page, calm } = await visit("styles", `<${ELEMENT} scenario="${TWO_LEADERS}" at="4"></${ELEMENT}>`);
+  await opened(page);
+  // The sheet of the menus is the next one to be parsed.
+  await page.evaluate(() => {
+    const { replace } = CSSStyleSheet.prototype;
+    CSSStyleSheet.prototype.replace = function (text) {
+      CSSStyleSheet.prototype.replace = replace;
+      return new Promise((resolve) => (globalThis.release = () => resolve(replace.call(this, text))));
+    };
+  });
+  await page.locator('[data-endpoint="0"]').click();
+  await page.waitForFunction(() => globalThis.release);
+  await page.locator(ELEMENT).evaluate((element) => element.setAttribute("code", ""));
+  await standsAt(page, "is_free =");
+  const display = () => page.locator(".code-viewer").evaluate((viewer) => getComputedStyle(viewer).display);
+  assert.notEqual(await display(), "block");
+  await page.evaluate(() => globalThis.release());
+  await page.getByRole("menuitem").first().waitFor();
+  assert.notEqual(await display(), "block");
   calm();
 });
 

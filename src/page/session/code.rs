@@ -9,8 +9,10 @@ use crate::model::ids::NodeId;
 use crate::page::fields::Fields;
 use crate::scenario::bounds::ACTIONS_MAX;
 use crate::timeline::Moment;
+use crate::why::violated_goal;
 use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::tracing::Tracing;
+use language::Handler;
 use stdx::meter::Meter;
 pub(crate) use views::CodeView;
 use views::{CodeEffect, CodeFocus, CodeFunction, CodeLine, CodeSearch, CodeToken, CodeTrace};
@@ -74,7 +76,9 @@ impl Session {
                 None => CodeView { search: Some(CodeSearch::NotFound), ..self.code_view(tracing) },
             };
         }
-        let mut view = self.code_view(tracing);
+        // Telling a stall replays ten seconds, and a run that plays is always at its last step.
+        let goal = if query.is_on("playing") { None } else { violated_goal(&self.timeline) };
+        let mut view = self.code_view_with(tracing, goal);
         if query.get("at") == "handler" {
             view.focus = view.handler_focus().or(view.focus);
         }
@@ -87,6 +91,11 @@ impl Session {
     }
 
     fn code_view(&self, tracing: Option<&Tracing>) -> CodeView {
+        self.code_view_with(tracing, violated_goal(&self.timeline))
+    }
+
+    /// `goal` is a liveness property that is violated here.
+    fn code_view_with(&self, tracing: Option<&Tracing>, goal: Option<Handler>) -> CodeView {
         let (world, Moment { branch, index }) = (self.world(), self.timeline.cursor());
         let _meter = Meter::start(ACTION_WORK_MAX);
         let before = self.timeline.world_at(branch, index.saturating_sub(1));
@@ -105,7 +114,7 @@ impl Session {
         for (node, trace) in handlers {
             view.traces.push(CodeTrace::of(trace, Some(node), world.sheet()));
         }
-        for trace in tracing.violations(world) {
+        for trace in tracing.violations(world, goal.as_ref()) {
             view.traces.push(CodeTrace::of(trace, None, world.sheet()));
         }
         view.focus = view.violation_focus().or_else(|| view.handler_focus());

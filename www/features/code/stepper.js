@@ -9,7 +9,10 @@ export class Stepper {
   view = /** @type {any} */ (null);
   /** Null if no line ran. @type {CodeView["focus"]} */
   place = null;
-  /** What `view` was read from. @type {Partial<Pick<import("../../run/run.js").Run, "playground" | "frame">>} */
+  /**
+   * What `view` was read from.
+   * @type {Partial<Pick<import("../../run/run.js").Run, "playground" | "frame"> & {playing: boolean}>}
+   */
   #origin = {};
 
   /** @param {import("../../run/run-page.js").RunPage} page @param {() => boolean} mayAct */
@@ -39,13 +42,16 @@ export class Stepper {
    */
   follow(at) {
     const { playground, frame } = this.page.run;
-    const [origin, place] = [this.#origin, this.place];
-    if (!at && origin.frame === frame) return false;
-    this.#adopt(this.#query(at ? { at } : {}));
+    const [origin, place, { playing }] = [this.#origin, this.place, this.page.playback];
+    // Liveness is checked only once the run stands still.
+    const hasStopped = origin.playing && !playing;
+    if (!at && origin.frame === frame && !hasStopped) return false;
+    this.#adopt(this.#query({ playing, ...(at && { at }) }));
     // Another language or pace makes a new frame of the same step.
     const { branch, index } = origin.frame?.cursor ?? {};
     const isSame = origin.playground === playground && branch === frame.cursor.branch && index === frame.cursor.index;
-    if (!at && isSame && place && this.view.traces[place.trace]?.lines[place.position]) this.place = place;
+    if (!at && isSame && !hasStopped && place && this.view.traces[place.trace]?.lines[place.position])
+      this.place = place;
     return true;
   }
 
@@ -106,7 +112,7 @@ export class Stepper {
   /** @param {CodeView} view */
   #adopt(view) {
     const { playground, frame } = this.page.run;
-    this.#origin = { playground, frame };
+    this.#origin = { playground, frame, playing: this.page.playback.playing };
     this.view = view;
     this.place = view.focus;
   }

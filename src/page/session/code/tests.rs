@@ -98,6 +98,28 @@ fn starts_actions_restarts_and_failures_have_traces() {
 }
 
 #[test]
+fn a_liveness_violation_opens_at_its_property_at_the_end_of_the_run() {
+    let source = "program\nmemory(on=False, done=False)\ndef on_start():\n    set_timer('flip', 500)\n\
+        def timeout_flip():\n    my.on = not my.on\n    set_timer('flip', 500)\n\
+        def eventually_on(nodes):\n    return nodes[0].on\n\
+        def eventually_done(nodes):\n    return all(n.done for n in nodes)\n";
+    let last = |steps: &str, before_end: u64, query: &str| {
+        let session = &mut at(&format!("protocol written\nnodes 1\n{steps}\n{source}"), 0);
+        session.timeline.seek(BranchId(0), session.timeline.length(BranchId(0)) - before_end);
+        ask(session, query)
+    };
+    let is_violated = |view: CodeView| view.traces.iter().any(|it| it.node.is_none());
+    for steps in ["pace by-hand\nloop\ntimeout n1 flip\ntimeout n1 flip", "run 11000"] {
+        let view = last(steps, 0, "");
+        assert_eq!(view.traces.last().unwrap().name, "eventually_done", "{steps}");
+        assert_eq!(focused_text(&view), "return all(n.done for n in nodes)");
+        assert_eq!(json!(focused(&view).witnesses), json!([{"name": "n", "value": "n1"}]));
+        assert!(!is_violated(last(steps, 1, "")) && !is_violated(last(steps, 0, "playing=true")));
+    }
+    assert!(!is_violated(last("run 3000", 0, "")), "it may still become true");
+}
+
+#[test]
 fn a_field_leads_to_its_last_change() {
     for (text, from, query, expected) in [
         (ELECTION, 6, "field=voted_for&node=2", Some((4, "my.voted_for = sender"))),

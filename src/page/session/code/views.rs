@@ -21,7 +21,7 @@ pub(crate) struct CodeView {
     pub functions: Vec<CodeFunction>,
     /// Empty unless the query asks for `tokens`.
     pub tokens: Vec<CodeToken>,
-    /// The handlers, then the invariants that the step violated.
+    /// The handlers, then the properties that are violated at this step.
     pub traces: Vec<CodeTrace>,
     pub focus: Option<CodeFocus>,
     /// The node that acted.
@@ -75,7 +75,7 @@ pub(crate) struct CodeFocus {
     pub position: usize,
 }
 
-/// One call of a handler or an invariant.
+/// One call of a handler, or of an invariant or liveness property.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
