@@ -61,7 +61,7 @@ pub(super) fn why(arguments: &WhyArguments) -> Result<Ending, BadInput> {
     let name = arguments.file.as_deref().or(arguments.link.as_deref()).unwrap_or_default();
     let is_link = arguments.link.is_some()
         || (!input::is_scenario(Path::new(name))
-            && (name.starts_with("v1.") || name.contains('#')));
+            && (name.trim_start().starts_with("v1.") || name.contains('#')));
     let (scenario, place) = match is_link {
         true => (run::decode(name)?.scenario, "the link"),
         false => (run::played(Path::new(name))?, name),
@@ -87,6 +87,8 @@ pub(super) fn why(arguments: &WhyArguments) -> Result<Ending, BadInput> {
             let svg = picture::svg(first, analysis.events(0));
             std::fs::write(file, svg).map_err(|error| format!("{}: {error}", file.display()))?;
         }
+    } else if let Some(file) = &arguments.svg {
+        eprintln!("{}: not written, since there is no curve yet", file.display());
     }
     let escape_link =
         |escape: &Escape| text::parse(&escape.text).map(link_of).map_err(|error| error.to_string());

@@ -18,7 +18,7 @@ use crate::model::operation::{GET, Operation, PUT, Text};
 use crate::protocol::SettingRange;
 use crate::scenario::{Language, Scenario};
 use crate::timeline::{BranchId, Moment, Timeline};
-use crate::world::repair::{PROGRESS_MS, repairs_of_all};
+use crate::world::repair::{progress_ms, repairs_of_all};
 use crate::world::{Coverage, World};
 use consistency::Verdict;
 use stdx::stable_hash::{Purpose, draw};
@@ -392,7 +392,7 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
         records.iter().any(|record| record.client == client && record.completion.is_some())
     };
     let (mut now_ms, mut goals) = (start_ms, design::Goals::new(timeline));
-    let span_ms = u64::from(PROGRESS_MS) + design::patience_ms(timeline.world().config());
+    let span_ms = progress_ms(timeline.world().config());
     while now_ms < start_ms + span_ms {
         for client in (0..clients).map(ClientId) {
             let Some(operation) = random_operation(timeline.world(), chaos) else { continue };

@@ -31,11 +31,12 @@ pub use crate::model::budget::{Budget, Surprise};
 pub use cycles::{is_endless, with_cycles};
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) use request::kind_of_offer;
+pub(crate) use request::liveness::{difference, expect_no_answer};
 pub use request::{
     ANSWERED, CONVERGED, Goal, Hunt, OFFERS_MAX, Plan, Properties, Reductions, Request,
     SearchOptions, UNREPAIRED, WAIT_MS, goal_of, hunt, hunts, options,
 };
-pub(crate) use request::{LIVENESS, leads, liveness::difference, surprise_of};
+pub(crate) use request::{LIVENESS, leads, surprise_of};
 pub use result::{
     After, Caption, Exploration, ExplorationView, FoundRun, PRUNED, Story, add_second_client,
     after, minimise, open, run_caveats, run_of, search_caveats, searchable, tell, tell_with,

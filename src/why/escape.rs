@@ -1,7 +1,7 @@
 //! The closest future that escapes: the run itself, with as few steps added or left out as could be found.
 
 use super::events::sentence;
-use super::futures::Futures;
+use super::futures::{Extent, Futures};
 use super::report::{Escape, Share};
 use super::script::{Entry, Matching, Replay, breaches, scheduled, script};
 use crate::model::action::{Action, ActionKind};
@@ -94,7 +94,9 @@ impl Fork<'_> {
                 let fork = self.world.fork(hash_of(&(seed, length, count)));
                 let (mut actions, is_randomised) =
                     (Vec::new(), fork.is_randomised() || fork.config().is_design());
-                self.futures.play(fork.clone(), length, &mut self.work, &mut |it| actions.push(it));
+                self.futures.play(fork.clone(), Extent::Steps(length), &mut self.work, &mut |it| {
+                    actions.push(it)
+                });
                 let key = hash_of(&actions);
                 if !actions.is_empty() && (is_randomised || !tried.contains(&key)) {
                     tried.push(key);
@@ -145,13 +147,14 @@ impl Fork<'_> {
         let is_safe = |world: &World| world.violations().len() == self.world.violations().len();
         if self.futures.failure.is_liveness() {
             let (fork, mut actions) = (replay.world.fork(replay.world.config().seed), Vec::new());
-            let steps = self.futures.horizon(0);
-            return !self
-                .futures
-                .play(fork.clone(), steps, &mut self.work, &mut |it| actions.push(it))
-                && script(&fork, &actions, ENDING_IDS)
-                    .iter()
-                    .all(|it| replay.take(it, Matching::Strict).is_some())
+            return !self.futures.play(
+                fork.clone(),
+                Extent::UntilProgress,
+                &mut self.work,
+                &mut |it| actions.push(it),
+            ) && script(&fork, &actions, ENDING_IDS)
+                .iter()
+                .all(|it| replay.take(it, Matching::Strict).is_some())
                 && is_safe(&replay.world);
         }
         for _ in 0..ENDING_STEPS {
@@ -191,24 +194,29 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
     let differs =
         |index: &u64| timeline.action(end.branch, *index) != run.action(BranchId(0), *index);
     let from = (from..end.index).find(differs).unwrap_or(end.index);
-    let mut others = sentences(&timeline, from).map(|(_, other)| other);
+    let mut others = sentences(&timeline, from);
     let pairs = sentences(run, from).map(|own| (own, others.next()));
-    let change = match { pairs }
-        .find(|((_, own), other)| candidate.is_omission || Some(own) != other.as_ref())
-    {
-        Some(((step, _), Some(other))) if !candidate.is_omission => {
-            worded!("In place of step {0}, {1}.", step, other)
+    let difference = pairs
+        .enumerate()
+        .find(|(_, (own, other))| other.as_ref().is_none_or(|it| it.text != own.text));
+    let changed = difference.as_ref().map_or(from + 1, |(_, (own, _))| own.step);
+    let change = match difference {
+        // A step that was left out may come at once after all, with another choice.
+        Some((place, (own, Some(other))))
+            if !candidate.is_omission || place > 0 || own.kind == other.kind =>
+        {
+            worded!("In place of step {0}, {1}.", changed, other.text)
         }
-        Some(((step, own), _)) => match run.action(BranchId(0), step - 1)?.kind {
+        Some((_, (own, _))) => match own.kind {
             ActionKind::Deliver(_) | ActionKind::Fire { .. } => {
-                worded!("Step {0} is postponed: {1}.", step, own)
+                worded!("Step {0} is postponed: {1}.", changed, own.text)
             }
-            _ => worded!("Step {0} is left out: {1}.", step, own),
+            _ => worded!("Step {0} is left out: {1}.", changed, own.text),
         },
         None if run.loop_of(BranchId(0)).is_some() => {
             "The run leaves its loop after one round.".to_owned()
         }
-        None => worded!("The timing differs from step {0} on.", from + 1),
+        None => worded!("The timing differs from step {0} on.", changed),
     };
     let escaped = CHECKS - candidate.failed;
     let mut summary = worded!(
@@ -217,18 +225,26 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
         escaped,
         CHECKS
     );
-    if from + 1 < step {
+    if changed < step {
         summary = worded!("No escape was found as late as step {0}. {1}", step, summary);
     }
     Some(Escape { from: from as u32, summary, text: text::print(&timeline.export(end)) })
 }
 
-/// The steps after `from` in words, without waits and choices.
-fn sentences(timeline: &Timeline, from: u64) -> impl Iterator<Item = (u64, String)> {
+/// A step in words.
+struct Sentence {
+    step: u64,
+    kind: ActionKind,
+    text: String,
+}
+
+/// The steps after `from`, without waits and choices.
+fn sentences(timeline: &Timeline, from: u64) -> impl Iterator<Item = Sentence> {
     let mut replay = Replay::new(timeline.world_at(BranchId(0), from));
     (from..).map_while(|index| timeline.action(BranchId(0), index)).filter_map(move |action| {
         let before = replay.world.clone();
         replay.record(0, action).filter(|_| action.kind != ActionKind::Wait)?;
-        Some((replay.world.step(), sentence(&before, &action.kind, &replay.world)))
+        let text = sentence(&before, &action.kind, &replay.world);
+        Some(Sentence { step: replay.world.step(), kind: action.kind.clone(), text })
     })
 }

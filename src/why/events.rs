@@ -14,12 +14,14 @@ use stdx::worded;
 
 /// The last steps of a run get labels. Earlier ones are drawn too close together.
 const LABELLED_STEPS: u64 = 500;
+/// The most choices of a step that are named.
+const CHOICES_MAX: usize = 3;
 /// The longest value in a label, in characters.
 const VALUE_CHARS_MAX: usize = 20;
 
-/// The first `length` steps of a run. The causal past is that of the last step and of the steps in `roots`:
-/// an invariant may compare nodes that have never heard of each other.
-pub(super) fn events(timeline: &Timeline, length: u64, roots: &[u32]) -> Events {
+/// The first `length` steps of a run. The causal past is that of the steps in `roots`, and not only of the
+/// last one: an invariant may compare nodes that have never heard of each other.
+pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Events {
     let mut world = timeline.world_at(BranchId(0), 0);
     let (nodes, clients) = (world.config().nodes, world.config().clients);
     let names = (0..nodes).map(|id| NodeId(id).to_string());
@@ -64,7 +66,12 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: &[u32]) -> Events 
         parents.push([sent, actor.map_or(0, |it| std::mem::replace(&mut latest[lane(it)], step))]);
         events.steps.push(Event {
             lane: actor.map(lane),
-            text: sentence(&world, kind, &after),
+            text: match Command::of(kind) {
+                Some(Command::Loop) if u64::from(step) == length => {
+                    "nothing can happen any more".to_owned()
+                }
+                _ => sentence(&world, kind, &after),
+            },
             label: if length - u64::from(step) < LABELLED_STEPS {
                 label(&world, kind, &after)
             } else {
@@ -78,7 +85,7 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: &[u32]) -> Events 
         });
         world = after;
     }
-    let mut open = [roots, &[length as u32]].concat();
+    let mut open = roots;
     while let Some(step) = open.pop() {
         if let Some(place) = (step as usize).checked_sub(1)
             && !std::mem::replace(&mut events.steps[place].is_cause, true)
@@ -145,8 +152,9 @@ pub(super) fn sentence(before: &World, kind: &ActionKind, after: &World) -> Stri
         }
         _ => return before.describe(kind),
     };
-    match after.choices() {
-        [choice] => worded!("{0}, and it chooses {1}", event, choice.value),
+    let values: Vec<&str> = after.choices().iter().map(|choice| &*choice.value).collect();
+    match values.len() {
+        1..=CHOICES_MAX => worded!("{0}, and it chooses {1}", event, values.join(", ")),
         _ => event,
     }
 }

@@ -3,15 +3,15 @@
 
 use consistency::{Model, Verdict};
 
-use crate::explore::{LIVENESS, difference};
+use crate::explore::{LIVENESS, difference, expect_no_answer};
 use crate::history::promise::judge_promise;
 use crate::history::{judge_is_ready, judge_run};
 use crate::model::action::ActionKind;
 use crate::model::ids::ClientId;
 use crate::model::operation::Operation;
 use crate::scenario::{Expectation, Step};
-use crate::timeline::{Moment, Timeline};
-use crate::world::repair::{PROGRESS_MS, repairs};
+use crate::timeline::Timeline;
+use crate::world::repair::{PROGRESS_MS, progress_ms, repairs};
 use crate::world::{Schedule, Violation, World};
 use stdx::{Phrase, worded};
 
@@ -19,6 +19,8 @@ use stdx::{Phrase, worded};
 const STALL_MS: u64 = PROGRESS_MS as u64 * 19 / 20;
 /// A client that has given up asks again within this time.
 const ASKING_MS: u64 = 100;
+/// The most work of playing a run on to its deadline.
+const DEADLINE_WORK_MAX: u64 = 20_000_000;
 
 /// A violated property.
 #[derive(Clone)]
@@ -51,10 +53,11 @@ pub fn violated_property(timeline: &Timeline) -> Option<String> {
 
 /// The `eventually_` function that the present branch violates, if the cursor is at the step that shows it:
 /// the end of its loop, or else its last one.
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn violated_goal(timeline: &Timeline) -> Option<language::Handler> {
-    let (Moment { branch, index }, world) = (timeline.cursor(), timeline.world());
+    let (branch, world) = (timeline.cursor().branch, timeline.world());
     let end = timeline.loop_of(branch).map_or(timeline.length(branch), |(_, end)| end);
-    if index != end || world.config().code()?.program().goals.is_empty() {
+    if world.step() != end || world.config().code()?.program().goals.is_empty() {
         return None;
     }
     match stall(timeline, world, false)? {
@@ -71,6 +74,24 @@ fn site(violation: &Violation) -> Option<String> {
     Some(values[1].english().split_once(':')?.0.to_owned())
 }
 
+/// The id of a property that may be named by its function.
+fn id_of(name: &str, world: &World) -> String {
+    let mut goals = world.config().code().into_iter().flat_map(|code| &code.program().goals);
+    match name.strip_prefix("always_") {
+        Some(invariant) => invariant.replace('_', "-"),
+        None if goals.any(|it| name.strip_prefix("eventually_") == Some(&it.name)) => {
+            LIVENESS.to_owned()
+        }
+        None => name.to_owned(),
+    }
+}
+
+/// The client for which a scenario ends by expecting no answer.
+fn unanswered_client(steps: &[Step], end: &World) -> Option<ClientId> {
+    let Step::Expect(Expectation::Reply(client, _)) = steps.last()? else { return None };
+    (expect_no_answer(end, *client).as_ref() == steps.last()).then_some(*client)
+}
+
 fn end_of(timeline: &Timeline) -> World {
     let branch = timeline.cursor().branch;
     timeline.world_at(branch, timeline.length(branch))
@@ -81,6 +102,8 @@ impl Failure {
     pub fn find(timeline: &Timeline, property: Option<&str>) -> Result<(Failure, u64), String> {
         let end = end_of(timeline);
         let invariants = end.sheet().invariants;
+        let property = property.map(|name| id_of(name, &end));
+        let property = property.as_deref();
         let invariant = invariants.iter().position(|it| Some(it.id) == property);
         if invariant.is_none() && (property.is_some() || end.violations().is_empty()) {
             judge_is_ready()?;
@@ -115,7 +138,7 @@ impl Failure {
         let failure = failure.ok_or_else(|| match property {
             Some(id) => worded!("this run does not violate “{0}”", id),
             None => {
-                "this run has no violation; expected a failing run, as `sweep` and `explore` find"
+                "this run has no violation; expected a failing run, as a sweep or a search finds"
                     .to_owned()
             }
         })?;
@@ -217,7 +240,8 @@ impl Goal {
 }
 
 /// The liveness violation of a run that ends in a loop, or that has had its time after the last fault.
-/// Protocols need not converge, nor answer while something is broken, so those count only if `is_asked`.
+/// Protocols need not converge, nor answer while something is broken, so those count only if `is_asked`, or
+/// if the scenario ends by expecting them, as the counterexamples of a search do.
 fn stall(timeline: &Timeline, end: &World, is_asked: bool) -> Option<Failure> {
     let branch = timeline.cursor().branch;
     let is_repaired = repairs(end).is_empty();
@@ -225,33 +249,46 @@ fn stall(timeline: &Timeline, end: &World, is_asked: bool) -> Option<Failure> {
         let goal = Goal::Property(timeline.failing_goal(start, last)?.clone());
         return Some(Failure::Liveness { goal, is_repaired });
     }
+    let steps = &timeline.scenario().steps;
+    let unanswered = unanswered_client(steps, end);
+    let diverges = difference(end).is_some_and(|found| steps.ends_with(&found.expectations()));
+    let counts = is_asked || diverges || unanswered.is_some() || (is_repaired && end.step() > 0);
     // The last state lasts until something is due, and for ever if nothing can happen any more.
     let may_act = !end.possible_actions().is_empty() || end.config().declares(|it| it.reads_clock);
     let due_ms = end.next_action(Schedule::ByTime).map_or(u64::MAX, |next| next.at_ms);
     let until_ms = if may_act { end.now_ms() } else { due_ms };
-    let since_ms =
-        until_ms.checked_sub(STALL_MS).filter(|_| is_asked || (is_repaired && end.step() > 0))?;
-    let actions = (0..end.step()).rev().filter_map(|index| timeline.action(branch, index));
-    let recent: Vec<_> = actions.take_while(|action| action.at_ms > since_ms).collect();
-    if recent.iter().any(|action| is_fault(&action.kind)) {
+    let since_ms = until_ms.checked_sub(STALL_MS).filter(|_| counts)?;
+    let actions = || (0..end.step()).rev().filter_map(|index| timeline.action(branch, index));
+    let last_fault = (1..=end.step()).rev().zip(actions()).find(|(_, it)| is_fault(&it.kind));
+    let (last_fault_step, last_fault_ms) = last_fault.map_or((0, 0), |(step, it)| (step, it.at_ms));
+    if last_fault_ms > since_ms {
         return None;
     }
+    let recent: Vec<_> = actions().take_while(|action| action.at_ms > since_ms).collect();
     let mut world = timeline.world_at(branch, end.step() - recent.len() as u64);
     let goals = end.config().code().into_iter().flat_map(|code| &code.program().goals);
     let mut left: Vec<Goal> = goals.cloned().map(Goal::Property).collect();
     let open = end.history().records().iter().filter(|it| {
+        let first = if unanswered == Some(it.client) { last_fault_step } else { world.step() };
         it.call_ms <= since_ms + ASKING_MS
             && it.completion.is_none()
-            && it.gave_up_step.is_none_or(|step| step > world.step())
+            && it.gave_up_step.is_none_or(|step| step > first)
     });
     left.extend(open.map(|record| Goal::Answer(record.client, record.operation.clone())));
-    left.extend(is_asked.then_some(Goal::Convergence));
+    left.extend((is_asked || diverges).then_some(Goal::Convergence));
     let since = world.step();
     left.retain(|goal| !goal.is_met(end, since));
-    for action in recent.iter().rev() {
-        if left.is_empty() || world.apply(action).is_err() {
-            break;
-        }
+    // A run that ends before the deadline of a sweep is played on.
+    let deadline_ms = last_fault_ms + progress_ms(end.config());
+    let later = |world: &World| {
+        let next = world.next_action(Schedule::ByTime).filter(|it| it.at_ms < deadline_ms)?;
+        (world.work() - end.work() < DEADLINE_WORK_MAX).then_some(next)
+    };
+    let mut recent = recent.into_iter().rev().cloned();
+    while !left.is_empty()
+        && let Some(action) = recent.next().or_else(|| later(&world))
+        && world.apply(&action).is_ok()
+    {
         left.retain(|goal| !goal.is_met(&world, since));
     }
     Some(Failure::Liveness { goal: left.into_iter().next()?, is_repaired })

@@ -1,5 +1,7 @@
 //! Seeded futures of a world: what may happen in one, and whether it ends in the violation.
 
+use std::iter::once;
+
 use super::failure::{Failure, Goal};
 use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
@@ -14,6 +16,8 @@ const STEPS_MIN: u64 = 60;
 /// The steps that a future gets to make progress, in random order and by the clock.
 const PROGRESS_STEPS: u64 = 300;
 const TIMED_PROGRESS_STEPS: u64 = 2_000;
+/// The most steps of a future that waits for long timers.
+const WAITING_STEPS_MAX: u64 = 50_000;
 /// The futures that must all stall for a state to count as a liveness violation.
 const STALLS: u64 = 6;
 /// One step in so many is an action of a design, if one is enabled.
@@ -21,6 +25,17 @@ const ACTION_PERIOD: u64 = 3;
 /// Work that a world does not count: a copy of it, and an operation of a history that is checked.
 pub(super) const COPY_WORK: u64 = 100;
 const OPERATION_WORK: u64 = 300;
+
+/// How far a future is played.
+#[derive(Clone, Copy)]
+pub(super) enum Extent {
+    /// To its horizon. A liveness property has to become true from every state, so once is not enough.
+    Whole,
+    /// Only until it has made progress.
+    UntilProgress,
+    /// For up to so many steps.
+    Steps(u64),
+}
 
 /// The fault model of futures, and their verdict.
 #[derive(Clone)]
@@ -40,6 +55,13 @@ impl Futures {
         };
         let (fewest, most) = (self.horizon(self.length), self.horizon(0));
         match self.failure {
+            Failure::Liveness { is_repaired: true, .. } if self.schedule == Schedule::ByTime => {
+                worded!(
+                    "{0}; all faults repaired; up to {1} steps to make progress, more while a long timer runs",
+                    order,
+                    most
+                )
+            }
             Failure::Liveness { is_repaired: true, .. } => {
                 worded!("{0}; all faults repaired; up to {1} steps to make progress", order, most)
             }
@@ -72,20 +94,31 @@ impl Futures {
                 *work += OPERATION_WORK * (1 + world.history().records().len() as u64);
                 self.failure.reason(world).is_some()
             }
-            Failure::Liveness { .. } => (0..STALLS).all(|seed| self.fails(world, seed, work)),
+            // Its own future is the one that a link replays.
+            Failure::Liveness { .. } => {
+                let futures = once(world.clone()).chain((1..STALLS).map(|seed| world.fork(seed)));
+                { futures }.all(|it| self.play(it, Extent::UntilProgress, work, &mut drop))
+            }
         }
     }
 
     /// True if the future of this seed ends in the violation.
     pub fn fails(&self, world: &World, seed: u64, work: &mut u64) -> bool {
-        self.play(world.fork(seed), self.horizon(world.step()), work, &mut drop)
+        self.play(world.fork(seed), Extent::Whole, work, &mut drop)
     }
 
-    /// Plays a fork for up to so many steps, and passes on its actions. True if it ends in the violation.
+    fn steps(&self, extent: Extent, world: &World) -> u64 {
+        match extent {
+            Extent::Steps(steps) => steps,
+            _ => self.horizon(world.step()),
+        }
+    }
+
+    /// Plays a fork, and passes on its actions. True if it ends in the violation.
     pub fn play(
         &self,
         mut world: World,
-        steps: u64,
+        extent: Extent,
         work: &mut u64,
         record: &mut dyn FnMut(Action),
     ) -> bool {
@@ -99,9 +132,9 @@ impl Futures {
             for repair in repairs(&world).into_iter().filter(|_| *is_repaired) {
                 take(&mut world, Some(repair.at(0)));
             }
-            self.stalls(&mut world, goal, steps, work, &mut take)
+            self.stalls(&mut world, goal, extent, work, &mut take)
         } else {
-            for _ in 0..steps {
+            for _ in 0..self.steps(extent, &world) {
                 let next = if self.is_decided(&world) { None } else { self.next(&world, work) };
                 if !take(&mut world, next) {
                     break;
@@ -123,39 +156,55 @@ impl Futures {
         }
     }
 
+    /// True if a goal is not reached. One that has to stay true or to recur is judged by the second half of the
+    /// future, or by its last state if nothing can happen any more.
     fn stalls(
         &self,
         world: &mut World,
         goal: &Goal,
-        steps: u64,
+        extent: Extent,
         work: &mut u64,
         take: &mut dyn FnMut(&mut World, Option<Action>) -> bool,
     ) -> bool {
-        let (since, mut has_lapsed) = (world.step(), false);
+        let (since, steps) = (world.step(), self.steps(extent, world));
         let until_ms = world.now_ms() + u64::from(PROGRESS_MS) + 3 * longest_span_ms(world);
-        for count in 0..steps {
+        let waits = self.schedule == Schedule::ByTime && !matches!(extent, Extent::Steps(_));
+        let goes_on =
+            goal.is_lasting() || matches!((goal, extent), (Goal::Property(_), Extent::Whole));
+        // The last steps at which the goal was false and true.
+        let mut latest = [None; 2];
+        let (mut last_step, mut timers) = (since + steps, Vec::new());
+        loop {
             *work += COPY_WORK;
             let is_met = goal.is_met(world, since);
-            if is_met && !goal.is_lasting() {
+            if is_met && !goes_on {
                 return false;
             }
-            has_lapsed |= !is_met && count >= steps / 2;
+            latest[usize::from(is_met)] = Some(world.step());
             let next = match goal {
-                Goal::Answer(client, operation) if world.is_idle(*client) => Some(
-                    ActionKind::Invoke {
-                        client: *client,
-                        node: None,
-                        operation: operation.clone(),
-                    }
-                    .at(0),
-                ),
-                _ => self.next(world, work).filter(|next| next.at_ms <= until_ms),
+                Goal::Answer(client, operation) if world.is_idle(*client) => {
+                    let operation = operation.clone();
+                    Some(ActionKind::Invoke { client: *client, node: None, operation }.at(0))
+                }
+                _ => self.next(world, work),
             };
-            if !take(world, next) {
-                return !is_met;
+            let Some(next) = next else { return !is_met };
+            // Heartbeats would use up the steps before a long timer fires.
+            if waits && (world.step() - since).is_multiple_of(steps / 2) {
+                let earlier = std::mem::replace(&mut timers, world.due_times().collect());
+                if timers.iter().any(|timer| timer.1 <= until_ms && earlier.contains(timer)) {
+                    last_step = (world.step() + steps).min(since + WAITING_STEPS_MAX);
+                }
+            }
+            if world.step() == last_step || next.at_ms > until_ms || !take(world, Some(next)) {
+                break;
             }
         }
-        !goal.is_met(world, since) || (goal.is_lasting() && has_lapsed)
+        let ([last_false, last_true], middle) = (latest, (since + world.step()).div_ceil(2));
+        match goal.is_lasting() {
+            true => last_false >= Some(middle.max(world.step().saturating_sub(steps / 2))),
+            false => last_true < Some(middle),
+        }
     }
 
     /// The next step of a future: that of the schedule, or now and then an action of a design.

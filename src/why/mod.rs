@@ -16,10 +16,12 @@ pub mod report;
 mod run;
 mod script;
 
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use failure::violated_goal;
 pub use failure::violated_property;
 pub use report::{Escape, Events, Report, RunReport};
 
+use crate::explore::{difference, expect_no_answer};
 use crate::model::action::ActionKind;
 use crate::scenario::bounds::WORDS_BYTES_MAX;
 use crate::scenario::{Expectation, Language, Pace, Scenario, Step};
@@ -192,7 +194,19 @@ impl Analysis {
         }
         let schedule = schedule(given, end.now_ms() > 0 || failure.is_liveness());
         let futures = Futures { failure, schedule, length: end.step() };
-        Some(Run::new(Timeline::open(scenario).ok()?, futures, None, self.options))
+        let mut timeline = Timeline::open(scenario.clone()).ok()?;
+        if let Failure::Liveness { goal, .. } = &futures.failure {
+            let last = timeline.world_at(BranchId(0), timeline.length(BranchId(0)));
+            match goal {
+                Goal::Property(_) => {}
+                Goal::Answer(client, _) => scenario.steps.push(expect_no_answer(&last, *client)?),
+                Goal::Convergence => scenario.steps.extend(difference(&last)?.expectations()),
+            }
+            timeline = Timeline::open(scenario).ok()?;
+        }
+        // A stall was judged by sampled futures, and the run that is handed out has to show it.
+        Failure::find(&timeline, Some(self.property)).ok()?;
+        Some(Run::new(timeline, futures, None, self.options))
     }
 
     /// The results so far.

@@ -55,6 +55,8 @@ pub(super) struct Reduction {
     template: Option<&'static str>,
     /// The start with all rules on, if the run then passes. A reduced run must pass there too.
     control: Option<World>,
+    /// The most messages that a full network may lose. Deliveries that are left out could fill it.
+    overflow_max: u64,
     entries: Vec<Entry>,
     /// The replay of `entries`.
     best: Replay,
@@ -79,6 +81,7 @@ impl Reduction {
             futures,
             template: None,
             control: None,
+            overflow_max: u64::MAX,
             entries,
             best: Replay::new(start.clone()),
             checkpoints: vec![start],
@@ -93,6 +96,7 @@ impl Reduction {
     /// Accepts only runs that fail for the same reason, and not with all rules on.
     pub fn keeping_the_cause(mut self) -> Self {
         self.template = self.template_in(&self.best.world);
+        self.overflow_max = self.best.world.overflow();
         let mut control = self.checkpoints[0].clone();
         for rule in (0..control.sheet().rules.len() as u8).map(RuleId) {
             // It is refused for a rule that is on.
@@ -233,6 +237,7 @@ impl Reduction {
                 if world.history().records().iter().all(|it| it.client != *client)
         );
         !is_unasked
+            && world.overflow() <= self.overflow_max
             && self.template.is_none_or(|template| self.template_in(world) == Some(template))
             && self.futures.is_violated(world, &mut self.work)
     }

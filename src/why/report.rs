@@ -117,7 +117,7 @@ pub struct Distance {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyMissingRule"))]
 #[non_exhaustive]
 pub struct MissingRule {
-    /// The step at which it would have decided.
+    /// The step at which it would have decided; in a stall, that may be after [`RunReport::length`].
     pub step: u32,
     /// Its id.
     pub rule: String,

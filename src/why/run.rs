@@ -33,6 +33,7 @@ pub(super) struct Run {
     pub curve: Curve,
     pub distances: Option<Distances>,
     missing_rules: Vec<MissingRule>,
+    reason: String,
     is_reduced: bool,
 }
 
@@ -45,8 +46,16 @@ impl Run {
         options: Options,
     ) -> Self {
         let length = futures.length;
-        timeline.seek(BranchId(0), length);
-        let events = events(&timeline, length, roots.unwrap_or(&Vec::from_iter(1..=length as u32)));
+        let mut causes = roots.map_or_else(|| Vec::from_iter(1..=length as u32), <[u32]>::to_vec);
+        // A stall is no event, and shows only in the time after a reduced run's last step.
+        let mut last = timeline.length(BranchId(0));
+        if !futures.failure.is_liveness() {
+            causes.push(length as u32);
+            last = length;
+        }
+        timeline.seek(BranchId(0), last);
+        let reason = futures.failure.reason(timeline.world()).unwrap_or_default();
+        let events = events(&timeline, length, causes);
         let each = if length <= DENSE_STEPS_MAX { FUTURE_WORK } else { LONG_RUN_FUTURE_WORK };
         let work_max = each * u64::from(options.futures.max(100));
         let curve = Curve::new(&timeline, length, options.seed, options.futures, work_max);
@@ -58,6 +67,7 @@ impl Run {
             curve,
             distances: None,
             missing_rules,
+            reason,
             is_reduced: roots.is_none(),
         }
     }
@@ -144,7 +154,9 @@ impl Run {
                 worded!("“{0}” is violated at step {1}.", failure.id(self.timeline.world()), length)
             }
         };
-        let is_doomed = curve.iter().all(|share| share.failed == share.futures);
+        // A costly run may have no sample of its start.
+        let is_doomed = curve.first().is_some_and(|share| share.step == 0)
+            && curve.iter().all(|share| share.failed == share.futures);
         match largest {
             Some(Jump { step, before, after, .. }) => {
                 worded!(
@@ -215,7 +227,7 @@ impl Run {
         RunReport {
             is_reduced: self.is_reduced,
             length,
-            reason: self.futures.failure.reason(self.timeline.world()).unwrap_or_default(),
+            reason: self.reason.clone(),
             summary,
             sample,
             fault_model: self.futures.fault_model(),

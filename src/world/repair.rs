@@ -2,10 +2,18 @@
 
 use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
-use crate::world::{Status, World};
+use crate::world::{Config, Status, World};
 
 /// The time that a healed cluster has to answer every client, in milliseconds.
 pub const PROGRESS_MS: u32 = 10_000;
+
+/// The same for any protocol. A design gets more, so that its longest timeout may pass a few times.
+pub(crate) fn progress_ms(config: &Config) -> u64 {
+    const MOST_MS: i64 = 100_000;
+    let design = config.design().filter(|design| design.is_declared);
+    let longest_ms = design.map_or(0, |design| design.largest_number.clamp(0, MOST_MS) as u64);
+    u64::from(PROGRESS_MS) + 3 * longest_ms / 1000 * 1000
+}
 
 /// The actions that repair all that is broken in a world: links, nodes, disks and clocks that run wrong.
 pub fn repairs(world: &World) -> Vec<ActionKind> {

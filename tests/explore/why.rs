@@ -190,7 +190,7 @@ fn a_sweep_failure_is_reduced_to_a_short_run_that_fails_in_the_same_way() {
         ("raft", "vote-once-per-term", 14, "election-safety"),
         ("abd", "read-write-back", 5, "atomicity"),
         ("paxos_commit", "any-node-finishes", 2, "liveness"),
-        ("gossip", "anti-entropy-backs-up", 6, "liveness"),
+        ("gossip", "anti-entropy-backs-up", 1, "liveness"),
     ] {
         let empty = text::parse(&format!("protocol {protocol}")).unwrap();
         let off = [empty.sheet().rule(rule).unwrap()];
@@ -200,11 +200,7 @@ fn a_sweep_failure_is_reduced_to_a_short_run_that_fails_in_the_same_way() {
         assert_eq!(report.property, property);
         assert!(reduced.is_reduced && reduced.length <= 40 && whole.length > 700, "{report:?}");
         let stored = text::parse(&text::print(analysis.scenario(0))).unwrap();
-        assert_eq!(
-            Analysis::new(&stored, Some(property), Options::default()).err(),
-            None,
-            "{protocol}"
-        );
+        assert_eq!(begun(&stored, 2, 1).report().property, property, "{protocol}");
         if property != "liveness" {
             assert_eq!(reduced.missing_rules[0].rule, rule);
             for (run, step) in [(0, reduced.suspect), (1, whole.suspect)] {
@@ -322,4 +318,74 @@ fn a_field_that_was_lost_leads_to_the_crash() {
     let steps = "nodes 1\npace by-hand\naction n1 grant\ncrash n1\nrestart n1\naction n1 grant";
     let run = given(&analysed(&written(steps, source), 20));
     assert_eq!((largest_jump(&run), run.suspect), (3, 2));
+}
+
+const LONG_TIMER: &str = "cluster(nodes=2)\nbudget(drops=1)\nmemory(done=False)\n\
+    def on_start():\n    set_timer('beat', 5)\n    if me == 0:\n        set_timer('go', 4000)\n\
+    def timeout_beat():\n    broadcast(Beat())\n    set_timer('beat', 5)\n\
+    def on_Beat(sender):\n    pass\ndef timeout_go():\n    send(1, Job())\n\
+    def on_Job(sender):\n    my.done = True\ndef eventually_done(nodes):\n    return nodes[1].done\n";
+
+#[test]
+fn heartbeats_before_a_long_timer_are_neither_a_stall_nor_its_cause() {
+    let analysis = analysed(&written("run 4000\ndrop n1->n2 Job\nrun 10000", LONG_TIMER), 1);
+    let (run, steps) = (given(&analysis), &analysis.events(1).steps);
+    assert_eq!(run.curve[0].failed, 0);
+    let lost = steps.iter().position(|it| it.text.ends_with("is lost")).unwrap();
+    assert!(lost > 2_000, "{lost}");
+    assert_eq!(steps.iter().rposition(|it| it.is_cause), Some(lost));
+    let reduced = Vec::from_iter(analysis.events(0).steps.iter().map(|it| &*it.text));
+    assert_eq!(reduced.last(), Some(&"“Job” to n2 is lost"), "{reduced:?}");
+    assert_eq!(run.no_escape_from, Some(lost as u32 + 1));
+}
+
+#[test]
+fn a_run_that_ends_before_its_timer_has_not_stalled() {
+    let source = LONG_TIMER.replace("4000", "15000").replace("'beat', 5", "'beat', 500");
+    let analysis = |steps| Analysis::new(&written(steps, &source), None, Options::default());
+    assert!(analysis("run 12000").err().unwrap().contains("has no violation"));
+    assert!(analysis("run 15000\ndrop n1->n2 Job\nrun 1000").is_ok());
+}
+
+#[test]
+fn an_escape_by_another_choice_says_so() {
+    let source = "memory(bad=False)\ndef on_start():\n    send(0, Toss())\n\
+        def on_Toss(sender):\n    my.bad = choose([0, 1, 2, 3]) == 0\n\
+        def always_good(nodes):\n    return not nodes[0].bad\n";
+    let scenario = written("nodes 1\npace by-hand\nchoose n1 0\ndeliver n1->n1 Toss", source);
+    let summary = analysed(&scenario, 20).escape(0, 2).unwrap().summary;
+    assert!(summary.starts_with("In place of step 2, n1 receives"), "{summary}");
+    assert!(Analysis::new(&scenario, Some("always_good"), Options::default()).is_ok());
+}
+
+#[test]
+fn a_liveness_property_that_is_true_now_may_still_fail_later() {
+    let source = "memory(state='idle')\ndef action_want():\n    if my.state == 'idle':\n        \
+        my.state = 'waiting'\n        send(0, Answer())\n\
+        def on_Answer(sender):\n    my.state = choose(['waiting', 'served'])\n\
+        def eventually_served(nodes):\n    return nodes[0].state != 'waiting'\n";
+    let steps = "nodes 1\npace by-hand\naction n1 want\nchoose n1 0\ndeliver n1->n1 Answer\nloop";
+    let analysis = analysed(&written(steps, source), 400);
+    assert_shares(&given(&analysis), 0, &[0.5, 0.5, 0.5, 1.0]);
+    assert_eq!(analysis.events(0).steps[3].text, "nothing can happen any more");
+}
+
+#[test]
+fn a_run_that_expects_no_answer_is_explained_and_so_is_its_reduction() {
+    let blocked = "protocol three_phase_commit\npace by-hand\nset participants all\n\
+        without termination-without-coordinator\ninvoke A put a 9 to n1\ncrash n1\nrun 10000\n";
+    let deposed = "protocol raft\nnodes 3\npace by-hand\nwithout check-quorum\ntimeout n1 election\nsettle\n\
+        cut n2 n3 -> n1\ninvoke A put x 1 to n1\nrun 10000\n";
+    for steps in [blocked, deposed] {
+        let unclaimed = text::parse(steps).unwrap();
+        assert!(
+            Analysis::new(&unclaimed, None, Options::default()).is_err(),
+            "nothing is repaired"
+        );
+        let analysis =
+            analysed(&text::parse(&format!("{steps}expect reply A gave-up")).unwrap(), 2);
+        let report = analysis.report();
+        assert!(report.runs.len() == 2 && report.runs[0].reason == "Client A gets no answer.");
+        assert_eq!(begun(analysis.scenario(0), 2, 1).report().property, "liveness");
+    }
 }

@@ -50,13 +50,6 @@ pub(super) fn allows(world: &World, kind: &ActionKind) -> bool {
     }
 }
 
-/// The time that a design gets beyond the usual to make progress: its longest timeout may pass a few times.
-pub(super) fn patience_ms(config: &Config) -> u64 {
-    const MOST_MS: i64 = 100_000;
-    let design = config.design().filter(|design| design.is_declared);
-    design.map_or(0, |design| 3 * design.largest_number.clamp(0, MOST_MS) as u64 / 1000 * 1000)
-}
-
 /// The `eventually_` functions that have not been true since a moment. In a design, one true step is enough
 /// for each.
 pub(super) struct Goals {

@@ -17,8 +17,9 @@ use serde::{Deserialize, Serialize};
 use super::properties::{ANSWERED, CONVERGED, LIVENESS, Properties, UNREPAIRED};
 use crate::explore::search::Finding;
 use crate::history::OperationRecord;
-use crate::model::ids::NodeId;
+use crate::model::ids::{ClientId, NodeId};
 use crate::model::view::Field;
+use crate::scenario::{Expectation, Step};
 use crate::world::repair::{PROGRESS_MS, repairs};
 use crate::world::{Schedule, World};
 use stdx::sorted_map::SortedSet;
@@ -139,6 +140,13 @@ fn unanswered(world: &World, is_repaired: bool, outlook: &mut Outlook) -> Option
     ))
 }
 
+/// The step with which a scenario claims that a client's last operation has no answer, if that is so.
+pub(crate) fn expect_no_answer(world: &World, client: ClientId) -> Option<Step> {
+    let last = world.history().records().iter().rfind(|it| it.client == client)?;
+    let reply = if last.gave_up_step.is_some() { "gave-up" } else { "open" };
+    last.completion.is_none().then(|| Step::Expect(Expectation::Reply(client, reply.to_owned())))
+}
+
 /// The `eventually_` of a text that stays false or, if copies are compared, two nodes that do not come to
 /// hold the same, in words.
 fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<String> {
@@ -171,6 +179,15 @@ fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<String>
 pub(crate) struct Difference {
     pub key: String,
     pub sides: [(NodeId, String); 2],
+}
+
+impl Difference {
+    /// The steps with which a scenario claims it.
+    pub fn expectations(self) -> [Step; 2] {
+        let fact = format!("value {}", self.key);
+        let side = |(node, value)| Expectation::Fact { node, fact: fact.clone(), value };
+        self.sides.map(side).map(Step::Expect)
+    }
 }
 
 /// The difference between the data of two nodes, if there is one.

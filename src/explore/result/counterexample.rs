@@ -4,7 +4,7 @@
 use serde::Serialize;
 
 use crate::explore::request::Goal;
-use crate::explore::request::liveness::{difference, is_liveness};
+use crate::explore::request::liveness::{Difference, difference, expect_no_answer, is_liveness};
 use crate::explore::request::{CONVERGED, LIVENESS, UNREPAIRED};
 use crate::explore::search::Finding;
 use crate::model::action::Action;
@@ -185,29 +185,13 @@ fn afterwards(timeline: &Timeline, end: Moment, property: &str, has_note: bool) 
         // A scenario cannot expect an `eventually_` function.
         let awaited = after.awaited().filter(|_| !has_note);
         steps.extend(awaited.map(|why| Step::Note(Language::En, one_line(&why))));
-        let sides =
-            difference(&after).filter(|_| property == CONVERGED).into_iter().flat_map(|found| {
-                let fact = format!("value {}", found.key);
-                found.sides.map(|(node, value)| Expectation::Fact {
-                    node,
-                    fact: fact.clone(),
-                    value,
-                })
-            });
-        steps.extend(sides.map(Step::Expect));
+        let found = difference(&after).filter(|_| property == CONVERGED);
+        steps.extend(found.into_iter().flat_map(Difference::expectations));
         return steps;
     }
     let clients = (0..world.config().clients).map(ClientId);
     let waits = clients.filter(|client| done && !world.is_idle(*client));
-    steps.extend(waits.filter_map(|client| {
-        let last = after.history().records().iter().rev().find(|it| it.client == client)?;
-        let reply = match (&last.completion, last.gave_up_step) {
-            (Some(_), _) => return None,
-            (None, Some(_)) => "gave-up",
-            (None, None) => "open",
-        };
-        Some(Step::Expect(Expectation::Reply(client, reply.to_owned())))
-    }));
+    steps.extend(waits.filter_map(|client| expect_no_answer(&after, client)));
     steps
 }
 

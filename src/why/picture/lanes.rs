@@ -133,12 +133,20 @@ impl Lanes<'_> {
         &self.scene.events.steps[step as usize - 1]
     }
 
+    /// False for a step that is greyed out. A jump is not, though a loss is in no causal past.
+    fn is_lit(&self, step: u32) -> bool {
+        self.event(step).is_cause || self.scene.run.jumps.iter().any(|jump| jump.step == step)
+    }
+
     fn y(&self, lane: usize) -> Option<i32> {
         self.rows.iter().find(|row| row.0 == lane).map(|row| row.1)
     }
 
-    /// Steps of the network lie above the first lane. `None` for a lane that is left out.
+    /// Steps of the network lie above the first lane. `None` for a lane that is left out, and beyond the axis.
     fn point(&self, step: u32) -> Option<Point> {
+        if step > self.scene.axis.length() {
+            return None;
+        }
         let event = self.scene.events.steps.get(step.wrapping_sub(1) as usize);
         let y =
             event.and_then(|event| event.lane).map_or(Some(self.top + 9), |lane| self.y(lane))?;
@@ -191,7 +199,7 @@ impl Lanes<'_> {
                 }
                 _ => ((from.0 + to.0) / 2, (from.1 + to.1) / 2),
             };
-            let colour = match self.event(step).is_cause {
+            let colour = match self.is_lit(step) {
                 true if step == axis.length() && !message.is_lost => RED,
                 true => INK,
                 false => GREY,
@@ -208,12 +216,12 @@ impl Lanes<'_> {
             canvas.circle(at, 9, RED, RED);
             canvas.circle(at, 7, PAPER, PAPER);
         }
-        for (is_fault, is_cause, colour) in
+        for (is_fault, is_lit, colour) in
             [(false, false, GREY), (true, false, GREY), (false, true, INK), (true, true, FAULT)]
         {
             let (mut ticks, mut last_ticks) = (String::new(), vec![0; events.lanes.len() + 1]);
             for (step, event) in (1..).zip(&events.steps) {
-                let is_shown = (event.is_fault, event.is_cause) == (is_fault, is_cause)
+                let is_shown = (event.is_fault, self.is_lit(step)) == (is_fault, is_lit)
                     && (is_fault || event.lane.is_some());
                 let Some((x, y)) = is_shown.then(|| self.point(step)).flatten() else { continue };
                 if axis.is_detailed(step) {
@@ -235,14 +243,14 @@ impl Lanes<'_> {
     }
 
     fn violation(&self, canvas: &mut Canvas) {
-        let Scene { run, events, axis, size, .. } = self.scene;
+        let Scene { run, axis, size, .. } = self.scene;
         let (x, y) = self.point(axis.length()).unwrap_or((axis.x(axis.length()), self.top + 9));
         canvas.circle((x, y), 11, RED, RED);
         canvas.cross((x, y), 4, PAPER, 3);
         canvas.reserve(Rect::around((x, y), 22, 22));
-        let effect =
-            events.steps.last().map(|event| event.label.clone()).filter(|it| !it.is_empty());
-        let text = self.scene.say(&effect.unwrap_or_else(|| phrase!("violation").english()));
+        let effect = (axis.length() > 0).then(|| self.event_text(axis.length()));
+        let text = (effect.filter(|it| !it.is_empty()))
+            .unwrap_or_else(|| self.scene.say(&phrase!("violation").english()));
         self.callout(canvas, &text, Font::bold(*size, RED), (x, y));
         for rule in &run.missing_rules {
             if let Some(at) = self.point(rule.step) {
@@ -284,7 +292,7 @@ impl Lanes<'_> {
         let Some((x, y)) = self.point(step).filter(|_| !text.is_empty()) else { return };
         let size =
             if self.is_roomy() { self.scene.size - 1 } else { (self.scene.size - 3).max(11) };
-        let font = match (event.is_cause, event.is_fault) {
+        let font = match (self.is_lit(step), event.is_fault) {
             (true, true) => Font::bold(size, FAULT),
             (true, false) => Font::bold(size, INK),
             (false, _) => Font::plain(size, SOFT),
