@@ -64,6 +64,8 @@ test("the card leads to the picture, a step to its escape, and a button back", a
   assert.deepEqual([branch, index], [1, escape.from]);
   await seekEnd(page);
   assert.ok(await page.evaluate(() => probe.frame.checks.every(({ violated }) => !violated)));
+  assert.ok(await act(page, { type: "crash", node: 0 }));
+  await page.locator("#sentence").getByText(escape.summary).waitFor({ state: "hidden" });
 
   const workers = page.workers();
   await press(page, "Back to Why");
@@ -113,6 +115,8 @@ test("from a failing seed to the line at fault, its fix, and a search that passe
   const { page, calm } = await visit(`#${failures[0].link}`);
   await press(page, "Why did it break?");
   await headline(page, /violated at step 6. The odds turned at step 3/);
+  await press(page, /^Violation$/);
+  await page.locator(".code-title", { hasText: "Violated: always_in_sync" }).waitFor();
   await press(page, "Code of step 3");
   await page.locator(".code-row[aria-current]", { hasText: "my.version = version" }).waitFor();
   await press(page, /^Edit$/);
@@ -158,16 +162,22 @@ test("a long run is reduced, and the original keeps the user's branch", async ()
   await page.close();
 });
 
-test("both runs come back after a reload, and by the Back button", async () => {
+test("both runs come back after a reload and by the Back button, and a shared link asks why", async () => {
   const { page, calm } = await visit(`?why${sweepLink("election", "one-vote-a-term", 2)}`);
   const runs = async () => (await showsReduced(page), page.locator(".why-runs").innerText());
   const both = await runs();
   await page.reload();
   assert.equal(await runs(), both);
+  const shared = await (await showPanel(page, "share")).getByRole("textbox").first().inputValue();
+  assert.match(shared, /\?why=#v1\./);
   await press(page.locator("#why"), "Close");
   await page.waitForURL((address) => !address.searchParams.has("why"));
+  const reduced = page.url();
   await page.goBack();
   assert.equal(await runs(), both);
+  await page.goForward();
+  await page.locator("#why").waitFor({ state: "detached" });
+  assert.equal(page.url(), reduced);
   calm();
   await page.close();
 });
@@ -179,6 +189,18 @@ test("a sweep's link without progress offers the button", async () => {
   await picture(page).waitFor();
   calm();
   await page.close();
+});
+
+test("so do a lesson, and a run that is opened after its violation", async () => {
+  for (const query of ["?lesson=shared-memory&step=3", "?scenario=quorum/stale-read&at=29"]) {
+    const { page, calm } = await visit(query);
+    await page.locator(".to-why").waitFor();
+    await press(page, "Why did it break?");
+    await picture(page).waitFor();
+    if (query.includes("lesson")) assert.ok(await page.getByText("3 of 4").isVisible());
+    calm();
+    await page.close();
+  }
 });
 
 test("so do a loop and a violated consistency model", async () => {

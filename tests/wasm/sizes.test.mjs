@@ -10,7 +10,7 @@ const PKG = new URL("../../pkg/", import.meta.url);
 const CEILINGS = {
   "consensus_playground_bg.wasm": 138,
   "part_bands.wasm": 58,
-  "part_code.wasm": 120,
+  "part_code.wasm": 126,
   "part_course.wasm": 58,
   "part_design.wasm": 14,
   "part_judge.wasm": 270,
@@ -18,7 +18,7 @@ const CEILINGS = {
   "part_explore.wasm": 174,
   "part_more.wasm": 148,
   "part_qr.wasm": 7,
-  "part_why.wasm": 94,
+  "part_why.wasm": 96,
   "programs/traces_bg.wasm": 190,
   "protocol_abd.wasm": 36,
   "protocol_gossip.wasm": 40,

@@ -17,6 +17,7 @@ export default {
   "why.original": "Original: {count|step|steps}",
   "why.code": "Code of step {step}",
   "why.rules": "Rules of step {step}",
+  "why.violation": "Violation",
   "why.plot": "Steps of the run. Enter plays the closest future that escapes.",
   "why.step": "Step {step}: {text}",
   "why.share": "{failed} of {futures} futures fail",

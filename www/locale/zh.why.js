@@ -18,6 +18,7 @@ export default {
   "why.original": "原始：{count} 步",
   "why.code": "第 {step} 步的代码",
   "why.rules": "第 {step} 步的规则",
+  "why.violation": "违反处",
   "why.plot": "运行的各步。按 Enter 播放最接近且不出错的后续运行。",
   "why.step": "第 {step} 步：{text}",
   "why.share": "{futures} 个后续运行中有 {failed} 个出错",

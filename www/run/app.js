@@ -14,8 +14,8 @@ import { SavedRuns } from "./saved-runs.js";
 export class App extends RunPage {
   /**
    * The analysis that is shown in place of the stage. While its reduced run is open, the address names the
-   * `original`, from which both can be had again.
-   * @type {{property: string, original: AddressedRun | null} | null}
+   * `original`, from which both can be had again; `isSwitching` while one replaces the other.
+   * @type {{property: string, original: AddressedRun | null, isSwitching: boolean} | null}
    */
   why = null;
   /** @type {Panels} */

@@ -200,7 +200,9 @@ export class CodeEditor {
 
   /** Puts the cursor at a problem. @param {Problem} problem */
   goTo(problem) {
-    this.view.dispatch({ selection: { anchor: rangeOf(this.view.state, problem).from }, scrollIntoView: true });
+    const anchor = rangeOf(this.view.state, problem).from;
+    // At the edge, the line would leave the view when a message appears below the editor.
+    this.view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
     this.view.focus();
   }
 }

@@ -61,7 +61,11 @@ export function create(host, app) {
     } catch (error) {
       problem = whyOf(app, error);
     }
-    const shown = app.run.view === "figure" ? "" : `view=${app.run.view}`;
+    const shown = new URLSearchParams({
+      ...(app.run.view !== "figure" && { view: app.run.view }),
+      // A part of the run may end before its violation.
+      ...(app.why && isWhole && { why: app.why.property }),
+    }).toString();
     const encoded = link && `${pageAddress()}${shown && `?${shown}`}#${link}`;
     // Others cannot open a page that was read from a disk.
     const isPublic = pageAddress() !== "";

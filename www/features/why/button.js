@@ -29,7 +29,7 @@ export function createWhyButton(app) {
       frame.checks.some(({ violated }) => violated) ||
       app.playback.loop?.property ||
       frame.cursor.branch === failingBranch;
-    button.hidden = !view && (!fails || Boolean(app.lesson.id));
+    button.hidden = !view && !fails;
     const words = app.t(view ? "why.back" : "why.ask");
     if (long.textContent !== words) [long.textContent, short.textContent] = [words, app.t("why.askShort")];
   }

@@ -63,7 +63,7 @@ function runButtons(view) {
   );
 }
 
-/** The suspect step first, then the other jumps and missing rules. @param {WhyView} view */
+/** The suspect step first, then the other jumps and missing rules, and the violation. @param {WhyView} view */
 function codeButtons(view) {
   const { app, run } = view;
   if (!run) return null;
@@ -75,5 +75,6 @@ function codeButtons(view) {
     <div class="why-code">
       ${button(words, () => view.showCode(run.suspect), { look: "primary with-icon", name: "code", title: texts.get(run.suspect) })}
       ${others.map((step) => button(step, () => view.showCode(step), { label: app.t(key, { step }), title: texts.get(step) }))}
+      ${view.hasSource && button(app.t("why.violation"), () => view.showViolation(), { name: "violation" })}
     </div>`;
 }

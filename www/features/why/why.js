@@ -46,7 +46,10 @@ export class WhyView {
   #isSelecting = false;
   /** True if Close has stopped the analysis, which then continues when it is shown again. */
   #isSuspended = false;
-  /** The escapes that are branches already. @type {{run: number, step: number, branch: number, from: number, summary: string}[]} */
+  /**
+   * The escapes that are branches already.
+   * @type {{run: number, step: number, branch: number, from: number, length: number, summary: string}[]}
+   */
   #escapes = [];
   /** This view's headline, and the one that it covers. @type {{own: Headline | null, covered: Headline | null}} */
   #headlines = { own: null, covered: null };
@@ -90,6 +93,10 @@ export class WhyView {
     return this.#pair.original;
   }
 
+  get isSwitching() {
+    return this.#pair.isSwitching;
+  }
+
   get #isOnBranch() {
     return this.app.run.frame.cursor.branch === this.#pair.branch;
   }
@@ -103,7 +110,7 @@ export class WhyView {
   show() {
     const { app } = this;
     app.panels.show("");
-    app.playback.seek(this.#pair.branch, this.run?.length ?? app.run.frame.cursor.index);
+    this.#goToViolation();
     app.playback.invite(false);
     this.#host.hidden = false;
     app.why = this;
@@ -111,6 +118,13 @@ export class WhyView {
     this.#isSuspended = false;
     this.#update();
     this.#host.focus({ preventScroll: true });
+  }
+
+  #goToViolation() {
+    const { lesson, playback, run } = this.app;
+    // A lesson would turn back to an earlier page.
+    const stays = !this.run || (lesson.id && this.#isOnBranch);
+    playback.seek(this.#pair.branch, stays ? run.frame.cursor.index : this.run.length);
   }
 
   #hide() {
@@ -151,7 +165,7 @@ export class WhyView {
       this.#isSelecting = false;
     }
     this.notice = null;
-    this.app.playback.seek(this.#pair.branch, this.run?.length ?? 0);
+    this.#goToViolation();
     this.#update();
   }
 
@@ -159,6 +173,14 @@ export class WhyView {
   showCode(step) {
     this.app.playback.seek(this.#pair.branch, step);
     this.app.panels.show("code", { at: "handler" });
+  }
+
+  /** Opens the code of the violated property. A stall shows only at the end of its run. */
+  showViolation() {
+    const { app, analysis, run } = this;
+    app.playback.seek(this.#pair.branch, run?.length ?? 0);
+    if (analysis.report?.property === "liveness") app.playback.seek(this.#pair.branch, app.run.frame.cursor.length);
+    app.panels.show("code", { at: "invariant" });
   }
 
   async download() {
@@ -183,7 +205,8 @@ export class WhyView {
       }
       app.run.playground.branchLike(found.text, found.from);
       app.run.markModified();
-      escape = { ...found, run, step, branch: app.run.playground.cursor().branch };
+      const { branch, length } = app.run.playground.cursor();
+      escape = { ...found, run, step, branch, length };
       this.#escapes.push(escape);
     }
     this.#hide();
@@ -213,8 +236,11 @@ export class WhyView {
     const headlines = this.#headlines;
     const isOwn = headline !== null && headline === headlines.own;
     if (!isOwn) headlines.covered = headline;
-    const escape = this.#escapes.find(({ run, branch }) => run === this.runIndex && branch === frame.cursor.branch);
-    // An escape that is played on may meet a violation after all, whose headline then counts.
+    // An escape says nothing about the steps that are added to it.
+    const escape = this.#escapes.find(
+      ({ run, branch, length }) =>
+        run === this.runIndex && branch === frame.cursor.branch && frame.cursor.index <= length,
+    );
     const words = this.#host.hidden
       ? !headlines.covered && escape && say(app, escape.summary)
       : say(app, this.run?.summary ?? "") || app.t("why.ask");

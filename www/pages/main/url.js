@@ -86,6 +86,8 @@ export function followAddress(app, overlays, onError) {
   /** The number of addresses that are being opened. */
   let navigations = 0;
   let timer = 0;
+  /** True if the present entry names the original of a reduced run. It stays in the history when Why is left. */
+  let isOriginal = false;
 
   const write = (isNew = false) => {
     clearTimeout(timer);
@@ -97,7 +99,8 @@ export function followAddress(app, overlays, onError) {
     /** @type {State} */
     const state = { work: named.isModified ? named.work : "", plays: playback.playing };
     try {
-      history[isNew ? "pushState" : "replaceState"](state, "", addressOf(app, named));
+      history[isNew || (isOriginal && !app.why) ? "pushState" : "replaceState"](state, "", addressOf(app, named));
+      isOriginal = !isNew && named === app.why?.original;
       known = location.href;
     } catch {
       // A page from a file or in a sandbox has no address of its own, and one that changes too often must wait.
@@ -106,7 +109,7 @@ export function followAddress(app, overlays, onError) {
   // The run that is left keeps its last step.
   app.on("closing", () => navigations || write());
   // An address that was navigated to is right already.
-  app.on("open", ({ isSame, replaces }) => navigations || write(!isSame && !replaces));
+  app.on("open", ({ isSame, replaces }) => navigations || write(!isSame && !replaces && !app.why?.isSwitching));
   // A reload must find this tab's entry, also right after it has parted from another tab's.
   app.on("saved", () => app.savedRuns.name && app.savedRuns.name !== history.state?.work && write());
   app.on(["change", "play", "saved"], () => {
@@ -118,6 +121,7 @@ export function followAddress(app, overlays, onError) {
     clearTimeout(timer);
     timer = 0;
     known = location.href;
+    isOriginal = false;
     navigations++;
     await openFromAddress(app, overlays).catch((error) => (isCoreError(error) ? onError(error) : app.fail(error)));
     navigations--;

@@ -7,7 +7,8 @@
  */
 export function watchViolations(host, app, overlays) {
   const off = app.on("change", () => {
-    const { violated } = app.run.frame.last;
+    // Also after its step: the button for Why comes with the card.
+    const violated = app.run.frame.checks.flatMap(({ id, violated }) => (violated ? [id] : []));
     if (violated.length === 0 || app.playback.playing) return;
     off();
     overlays
