@@ -557,7 +557,7 @@ export type CodeToken = { kind: "keyword" | "string" | "comment", line: number, 
 };
 
 /**
- * One call of a handler or an invariant.
+ * One call of a handler, or of an invariant or liveness property.
  */
 export type CodeTrace = { kind: "handler" | "invariant", node: number | null, name: string, lines: Array<CodeLine>, isAbridged: boolean,
 };
@@ -579,7 +579,7 @@ source: string | null, functions: Array<CodeFunction>,
  */
 tokens: Array<CodeToken>,
 /**
- * The handlers, then the invariants that the step violated.
+ * The handlers, then the properties that are violated at this step.
  */
 traces: Array<CodeTrace>, focus: CodeFocus | null,
 /**
@@ -2666,7 +2666,7 @@ export type WhyJump = {
  */
 export type WhyMissingRule = {
     /**
-     * The step at which it would have decided.
+     * The step at which it would have decided; in a stall, that may be after [`RunReport::length`].
      */
     step: number,
     /**
