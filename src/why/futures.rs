@@ -57,7 +57,7 @@ impl Futures {
         match self.failure {
             Failure::Liveness { is_repaired: true, .. } if self.schedule == Schedule::ByTime => {
                 worded!(
-                    "{0}; all faults repaired; up to {1} steps to make progress, more while a long timer runs",
+                    "{0}; all faults repaired; up to {1} steps to make progress, more for a long timer",
                     order,
                     most
                 )
@@ -156,7 +156,7 @@ impl Futures {
         }
     }
 
-    /// True if a goal is not reached. One that has to stay true or to recur is judged by the second half of the
+    /// True if a goal is not reached. One that has to stay true or to recur is judged by the end of the
     /// future, or by its last state if nothing can happen any more.
     fn stalls(
         &self,

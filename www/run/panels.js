@@ -11,12 +11,24 @@
  */
 
 /** @typedef {{draw(diagram: any): void, tell(operation: number): string}} DiagramOverlay */
+/**
+ * A run as its address names it; `work` is its name among the saved runs.
+ * @typedef {Pick<import("./run.js").Run, "frame" | "about" | "scenarioId" | "isModified" | "recoveryLink">
+ *   & {work: string}} AddressedRun
+ */
+/**
+ * The analysis of a violation. While its reduced run is open, the address names the `original`, from which both can be
+ * had again; `isSwitching` while one replaces the other.
+ * @typedef {{property: string, original: AddressedRun | null, isSwitching: boolean}} ShownAnalysis
+ */
 
 export class Panels {
   /** The id of the open panel; empty if none is. */
   current = "";
   /** What the open panel draws on the space-time diagram. @type {DiagramOverlay | null} */
   overlay = null;
+  /** What is shown in place of the stage. @type {ShownAnalysis | null} */
+  why = null;
 
   /** @param {import("./run-page.js").RunPage} page */
   constructor(page) {
@@ -32,6 +44,11 @@ export class Panels {
   setOverlay(overlay) {
     this.overlay = overlay;
     this.page.changed();
+  }
+
+  /** @param {ShownAnalysis | null} why */
+  setWhy(why) {
+    this.why = why;
   }
 
   /** Called by whoever shows the panels. @param {string} id */

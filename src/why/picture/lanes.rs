@@ -142,7 +142,7 @@ impl Lanes<'_> {
         self.rows.iter().find(|row| row.0 == lane).map(|row| row.1)
     }
 
-    /// Steps of the network lie above the first lane. `None` for a lane that is left out, and beyond the axis.
+    /// Steps of the network lie above the first lane. `None` for a lane that is left out, or off the axis.
     fn point(&self, step: u32) -> Option<Point> {
         if step > self.scene.axis.length() {
             return None;

@@ -64,7 +64,7 @@ export function create(host, app) {
     const shown = new URLSearchParams({
       ...(app.run.view !== "figure" && { view: app.run.view }),
       // A part of the run may end before its violation.
-      ...(app.why && isWhole && { why: app.why.property }),
+      ...(app.panels.why && isWhole && { why: app.panels.why.property }),
     }).toString();
     const encoded = link && `${pageAddress()}${shown && `?${shown}`}#${link}`;
     // Others cannot open a page that was read from a disk.

@@ -9,7 +9,7 @@ export class RunPair {
   /** @type {ReturnType<typeof setAside> | null} */
   #other = null;
   #originalBranch;
-  /** The original, while the reduced run is open. @type {import("../../run/app.js").AddressedRun | null} */
+  /** The original, while the reduced run is open. @type {import("../../run/panels.js").AddressedRun | null} */
   original = null;
 
   /** @param {App} app */

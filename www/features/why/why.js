@@ -113,7 +113,7 @@ export class WhyView {
     this.#goToViolation();
     app.playback.invite(false);
     this.#host.hidden = false;
-    app.why = this;
+    app.panels.setWhy(this);
     if (this.#isSuspended) this.analysis.setRunning(true);
     this.#isSuspended = false;
     this.#update();
@@ -131,7 +131,7 @@ export class WhyView {
     if (this.#host.hidden) return;
     if (this.#host.contains(document.activeElement)) document.getElementById("bar")?.focus({ preventScroll: true });
     this.#host.hidden = true;
-    this.app.why = null;
+    this.app.panels.setWhy(null);
     this.notice = null;
     this.app.changed();
   }

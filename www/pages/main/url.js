@@ -54,8 +54,8 @@ async function openFromAddress(app, overlays) {
   else await run.openScenario(DEFAULT_SCENARIO);
 }
 
-/** @param {App} app @param {Omit<import("../../run/app.js").AddressedRun, "work">} run */
-function addressOf({ run: { view }, lesson, why }, run) {
+/** @param {App} app @param {Omit<import("../../run/panels.js").AddressedRun, "work">} run */
+function addressOf({ run: { view }, lesson, panels: { why } }, run) {
   const { index } = run.frame.cursor;
   const query = new URLSearchParams(pageSettings());
   let hash = "";
@@ -80,7 +80,7 @@ function addressOf({ run: { view }, lesson, why }, run) {
  * @param {(error: import("../../core/types.js").CoreError) => void} onError
  */
 export function followAddress(app, overlays, onError) {
-  const { run, playback } = app;
+  const { run, playback, panels } = app;
   /** The address that was last opened or written. */
   let known = "";
   /** The number of addresses that are being opened. */
@@ -95,12 +95,12 @@ export function followAddress(app, overlays, onError) {
     timer = navigations ? window.setTimeout(write, FOLLOWS_MS) : 0;
     // The last action has no link yet; `saved` follows when it has.
     if (timer || !run.frame || run.isDirty) return;
-    const named = app.why?.original ?? { ...run, work: app.savedRuns.name };
+    const named = panels.why?.original ?? { ...run, work: app.savedRuns.name };
     /** @type {State} */
     const state = { work: named.isModified ? named.work : "", plays: playback.playing };
     try {
-      history[isNew || (isOriginal && !app.why) ? "pushState" : "replaceState"](state, "", addressOf(app, named));
-      isOriginal = !isNew && named === app.why?.original;
+      history[isNew || (isOriginal && !panels.why) ? "pushState" : "replaceState"](state, "", addressOf(app, named));
+      isOriginal = !isNew && named === panels.why?.original;
       known = location.href;
     } catch {
       // A page from a file or in a sandbox has no address of its own, and one that changes too often must wait.
@@ -109,7 +109,7 @@ export function followAddress(app, overlays, onError) {
   // The run that is left keeps its last step.
   app.on("closing", () => navigations || write());
   // An address that was navigated to is right already.
-  app.on("open", ({ isSame, replaces }) => navigations || write(!isSame && !replaces && !app.why?.isSwitching));
+  app.on("open", ({ isSame, replaces }) => navigations || write(!isSame && !replaces && !panels.why?.isSwitching));
   // A reload must find this tab's entry, also right after it has parted from another tab's.
   app.on("saved", () => app.savedRuns.name && app.savedRuns.name !== history.state?.work && write());
   app.on(["change", "play", "saved"], () => {
