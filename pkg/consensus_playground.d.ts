@@ -3783,6 +3783,15 @@ export class Playground {
 declare function __wbg_reset_state(): void;
 
 /**
+ * Lets scenarios and links name the module in this file. Returns the text of an empty scenario of it, whose
+ * last word is the module's name with its hash.
+ *
+ * # Errors
+ * Why the file is no such module.
+ */
+export function addModule(file: Uint8Array | number[]): string;
+
+/**
  * Reads a teacher's task, or a student's answer to it, from a protocol's text.
  *
  * # Errors
@@ -3964,6 +3973,7 @@ export interface InitOutput {
     readonly __wbg_explorer_free: (a: number, b: number) => void;
     readonly __wbg_judging_free: (a: number, b: number) => void;
     readonly __wbg_playground_free: (a: number, b: number) => void;
+    readonly addModule: (a: number, b: number) => [number, number, number, number];
     readonly assignmentOf: (a: number, b: number) => [number, number, number];
     readonly bandsOf: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly benchmarkActions: (a: number, b: number, c: number) => [number, number, number, number];
