@@ -915,7 +915,7 @@ export type Hunt = {
      */
     protocol: string,
     /**
-     * The rule's.
+     * The rule's; or the counterexample's own, if it is found with all rules on.
      */
     rule: string,
     /**
@@ -1007,7 +1007,7 @@ export type KnownCounterexample = {
      */
     form: SearchForm,
     /**
-     * Its scenario's lines without the protocol; the rules that are off share the last one.
+     * Its scenario's lines without the protocol; the rules that are off share one.
      */
     header: Array<string>,
     /**
@@ -2130,7 +2130,8 @@ export type SearchReport = {
  */
 export type SessionError = {
     /**
-     * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched.
+     * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched; `module` for a
+     * file that `addModule` must be given.
      */
     kind: string,
     /**
