@@ -191,7 +191,7 @@ export default {
   "explore.known.go": "Find this run and play it",
   "explore.known.nodes": "The known counterexample has {nodes|node|nodes}.",
   "explore.known.alsoOff": "This search also switches off: {names}.",
-  "explore.known.noRule": "nothing: {name}",
+  "explore.known.noRule": "(all rules on) {name}",
   "explore.known.allOn": "With every rule on",
   "explore.known.allOnText": "This counterexample occurs with every rule on.",
   "explore.known.title": "Without the rule “{rule}”",
