@@ -31,8 +31,7 @@ const FIRST_SIGNS = ["pointermove", "pointerdown", "keydown", "focusin"];
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @type {App} */
-const app = new App(engine, async (missing) => (await overlays.load()).requestModule(app, missing));
+const app = new App(engine);
 const overlays = new OverlayLoader(
   app,
   () => import("./pages/main/overlays.js"),
@@ -40,13 +39,13 @@ const overlays = new OverlayLoader(
 );
 applyTheme(app.theme);
 const booted = boot();
-// A file can be dropped anywhere and at any time.
+// A history or a scenario can be dropped anywhere and at any time.
 takeDrops((dropped, { dataTransfer }) => {
   const entry = dataTransfer?.items[0]?.webkitGetAsEntry?.();
   const file = entry?.isDirectory ? /** @type {FileSystemDirectoryEntry} */ (entry) : dropped;
   booted
     .then(() => overlays.load())
-    .then(() => app.emit("file", file))
+    .then(({ openDropped }) => openDropped(app, file))
     .catch((error) => app.reportNotFetched(error));
 });
 

@@ -193,8 +193,7 @@ pub(super) fn definition<P: Protocol>() -> Result<Definition, Error> {
 }
 
 fn sheet_problem(sheet: &Sheet) -> Option<String> {
-    // Released programs were free to choose the id of modules.
-    if protocols::find(sheet.id).is_some() && sheet.id != protocols::wasm::ID {
+    if protocols::find(sheet.id).is_some() {
         return Some("a built-in protocol has this id; expected another".to_owned());
     }
     let (nodes, (fewest, most)) = (sheet.nodes_default, sheet.nodes_range);

@@ -10,7 +10,6 @@ mod glossary;
 mod histories;
 mod input;
 mod known_designs;
-mod modules;
 mod nodes;
 #[cfg(feature = "parallel")]
 mod parallel;
