@@ -915,7 +915,7 @@ export type Hunt = {
      */
     protocol: string,
     /**
-     * The rule's.
+     * The rule's; or the counterexample's own, if it is found with all rules on.
      */
     rule: string,
     /**
@@ -1007,7 +1007,7 @@ export type KnownCounterexample = {
      */
     form: SearchForm,
     /**
-     * Its scenario's lines without the protocol; the rules that are off share the last one.
+     * Its scenario's lines without the protocol; the rules that are off share one.
      */
     header: Array<string>,
     /**
@@ -2130,7 +2130,8 @@ export type SearchReport = {
  */
 export type SessionError = {
     /**
-     * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched.
+     * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched; `module` for a
+     * file that `addModule` must be given.
      */
     kind: string,
     /**
@@ -3783,6 +3784,15 @@ export class Playground {
 declare function __wbg_reset_state(): void;
 
 /**
+ * Lets scenarios and links name the module in this file. Returns the text of an empty scenario of it, whose
+ * last word is the module's name with its hash.
+ *
+ * # Errors
+ * Why the file is no such module.
+ */
+export function addModule(file: Uint8Array | number[]): string;
+
+/**
  * Reads a teacher's task, or a student's answer to it, from a protocol's text.
  *
  * # Errors
@@ -3964,6 +3974,7 @@ export interface InitOutput {
     readonly __wbg_explorer_free: (a: number, b: number) => void;
     readonly __wbg_judging_free: (a: number, b: number) => void;
     readonly __wbg_playground_free: (a: number, b: number) => void;
+    readonly addModule: (a: number, b: number) => [number, number, number, number];
     readonly assignmentOf: (a: number, b: number) => [number, number, number];
     readonly bandsOf: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly benchmarkActions: (a: number, b: number, c: number) => [number, number, number, number];

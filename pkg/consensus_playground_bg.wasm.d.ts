@@ -4,6 +4,7 @@ export const memory: WebAssembly.Memory;
 export const __wbg_explorer_free: (a: number, b: number) => void;
 export const __wbg_judging_free: (a: number, b: number) => void;
 export const __wbg_playground_free: (a: number, b: number) => void;
+export const addModule: (a: number, b: number) => [number, number, number, number];
 export const assignmentOf: (a: number, b: number) => [number, number, number];
 export const bandsOf: (a: number, b: number, c: number, d: number) => [number, number, number];
 export const benchmarkActions: (a: number, b: number, c: number) => [number, number, number, number];

@@ -2,6 +2,7 @@
 //! protocol's code is a module of its own, fetched when the first scenario asks for it, and so is the code
 //! that judges histories.
 
+use std::cell::Cell;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Code that was asked for and is not there.
@@ -49,4 +50,19 @@ pub fn take_missing() -> Option<Missing> {
         JUDGE => Some(Missing::Judge),
         place => Some(Missing::Protocol((place - 1) as u8)),
     }
+}
+
+thread_local! {
+    static MISSING_FILE: Cell<Option<String>> = const { Cell::new(None) };
+}
+
+/// Notes that a scenario names a user's module whose file has not been added.
+pub(crate) fn ask_for_file(reference: &str) {
+    MISSING_FILE.set(Some(reference.to_owned()));
+}
+
+/// The name of that module, if one was asked for since the last call.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn take_missing_file() -> Option<String> {
+    MISSING_FILE.take()
 }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use consensus_playground::protocols::REGISTRY;
 
-const FOLDERS: [&str; 6] = ["src", "crates", "xtask", "www", "tests", "benches"];
+const FOLDERS: [&str; 7] = ["src", "crates", "modules", "xtask", "www", "tests", "benches"];
 const FILE_LINES_MAX: usize = 600;
 const RUST_COLUMNS_MAX: usize = 110;
 
@@ -304,13 +304,23 @@ fn sentences(value: &serde_json::Value, into: &mut BTreeSet<String>) {
     }
 }
 
+/// A table of words/zh/, with the entries of the one that it includes; null if there is none.
+fn table(name: &str) -> serde_json::Value {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("words/zh/{name}.json"));
+    let Ok(text) = fs::read_to_string(path) else { return serde_json::Value::Null };
+    let mut own: serde_json::Value =
+        serde_json::from_str(&text).unwrap_or_else(|error| panic!("words/zh/{name}.json: {error}"));
+    if let Some(base) = own["includes"].as_str().map(table) {
+        for section in ["names", "words"] {
+            let entries = base[section].as_object().unwrap().clone();
+            own[section].as_object_mut().unwrap().extend(entries);
+        }
+    }
+    own
+}
+
 #[test]
 fn every_sheet_is_said_in_chinese() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("words/zh");
-    let table = |name: &str| -> serde_json::Value {
-        let text = fs::read_to_string(root.join(format!("{name}.json"))).unwrap_or_default();
-        serde_json::from_str(&text).unwrap_or_else(|error| panic!("words/zh/{name}.json: {error}"))
-    };
     let common = table("common");
     let mut missing = Vec::new();
     for entry in REGISTRY {
@@ -413,27 +423,27 @@ fn templates(text: &str) -> impl Iterator<Item = String> {
 
 #[test]
 fn every_sentence_with_a_template_is_said_in_chinese() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("words/zh");
     let keys = |name: &str| -> BTreeSet<String> {
-        let text = fs::read_to_string(root.join(format!("{name}.json"))).unwrap_or_default();
-        let table: serde_json::Value = serde_json::from_str(&text).unwrap_or_default();
+        let table = table(name);
         table["words"].as_object().into_iter().flatten().map(|(key, _)| key.clone()).collect()
     };
     let common = keys("common");
+    // Some shared code speaks only of source code or of modules.
+    let user_defined = &keys("written") | &keys("wasm");
     let (mut missing, mut count) = (Vec::new(), 0);
     let is_core = |source: &&Source| {
-        source.is_below(&["src/", "crates/consistency/", "crates/language/"])
+        source.is_below(&["src/", "crates/consistency/", "crates/language/", "crates/sandbox/"])
             && source.path != "src/model/phrase.rs"
     };
     for source in sources().iter().filter(is_core) {
         let protocol =
             source.path.strip_prefix("src/protocols/").and_then(|rest| rest.split('/').next());
-        // The language and its editor speak of written protocols only.
-        let own = keys(if source.is_below(&["src/why/"]) {
-            "why"
-        } else {
-            protocol.unwrap_or("written")
-        });
+        let own = match protocol {
+            Some(protocol) => keys(protocol),
+            None if source.is_below(&["src/why/"]) => keys("why"),
+            None if source.is_below(&["crates/sandbox/"]) => keys("wasm"),
+            None => user_defined.clone(),
+        };
         // A template of signs alone is the same in every language.
         for template in templates(&source.text).filter(|text| text.contains(char::is_alphabetic)) {
             count += 1;

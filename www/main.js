@@ -31,7 +31,8 @@ const FIRST_SIGNS = ["pointermove", "pointerdown", "keydown", "focusin"];
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-const app = new App(engine);
+/** @type {App} */
+const app = new App(engine, async (missing) => (await overlays.load()).requestModule(app, missing));
 const overlays = new OverlayLoader(
   app,
   () => import("./pages/main/overlays.js"),
@@ -39,13 +40,13 @@ const overlays = new OverlayLoader(
 );
 applyTheme(app.theme);
 const booted = boot();
-// A history or a scenario can be dropped anywhere and at any time.
+// A file can be dropped anywhere and at any time.
 takeDrops((dropped, { dataTransfer }) => {
   const entry = dataTransfer?.items[0]?.webkitGetAsEntry?.();
   const file = entry?.isDirectory ? /** @type {FileSystemDirectoryEntry} */ (entry) : dropped;
   booted
     .then(() => overlays.load())
-    .then(({ openDropped }) => openDropped(app, file))
+    .then(() => app.emit("file", file))
     .catch((error) => app.reportNotFetched(error));
 });
 

@@ -36,7 +36,7 @@ const replace = replacing({
  * and they pack better.
  */
 const LATER = [
-  ...["overlays", "panels", "forms"].map((name) => `pages/main/${name}`),
+  ...["overlays", "panels", "forms", "modules"].map((name) => `pages/main/${name}`),
   ...["explore", "share", "course", "editor"].map((name) => `features/${name}/${name}`),
   "features/scenarios/scenario",
   "features/code/code",

@@ -5,6 +5,9 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { root } from "./replace.mjs";
 
+/** The licences of the libraries in the built-in node module and its interpreter. */
+export const LICENCES = "pkg/modules/LICENSES.txt";
+
 /** Every file of a folder whose name ends so, by its path. */
 const files = (folder, end) =>
   readdirSync(join(root, folder), { recursive: true })
@@ -22,11 +25,11 @@ export const wordTables = () => files("words/zh", ".json");
 
 /** Everything that www/single-file/files.js can be asked for. */
 export function packedFiles() {
-  // The page of people's own programs is not among them.
-  const modules = files("pkg", ".wasm").filter((path) => !path.startsWith("pkg/programs/"));
+  // The page of people's own programs is not among them, and the built-in node module is inside its protocol's code.
+  const modules = files("pkg", ".wasm").filter((path) => !/^pkg\/(programs|modules)\//.test(path));
   const packed = new Map(modules.map((path) => [path, readFileSync(join(root, path))]));
   const lists = ["words/terms.json", "pkg/scenarios.json", "pkg/lessons.json", "pkg/thumbnails.json"];
-  const others = [...files("course", ""), ...wordTables(), ...lists];
+  const others = [...files("course", ""), ...wordTables(), ...lists, LICENCES];
   const texts = Object.fromEntries(others.map((path) => [path, readFileSync(join(root, path), "utf8")]));
   packed.set("texts.json", JSON.stringify({ ...scenarioTexts(), ...texts }));
   return packed;

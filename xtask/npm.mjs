@@ -6,7 +6,7 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { lettersOf, packedFiles, scenarioTexts, wordTables } from "./letters.mjs";
+import { LICENCES, lettersOf, packedFiles, scenarioTexts, wordTables } from "./letters.mjs";
 import { EMBEDDED, glue, licensed, replacing, root, shared } from "./replace.mjs";
 
 const [out, site = ""] = process.argv.slice(2);
@@ -33,6 +33,7 @@ for (const name of ["consensus_playground.js", "consensus_playground_bg.wasm.d.t
 const types = readFileSync(join(root, "pkg/consensus_playground.d.ts"), "utf8");
 writeFileSync(join(out, "consensus_playground.d.ts"), types.replace(/^\s*\[Symbol\.dispose\].*\n/gm, ""));
 for (const name of ["LICENSE-MIT", "LICENSE-APACHE"]) copyFileSync(join(root, name), join(out, name));
+copyFileSync(join(root, LICENCES), join(out, "LICENSE-THIRD-PARTY"));
 const own = (from, to = from) => copyFileSync(join(root, "xtask/npm", from), join(out, to));
 own("README.md");
 own("node.js");
@@ -46,8 +47,8 @@ for (const [protocol, texts] of scenarios)
 const tables = wordTables();
 for (const path of tables) copyFileSync(join(root, path), join(out, path));
 
-/** Judging, searching and the course belong to the page. */
-const isEmbedded = (path) => !/part_(judge|explore|course)/.test(path);
+/** Searching and the course belong to the page. The checkers stay, for scenarios with `expect history`. */
+const isEmbedded = (path) => !/part_(explore|course)/.test(path);
 // Each address whole, as bundlers want them.
 const table = (entries) =>
   entries

@@ -23,7 +23,7 @@ export const shared = {
 
 /** The style sheets that `addStyles` loads, below www/. In a bundle they keep only their file names. */
 export const LAZY_STYLES = [
-  ...["history", "course", "explore", "editor"].map((name) => `features/${name}/${name}.css`),
+  ...["history", "course", "explore", "editor", "modules"].map((name) => `features/${name}/${name}.css`),
   "ui/search-report.css",
   "features/code/code.css",
   "pages/main/forms.css",
@@ -104,7 +104,8 @@ export const glue = (path) => ({
         /let deferred\d+_0;\s*let deferred\d+_1;\s*try \{((?:(?!deferred)[^])*?ret = wasm\..*)[^]*?__wbindgen_free\(deferred.*\s*\}/g,
         "$1\nreturn stringOrThrow(ret);",
       )
-      .replace(/let ret;\s*(__wbg_call_guard\(\);)\s*ret =/g, "$1 const ret =") + GLUE_HELPERS,
+      .replace(/let ret;\s*(__wbg_call_guard\(\);)\s*ret =/g, "$1 const ret =")
+      .replace(/const ret = (wasm\..*);\s*return (\w+OrThrow)\(ret\);/g, "return $2($1);") + GLUE_HELPERS,
 });
 
 /** A module whose function has the text of a style sheet, for a sheet that is made by a script. */

@@ -1,1 +1,1 @@
-import{v as n}from"./shared-compare-course-editor-explore-forms-open-overlays-panels-scenario-share-why.js";import{_a as r,ga as e}from"./shared.js";function a(o,p=document.body){let t=e("dialog",{...o,onkeydown:n,onclose:()=>t.remove()});return p.appendChild(t)}function l(o){try{return`compare.html${r()}#${o.run.playground.link(!0).replace(/^#/,"")}`}catch{return`compare.html${r()}`}}export{a,l as b};
+import{bb as r}from"./shared.js";function n(t){try{return`compare.html${r()}#${t.run.playground.link(!0).replace(/^#/,"")}`}catch{return`compare.html${r()}`}}export{n as a};

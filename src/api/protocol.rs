@@ -193,7 +193,8 @@ pub(super) fn definition<P: Protocol>() -> Result<Definition, Error> {
 }
 
 fn sheet_problem(sheet: &Sheet) -> Option<String> {
-    if protocols::find(sheet.id).is_some() {
+    // Released programs were free to choose the id of modules.
+    if protocols::find(sheet.id).is_some() && sheet.id != protocols::wasm::ID {
         return Some("a built-in protocol has this id; expected another".to_owned());
     }
     let (nodes, (fewest, most)) = (sheet.nodes_default, sheet.nodes_range);

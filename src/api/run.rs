@@ -61,6 +61,17 @@ impl Run {
         Run::checked(scenario, &lines)
     }
 
+    /// Starts a cluster of the WebAssembly module in this file (`docs/modules.md`). From then on, scenarios
+    /// and links can name the module as the first line of [`Run::text`] does.
+    ///
+    /// # Errors
+    /// What the file lacks.
+    pub fn from_module(file: &[u8]) -> Result<Run, Error> {
+        let added = crate::protocols::wasm::add_module(file);
+        let definition = added.map_err(|why| Error::new(ErrorKind::Protocol, why))?;
+        Run::replayed(Scenario::defined(definition))
+    }
+
     /// Opens a built-in scenario, such as `raft/figure-8`, at its end.
     ///
     /// # Errors

@@ -22,7 +22,7 @@ pub(super) const ENDS: &str = "It ends with 0 if the search was complete and fou
 /// The arguments of `explore`.
 #[derive(Args)]
 pub(super) struct ExploreArguments {
-    /// A scenario or a protocol (by name or file), spec_two_phase_commit or spec_paxos.
+    /// A scenario or a protocol (by name, or a .txt, .py or .wasm file), spec_two_phase_commit or spec_paxos.
     pub what: String,
     /// The number of nodes (for the two specifications: resource managers or acceptors).
     #[arg(long)]
@@ -253,8 +253,13 @@ fn hunt_of(arguments: &ExploreArguments) -> Result<Option<Hunt<'static>>, BadInp
             found => found.map(Some).ok_or_else(|| no_rule(example.sheet(), rule)),
         };
     }
+    if input::is_program(Path::new(&arguments.what)) {
+        return Err(
+            format!("--counterexample: none is stored for a file; use --without {rule}").into()
+        );
+    }
     let Some((_, entry)) = protocols::find(&arguments.what) else {
-        let names: Vec<&str> = REGISTRY.iter().map(|entry| entry.sheet().id).collect();
+        let names: Vec<&str> = REGISTRY.iter().map(protocols::Entry::id).collect();
         let (names, what) = (names.join(", "), &arguments.what);
         return Err(BadInput(format!(
             "--counterexample: expected a protocol ({names}), found “{what}”"
@@ -280,10 +285,10 @@ fn scenario_of(arguments: &ExploreArguments) -> Result<Scenario, BadInput> {
             input::scenario(Path::new(&arguments.what))?
         }
         None => {
-            let names: Vec<&str> = REGISTRY.iter().map(|entry| entry.sheet().id).collect();
+            let names: Vec<&str> = REGISTRY.iter().map(protocols::Entry::id).collect();
             return Err(BadInput(format!(
-                "expected a scenario's file, spec_two_phase_commit, spec_paxos or a protocol ({}), \
-                 found “{}”",
+                "expected a scenario's file, spec_two_phase_commit, spec_paxos or a protocol ({}, \
+                 raft-rs), found “{}”",
                 names.join(", "),
                 arguments.what
             )));

@@ -189,7 +189,7 @@ pub(super) fn is_scenario(text: &str) -> bool {
     let mut lines = text.lines().map(|line| line.split(" #").next().unwrap_or_default().trim());
     let first = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
     let words: Vec<&str> = first.unwrap_or_default().split_whitespace().collect();
-    matches!(words[..], ["protocol", _] | ["protocol", "written", _])
+    matches!(words[..], ["protocol", _] | ["protocol", "written" | "wasm", _])
 }
 
 /// `<code class="language-consensus">…</code>`, as generators write such a block, and what looks like one.

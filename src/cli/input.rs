@@ -3,13 +3,14 @@
 use std::io::{Error, ErrorKind, Read};
 use std::path::Path;
 
+use consensus_playground::protocols::wasm;
 use consensus_playground::protocols::written::{DESIGNS, EXAMPLES, UNLISTED};
 use consensus_playground::scenario::bounds::TEXT_BYTES_MAX;
 use consensus_playground::scenario::presets::{self, Preset};
 use consensus_playground::scenario::{Scenario, program, text};
 use stdx::text_file;
 
-use super::{BadInput, names, terminal};
+use super::{BadInput, modules, names, terminal};
 
 /// Reads a scenario from a file, or from standard input where the file is `-`. A name that no file has may be
 /// that of a shipped scenario.
@@ -19,6 +20,9 @@ pub(super) fn scenario(file: &Path) -> Result<Scenario, BadInput> {
 
 /// As [`scenario`], with the line of each step.
 pub(super) fn scenario_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), BadInput> {
+    if modules::is_module(file) {
+        return Ok((modules::scenario(file)?, Vec::new()));
+    }
     let source = match shipped(file) {
         Some(preset) => preset.text.to_owned(),
         None => read(file, TEXT_BYTES_MAX, "a scenario")
@@ -38,9 +42,9 @@ pub(super) fn scenario_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), B
     })
 }
 
-/// True if a file holds a protocol's text alone.
+/// True if a file holds a protocol alone: source code, or a module.
 pub(super) fn is_program(file: &Path) -> bool {
-    file.extension().is_some_and(|ending| ending == "py")
+    file.extension().is_some_and(|ending| ending == "py") || modules::is_module(file)
 }
 
 /// True if a scenario can be looked for there: a file, standard input, or a name.
@@ -50,6 +54,9 @@ pub(super) fn is_scenario(file: &Path) -> bool {
 
 /// A scenario without steps for the example of that name, unless a file has it.
 pub(super) fn example(name: &str) -> Option<Scenario> {
+    if name == wasm::BUILT_IN && !Path::new(name).is_file() {
+        return text::parse(&format!("protocol {} {name}", wasm::ID)).ok();
+    }
     let mut all = EXAMPLES.iter().chain(&DESIGNS).chain(UNLISTED);
     let (_, source) = all.find(|(known, _)| *known == name && !Path::new(name).is_file())?;
     program::read(source).ok()
@@ -72,15 +79,13 @@ fn perhaps(file: &Path) -> String {
     }
 }
 
-/// Reads a text of at most so many bytes; `what` says what it holds.
-pub(super) fn read(file: &Path, most: usize, what: &str) -> Result<String, BadInput> {
+/// Reads a file up to a limit.
+pub(super) fn bytes(file: &Path, limit: u64) -> Result<Vec<u8>, BadInput> {
     let name = file.display();
     let bad = |error: Error| match error.kind() {
         ErrorKind::NotFound => BadInput(format!("{name}: there is no such file")),
         _ => BadInput(format!("{name}: {error}")),
     };
-    // UTF-16 takes two bytes for what is one in UTF-8. One more is enough to know that it is too long.
-    let limit = 2 * most as u64 + 3;
     let mut bytes = Vec::new();
     if file == Path::new("-") {
         std::io::stdin().take(limit).read_to_end(&mut bytes).map_err(bad)?;
@@ -88,6 +93,14 @@ pub(super) fn read(file: &Path, most: usize, what: &str) -> Result<String, BadIn
         let opened = std::fs::File::open(file).map_err(bad)?;
         opened.take(limit).read_to_end(&mut bytes).map_err(bad)?;
     }
+    Ok(bytes)
+}
+
+/// Reads a text of at most so many bytes; `what` says what it holds.
+pub(super) fn read(file: &Path, most: usize, what: &str) -> Result<String, BadInput> {
+    // UTF-16 takes two bytes for what is one in UTF-8. One more is enough to know that it is too long.
+    let limit = 2 * most as u64 + 3;
+    let (name, bytes) = (file.display(), bytes(file, limit)?);
     let too_long = || BadInput(format!("{name}: {what} has at most {most} bytes"));
     if bytes.len() as u64 == limit {
         return Err(too_long());

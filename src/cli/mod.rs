@@ -12,6 +12,7 @@ mod input;
 #[cfg(unix)]
 mod live;
 mod memory;
+mod modules;
 mod names;
 mod nodes;
 #[cfg(feature = "parallel")]
@@ -62,7 +63,7 @@ enum Command {
     Serve(ServeArguments),
     /// Run a scenario and print what happens.
     Run {
-        /// The scenario's file or name, such as raft/figure-8, or `-` for standard input.
+        /// A scenario's name, such as raft/figure-8; a .txt, .py or .wasm file; or `-` for standard input.
         #[arg(required_unless_present = "link", conflicts_with = "link")]
         file: Option<PathBuf>,
         /// A share link instead of a file.
@@ -169,7 +170,7 @@ fn command() -> clap::Command {
             Some(_) => command,
             None => command.after_help(ENDS),
         };
-        names::completed(command)
+        names::completed(modules::with_option(command))
     })
 }
 
@@ -177,11 +178,12 @@ fn command() -> clap::Command {
 pub fn main() -> ExitCode {
     CompleteEnv::with_factory(command).var(names::ASKS).complete();
     let matches = command().try_get_matches();
-    let arguments = match matches.and_then(|matches| Arguments::from_arg_matches(&matches)) {
-        Ok(arguments) => arguments,
-        Err(error) => return usage(&error),
-    };
-    let result = match arguments.command {
+    let (arguments, matches) =
+        match matches.and_then(|it| Ok((Arguments::from_arg_matches(&it)?, it))) {
+            Ok(parsed) => parsed,
+            Err(error) => return usage(&error),
+        };
+    let result = modules::add_named(&matches).and_then(|()| match arguments.command {
         None => run_server(&arguments.serve),
         Some(Command::Serve(serve)) => run_server(&serve),
         Some(Command::Run { file, link, json, mermaid, history }) => {
@@ -199,7 +201,7 @@ pub fn main() -> ExitCode {
         Some(Command::Test(arguments)) => nodes::test(&arguments),
         Some(Command::Trace(arguments)) => nodes::trace(&arguments),
         Some(Command::Completions { shell }) => names::completions(shell, &command()),
-    };
+    });
     match result {
         Ok(Ending::Held) => ExitCode::SUCCESS,
         Ok(Ending::Failed) => ExitCode::from(1),

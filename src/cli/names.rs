@@ -11,7 +11,7 @@ use clap_complete::engine::{
     ArgValueCompleter, CompletionCandidate, PathCompleter, ValueCompleter,
 };
 use clap_complete::env::Shells;
-use consensus_playground::protocols::{self, REGISTRY};
+use consensus_playground::protocols::{self, REGISTRY, wasm};
 use consensus_playground::scenario::{presets, text};
 use serde_json::json;
 
@@ -34,7 +34,9 @@ pub(super) enum Shell {
 
 /// Lists the shipped scenarios of one protocol or of all.
 pub(super) fn list(protocol: Option<&str>, as_json: bool) -> Result<Ending, BadInput> {
-    if let Some(name) = protocol
+    // The scenarios of modules are named after the built-in one.
+    let protocol = protocol.map(|name| if name == wasm::ID { wasm::BUILT_IN } else { name });
+    if let Some(name) = protocol.filter(|name| *name != wasm::BUILT_IN)
         && protocols::find(name).is_none()
     {
         let names: Vec<&str> = REGISTRY.iter().map(protocols::Entry::id).collect();
@@ -103,7 +105,7 @@ pub(super) fn completed(command: Command) -> Command {
 }
 
 fn protocol_names(begun: &OsStr) -> Vec<CompletionCandidate> {
-    beginning(begun, REGISTRY.iter().map(protocols::Entry::id))
+    beginning(begun, REGISTRY.iter().map(protocols::Entry::id).chain([wasm::BUILT_IN]))
 }
 
 fn scenario_names(begun: &OsStr) -> Vec<CompletionCandidate> {

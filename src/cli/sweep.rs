@@ -31,7 +31,7 @@ pub(super) const ENDS: &str = "Each seed gives two runs. The first has random fa
 /// The arguments of `sweep`.
 #[derive(Args)]
 pub(super) struct SweepArguments {
-    /// The name of a protocol or an example, such as raft or kafka, or a source file such as election.py.
+    /// The name of a protocol or an example, such as raft or kafka, or a file: election.py, node.wasm.
     protocol: String,
     /// The seeds, such as 1..200; both ends are included.
     #[arg(long, default_value = "1..200")]
@@ -84,8 +84,8 @@ pub(super) fn sweep(arguments: &SweepArguments) -> Result<Ending, BadInput> {
             let names: Vec<&str> = protocols::REGISTRY.iter().map(protocols::Entry::id).collect();
             let names = names.join(", ");
             return Err(format!(
-                "there is no protocol “{protocol}”; expected a source file such as election.py, or one \
-                 of: {names}"
+                "there is no protocol “{protocol}”; expected a file such as election.py or node.wasm, \
+                 raft-rs, or one of: {names}"
             )
             .into());
         }
@@ -150,10 +150,13 @@ pub(super) fn sweep(arguments: &SweepArguments) -> Result<Ending, BadInput> {
 fn tell(protocol: &str, without: &[String], option: &str, found: &Found) {
     for (run, link) in &found.failures {
         say!("seed {}: {}", run.seed, run.failure.as_deref().unwrap_or_default());
-        say!("  replay: consensus-playground run --link '{link}'");
+        say!("  replay: {}", super::modules::replay_command(link));
     }
     if !found.failures.is_empty() {
-        say!("`consensus-playground why LINK` reduces a failing run and explains it.");
+        say!(
+            "`consensus-playground why LINK{}` reduces a failing run and explains it.",
+            super::modules::options()
+        );
     }
     say!(
         "{protocol}: {} seeds, {} actions, {} operations answered, {} of {} client histories checked, \

@@ -116,15 +116,15 @@ pub(super) fn why(arguments: &WhyArguments) -> Result<Ending, BadInput> {
             print_run(run, analysis.events(place), place == 0);
             if run.is_reduced {
                 say!(
-                    "Replay: consensus-playground run --link '{}'",
-                    link_of(analysis.scenario(place).clone())
+                    "Replay: {}",
+                    super::modules::replay_command(link_of(analysis.scenario(place).clone()))
                 );
             }
             match escape.as_ref().zip(escape_link.as_ref()) {
                 _ if place > 0 => {}
                 Some((escape, link)) => {
                     say!("Closest escape: {}", escape.summary);
-                    say!("  replay: consensus-playground run --link '{link}'");
+                    say!("  replay: {}", super::modules::replay_command(link));
                 }
                 None => say!("No future that escapes was found."),
             }

@@ -116,7 +116,7 @@ impl<'a> Sweep<'a> {
         self.without.iter().for_each(|rule| off.insert(*rule));
         let mut caveats = self.coverage.caveats(self.scenario.sheet(), config, off);
         caveats.extend(design::caveats(config, &self.reached));
-        let promises = config.source().is_some_and(|source| source.promised().is_some());
+        let promises = config.user_code().is_some_and(|source| source.promised().is_some());
         if promises && !self.has_telling_history {
             let text =
                 "No read returned in a history that was checked, so consistency was not tested.";

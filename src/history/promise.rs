@@ -10,7 +10,7 @@ use consistency::{Model, Verdict};
 /// # Errors
 /// Why such a history cannot be judged.
 pub fn judge_promise(world: &World) -> Result<(Model, Verdict), &'static str> {
-    if world.config().source().is_some_and(|source| source.promised().is_none()) {
+    if world.config().user_code().is_some_and(|source| source.promised().is_none()) {
         return Err("the protocol guarantees its clients no consistency model");
     }
     let promised = world.promises();

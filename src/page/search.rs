@@ -97,7 +97,7 @@ pub(crate) struct KnownCounterexample {
     entry: Hunt<'static>,
     /// Its request as a filled form.
     form: SearchForm,
-    /// Its scenario's lines without the protocol; the rules that are off share the last one.
+    /// Its scenario's lines without the protocol; the rules that are off share one.
     header: Vec<String>,
     /// The goals of its request.
     goals: Vec<&'static str>,
@@ -155,7 +155,7 @@ impl SearchForm {
         // commands.
         let budget = form.budget();
         let has_commands =
-            scenario.config.definition.is_some() && !scenario.sheet().commands.is_empty();
+            scenario.config.source().is_some() && !scenario.sheet().commands.is_empty();
         if has_commands && budget.of(Surprise::Command) == 0 {
             form.budget = by_kind(budget.with(Surprise::Command, 2));
         }
@@ -358,13 +358,15 @@ pub(crate) fn known_counterexamples(
     scenario: &Scenario,
 ) -> Result<Vec<KnownCounterexample>, String> {
     let mut known = Vec::new();
-    for entry in explore::hunts()?.into_iter().filter(|entry| entry.is_about(scenario)) {
+    for entry in explore::all_known()?.into_iter().filter(|entry| entry.is_about(scenario)) {
         let start = text::parse(&entry.text).map_err(|error| error.to_string())?;
         let form = SearchForm::from_request(&entry.request, &explore::options(&start))?;
         let mut lines: Vec<&str> = entry.text.lines().skip(1).collect();
         let off = format!("without {}", values(&lines, "without").join(" "));
-        lines.retain(|line| !line.starts_with("without "));
-        lines.push(&off);
+        if let Some(last) = lines.iter().rposition(|line| line.starts_with("without ")) {
+            lines[last] = &off;
+            lines.retain(|line| !line.starts_with("without ") || *line == off);
+        }
         let (goals, offers) = (values(&entry.request, "goal"), allowed(&entry.request));
         known.push(KnownCounterexample { form, header: owned(&lines), goals, offers, entry });
     }

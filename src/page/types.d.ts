@@ -913,7 +913,7 @@ export type Hunt = {
  */
 protocol: string,
 /**
- * The rule's.
+ * The rule's; or the counterexample's own, if it is found with all rules on.
  */
 rule: string,
 /**
@@ -1005,7 +1005,7 @@ entry: Hunt,
  */
 form: SearchForm,
 /**
- * Its scenario's lines without the protocol; the rules that are off share the last one.
+ * Its scenario's lines without the protocol; the rules that are off share one.
  */
 header: Array<string>,
 /**
@@ -2128,7 +2128,8 @@ isSampled: boolean,
  */
 export type SessionError = {
 /**
- * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched.
+ * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched; `module` for a
+ * file that `addModule` must be given.
  */
 kind: string,
 /**

@@ -13,6 +13,7 @@ mod editing;
 mod explorer;
 mod judging;
 mod lanes;
+mod modules;
 mod opening;
 mod why;
 mod writing;
@@ -157,6 +158,9 @@ fn thrown(mut error: SessionError) -> JsValue {
             error.code = "judge".to_owned();
         }
         None => {}
+    }
+    if let Some(reference) = lazy_modules::take_missing_file() {
+        (error.kind, error.code) = ("module", reference);
     }
     plain(&error).unwrap_or_else(|_| JsValue::from_str(&error.message))
 }

@@ -48,6 +48,8 @@ pub(crate) struct Record {
     pub lines: Vec<u32>,
     /// The timers that source code set and stopped, in a search.
     pub timers: Vec<(NodeId, TimerChange)>,
+    /// The step of a WebAssembly module with its hash, in a search.
+    pub module_step: Option<(u64, super::Opaque)>,
 }
 
 /// What the world tells a handler beyond its node.

@@ -20,6 +20,7 @@ pub(crate) struct Effects {
     pub(crate) executions: Vec<Execution>,
     pub(crate) applied: RuleSet,
     pub(crate) missed: RuleSet,
+    pub(crate) witnessed: u16,
     pub(crate) refused: Option<Phrase>,
     pub(crate) outcomes_used: usize,
     /// These two are the world's, lent for the call.
@@ -134,6 +135,15 @@ impl<'a, P: Protocol> Context<'a, P> {
     pub fn client(&self, number: i64) -> Option<ClientId> {
         let number = u8::try_from(number).ok();
         number.filter(|number| *number < self.chance.clients).map(ClientId)
+    }
+
+    pub(crate) fn client_count(&self) -> u8 {
+        self.chance.clients
+    }
+
+    /// Records the invariants for which a module has reported facts, a bit for each.
+    pub(crate) fn witness(&mut self, invariants: u16) {
+        self.effects.witnessed |= invariants;
     }
 
     /// A setting's value.

@@ -10,6 +10,7 @@ use crate::model::operation::Text;
 use crate::protocol::Opaque;
 use crate::protocol::Sheet;
 use crate::protocol::machine::Machine;
+use crate::protocol::node_module::NodeModule;
 use crate::protocol::source_code::{Debugger, SourceCode};
 #[cfg(not(target_arch = "wasm32"))]
 use crate::protocol::{Protocol, machine::Typed};
@@ -42,6 +43,8 @@ pub struct Definition {
 #[derive(Clone, Default)]
 pub(crate) struct Declarations {
     pub code: Option<Arc<dyn SourceCode>>,
+    /// In place of source code. The text is then its name.
+    pub module: Option<Arc<dyn NodeModule>>,
     /// Only in the copy of a world in which a step is traced.
     pub debugger: Option<Arc<dyn Debugger>>,
     /// The value of `budget(…)`.
@@ -64,27 +67,34 @@ pub(crate) struct Declarations {
     pub misnamed: Vec<Text>,
 }
 
-#[cfg(not(target_arch = "wasm32"))]
 impl Definition {
-    /// The definition by which a scenario carries a protocol that is not in the registry.
-    pub(crate) fn native<P: Protocol>() -> Self {
+    /// One without a text, which declares nothing.
+    pub(crate) fn new(sheet: &'static Sheet, disk: Opaque) -> Self {
         Definition {
             source: "".into(),
             version: 0,
-            sheet: P::sheet(),
+            sheet,
             promised: None,
             has_lies: false,
             is_randomised: false,
             cut: None,
             names: Arc::new([]),
             declarations: Arc::default(),
-            disk: Arc::new(P::Disk::default()),
-            machine: Some(&Typed::<P>(std::marker::PhantomData)),
+            disk,
+            #[cfg(not(target_arch = "wasm32"))]
+            machine: None,
         }
     }
-}
 
-impl Definition {
+    /// The definition by which a scenario carries a protocol that is not in the registry.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn native<P: Protocol>() -> Self {
+        Definition {
+            machine: Some(&Typed::<P>(std::marker::PhantomData)),
+            ..Definition::new(P::sheet(), Arc::new(P::Disk::default()))
+        }
+    }
+
     /// The machine of a native protocol; `None` for a text.
     pub(crate) fn machine(&self) -> Option<&'static dyn Machine> {
         cfg_select! {
@@ -93,7 +103,7 @@ impl Definition {
         }
     }
 
-    /// The text; it ends with a line break.
+    /// The text; it ends with a line break. Of a WebAssembly module, its name.
     pub fn source(&self) -> &Text {
         &self.source
     }

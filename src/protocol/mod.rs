@@ -13,6 +13,7 @@ mod context;
 pub(crate) mod definition;
 pub(crate) mod draws;
 pub(crate) mod machine;
+pub(crate) mod node_module;
 pub(crate) mod observation;
 pub(crate) mod sheet_macros;
 pub(crate) mod source_code;

@@ -42,7 +42,7 @@ pub(crate) struct RecentSteps<'a> {
 
 /// A cluster at one step, with the steps before it.
 pub struct Observation<'a, P: Protocol> {
-    recent: RecentSteps<'a>,
+    pub(crate) recent: RecentSteps<'a>,
     present: &'a dyn Observed,
     protocol: PhantomData<P>,
 }
@@ -92,6 +92,11 @@ impl<'a, P: Protocol> Observation<'a, P> {
     pub(crate) fn received(&self, id: NodeId) -> Option<(NodeId, &'a P::Message)> {
         let (from, to, message, has_arrived) = self.departed()?;
         (to == id && has_arrived).then_some((from, message))
+    }
+
+    /// The sender of the message that left the network in this step.
+    pub(crate) fn sender(&self) -> Option<NodeId> {
+        Some(self.before()?.present.taken(self.present)?.0)
     }
 
     /// The message that left the network in this step: sender, receiver, message, and false if it was lost.

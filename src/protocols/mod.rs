@@ -6,6 +6,7 @@ pub mod bank;
 mod clients;
 mod copies;
 pub mod gossip;
+mod interned;
 pub mod multi_paxos;
 mod parts;
 pub mod paxos;
@@ -18,6 +19,7 @@ pub mod store;
 pub mod three_phase_commit;
 pub mod total_order;
 pub mod two_phase_commit;
+pub mod wasm;
 pub mod written;
 
 use std::marker::PhantomData;
@@ -122,7 +124,7 @@ impl Entry {
 pub const REGISTRY: &[Entry] = &ENTRIES;
 
 /// A value with a name, by which xtask/src/split finds where the protocols' own code begins.
-static ENTRIES: [Entry; 13] = [
+static ENTRIES: [Entry; 14] = [
     entry::<raft::Raft>(),
     entry::<abd::Abd>(),
     entry::<multi_paxos::MultiPaxos>(),
@@ -136,6 +138,7 @@ static ENTRIES: [Entry; 13] = [
     entry::<three_phase_commit::ThreePhaseCommit>(),
     entry::<paxos_commit::PaxosCommit>(),
     entry::<written::Written>(),
+    entry::<wasm::Wasm>(),
 ];
 
 const fn entry<P: Protocol>() -> Entry {

@@ -213,7 +213,9 @@ impl Scenario {
 
     /// An empty scenario of a protocol that a text defines.
     pub fn defined(definition: Definition) -> Self {
-        let protocol = protocols::find(protocols::WRITTEN).map_or(0, |(place, _)| place);
+        let is_module = definition.declarations.module.is_some();
+        let id = if is_module { protocols::wasm::ID } else { protocols::WRITTEN };
+        let protocol = protocols::find(id).map_or(0, |(place, _)| place);
         Scenario::of(protocol, Some(definition))
     }
 
@@ -225,8 +227,8 @@ impl Scenario {
         let mut config = Config { definition, ..default_config(sheet) };
         config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
         // Links rely on the defaults, so only declarations that no released source has may change them.
-        let is_declared =
-            config.design().is_some_and(|it| it.nodes.is_some() || it.budget.is_some());
+        let is_declared = config.module().is_some()
+            || config.design().is_some_and(|it| it.nodes.is_some() || it.budget.is_some());
         config.clients = u8::from(!is_declared || !sheet.operations.is_empty());
         config.network = default_network(&config);
         Scenario {
@@ -252,6 +254,7 @@ impl Scenario {
     }
 
     /// True if its protocol is one that a Rust program brings.
+    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn is_native(&self) -> bool {
         self.config.definition.as_ref().and_then(Definition::machine).is_some()
     }

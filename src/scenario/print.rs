@@ -29,6 +29,9 @@ pub fn print(scenario: &Scenario) -> String {
 fn header(scenario: &Scenario, sheet: &Sheet) -> Vec<String> {
     let (config, default) = (&scenario.config, scenario.defaults());
     let mut lines = vec![format!("protocol {}", sheet.id)];
+    if let Some(module) = config.module().and(config.definition.as_ref()) {
+        lines[0] += &format!(" {}", module.source());
+    }
     let mut line = |text: String| lines.push(text);
     for (language, words) in &scenario.title {
         line(format!("title{} {words}", language.suffix()));

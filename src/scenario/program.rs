@@ -132,8 +132,7 @@ pub fn read(text: &str) -> Result<Scenario, TextError> {
 
 /// The lines that carry a protocol's text; none where it is defined in code.
 pub(super) fn lines(scenario: &Scenario) -> Vec<String> {
-    let Some(definition) = scenario.config.definition.as_ref().filter(|_| !scenario.is_native())
-    else {
+    let Some(definition) = scenario.config.source() else {
         return Vec::new();
     };
     let keyword = match definition.version() {

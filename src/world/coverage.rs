@@ -23,6 +23,8 @@ pub struct Coverage {
     /// By their numbers among all kinds of operation.
     operations: u64,
     missed: u64,
+    /// The invariants for which a module has reported facts.
+    pub(super) witnessed: u16,
 }
 
 /// Commands beyond the last bit share it.
@@ -89,6 +91,7 @@ impl Coverage {
         self.commands |= other.commands;
         self.operations |= other.operations;
         self.missed |= other.missed;
+        self.witnessed |= other.witnessed;
     }
 
     pub(crate) fn miss(&mut self, rules: RuleSet) {
@@ -98,6 +101,11 @@ impl Coverage {
     /// The rules that were off where they would have decided something.
     pub(crate) fn missed(&self) -> RuleSet {
         RuleSet(self.missed)
+    }
+
+    /// True if a module has reported no fact for the invariant at this index, so that nothing was checked.
+    pub(crate) fn lacks_facts(&self, config: &Config, invariant: usize) -> bool {
+        config.module().is_some() && self.witnessed >> invariant & 1 == 0
     }
 
     /// The handlers that never ran, by the names that source code gives them, and the number of all.
@@ -129,10 +137,24 @@ impl Coverage {
         (idle, count)
     }
 
+    fn fact_caveat(&self, sheet: &Sheet, config: &Config) -> Option<Caveat> {
+        config.module()?;
+        if sheet.invariants.len() == 1 {
+            let text = "The module has no invariant, except that no step may trap.".to_owned();
+            let inconclusive = self.idle_handlers(sheet, config).1 == 0;
+            return Some(Caveat { kind: "no-invariant", text, inconclusive });
+        }
+        let idle = sheet.invariants.iter().enumerate().filter(|it| self.lacks_facts(config, it.0));
+        let names = idle.map(|(_, invariant)| invariant.id).collect::<Vec<_>>().join(", ");
+        let text =
+            || worded!("No node reported a leader or a decision for these invariants: {0}.", names);
+        (!names.is_empty()).then(|| Caveat::gap("no-facts", text()))
+    }
+
     /// What runs with this coverage say nothing about. `off` are the rules that were switched off in them.
     pub fn caveats(&self, sheet: &Sheet, config: &Config, off: RuleSet) -> Vec<Caveat> {
         let mut caveats = config.source_caveats();
-        let is_source = config.source().is_some();
+        caveats.extend(self.fact_caveat(sheet, config));
         let (idle, count) = self.idle_handlers(sheet, config);
         let names = idle.join(", ");
         if count == 0 && config.code().is_some_and(|code| code.program().start_line().is_none()) {
@@ -142,7 +164,7 @@ impl Coverage {
                 text: text.to_owned(),
                 inconclusive: config.is_design(),
             });
-        } else if idle.len() == count && count > 0 && is_source {
+        } else if idle.len() == count && count > 0 && config.user_code().is_some() {
             caveats.push(Caveat::gap("handlers", worded!("No handler ran: {0}.", names)));
         } else if !idle.is_empty() {
             caveats
@@ -164,6 +186,16 @@ impl Coverage {
 impl Config {
     /// The definition, if source code defines the protocol.
     pub(crate) fn source(&self) -> Option<&crate::protocol::Definition> {
+        self.definition.as_ref().filter(|definition| definition.declarations.code.is_some())
+    }
+
+    /// The module, if one defines the protocol.
+    pub(crate) fn module(&self) -> Option<&dyn crate::protocol::node_module::NodeModule> {
+        self.definition.as_ref()?.declarations.module.as_deref()
+    }
+
+    /// The definition, if source code or a module defines the protocol. These declare their own guarantee.
+    pub(crate) fn user_code(&self) -> Option<&crate::protocol::Definition> {
         self.definition.as_ref().filter(|definition| definition.machine().is_none())
     }
 

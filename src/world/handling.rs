@@ -125,6 +125,7 @@ impl World {
         self.last.applied.0 |= effects.applied.0;
         self.last.missed.0 |= effects.missed.0;
         self.coverage.miss(effects.missed);
+        self.coverage.witnessed |= effects.witnessed;
         effects.applied = Default::default();
         effects.missed = Default::default();
         self.last.refusal = effects.refused.take();

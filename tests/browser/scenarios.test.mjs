@@ -36,7 +36,7 @@ test("the gallery shows every subject's picture, opens a subject to its runs, an
   const viewport = { width: 1280, height: 720 };
   const { page, calm } = await open(browser, server.address, "?scenario=quorum/stale-read", { viewport });
   await page.locator(".chooser").click();
-  await page.waitForFunction(() => document.querySelectorAll(".tile svg[viewBox]").length === 44);
+  await page.waitForFunction(() => document.querySelectorAll(".tile svg[viewBox]").length === 45);
   assert.ok(await page.locator(".gallery").evaluate((all) => all.scrollHeight <= all.clientHeight), "all is in sight");
   assert.match(
     await page.getByRole("link", { name: "Strong, weak, eventual" }).getAttribute("href"),

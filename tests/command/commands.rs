@@ -279,7 +279,7 @@ fn unknown_names_and_flags_are_bad_input() {
     for (arguments, part) in [
         (
             &["sweep", "rift"][..],
-            "there is no protocol “rift”; expected a source file such as election.py, or one of: raft",
+            "there is no protocol “rift”; expected a file such as election.py or node.wasm, raft-rs, or",
         ),
         (
             &["sweep", "raft", "--without", "luck"],

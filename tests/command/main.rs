@@ -10,6 +10,7 @@ mod glossary;
 mod histories;
 mod input;
 mod known_designs;
+mod modules;
 mod nodes;
 #[cfg(feature = "parallel")]
 mod parallel;

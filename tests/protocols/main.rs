@@ -27,4 +27,5 @@ mod shared_memory;
 mod three_phase_commit;
 mod total_order;
 mod two_phase_commit;
+mod wasm;
 mod written;

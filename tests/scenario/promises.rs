@@ -7,12 +7,14 @@ use consensus_playground::timeline::BranchId;
 
 /// The shipped runs that break a promise although every rule is on: disks are lost, clocks run apart,
 /// operators guess, quorums were set so that they need not meet, no majority is asked, or a third lies.
-const BEYOND_RULES: [&str; 16] = [
+const BEYOND_RULES: [&str; 17] = [
     "gossip/partition-outlasts-the-certificate",
     "paxos/lost-disk",
     "quorum/one-node-one-disk",
     "quorum/stale-read",
     "quorum/tombstone-given-up-too-early",
+    // A fault of the library.
+    "raft-rs/stale-read",
     "raft/lease-read-under-clock-skew",
     "raft/lost-disk-takes-a-vote",
     "total_order/quorums-that-do-not-meet",

@@ -18,7 +18,8 @@ function filesOf(folder, name) {
  */
 const sentences = [];
 for (const file of filesOf("words/zh/", /\.json$/)) {
-  for (const [english, chinese] of Object.values(JSON.parse(read(file))).flatMap(Object.entries))
+  const { names, words } = JSON.parse(read(file));
+  for (const [english, chinese] of [names, words].flatMap(Object.entries))
     sentences.push({ where: file, english, chinese });
 }
 for (const file of filesOf("www/locale/", /^zh.*\.js$/)) {

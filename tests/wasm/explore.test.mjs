@@ -105,16 +105,17 @@ test("what is known to find a run goes into the form's fields and out of them ag
     const playground = Playground.fromText(`protocol ${protocol}\n`);
     const known = playground.knownCounterexamples();
     const hunts = playground.hunts();
+    const rules = new Set(playground.sheet().rules.map(({ id }) => id));
     assert.deepEqual(
-      known.map(({ entry }) => entry),
+      known.map(({ entry }) => entry).filter(({ rule }) => rules.has(rule)),
       hunts,
     );
-    assert.deepEqual(new Set(hunts.map(({ rule }) => rule)), new Set(playground.sheet().rules.map(({ id }) => id)));
+    assert.deepEqual(new Set(hunts.map(({ rule }) => rule)), rules);
     for (const { entry: run, form } of known) {
       const { rule } = run;
       runs++;
       const opened = Playground.fromText(run.text);
-      assert.deepEqual(opened.about().rulesOff.includes(rule), true);
+      assert.deepEqual(opened.about().rulesOff.includes(rule), rules.has(rule));
       const [{ request }] = opened.searchPlan(fieldsOf(form), true, 1).levels;
       // The core reads the form's lines as it reads the table's.
       const [one, other] = [run.request.join("\n"), request].map((lines) => Explorer.fromText(run.text, lines));

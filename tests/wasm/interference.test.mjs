@@ -32,9 +32,12 @@ function begun(id, nodes, clientCount) {
 
 test("every subject stays legible with one to nine nodes while the user interferes", (context) => {
   const found = new Map();
-  let [state, pictures, faultsDone] = [1, 0, 0];
-  const below = (count) => (state = (state * 48271) % 2147483647) % count;
-  for (const { picture } of sample(families.flatMap(({ subjects }) => subjects))) {
+  let [pictures, faultsDone] = [0, 0];
+  const generator = (state) => (count) => (state = (state * 48271) % 2147483647) % count;
+  const shared = generator(1);
+  for (const { picture, protocol } of sample(families.flatMap(({ subjects }) => subjects))) {
+    // A module has its own draws, so that it does not change the cases of the subjects after it.
+    const below = protocol === "wasm" ? generator(1) : shared;
     for (let nodes = 1; nodes <= 9; nodes++) {
       const playground = begun(picture.scenario, nodes);
       if (!playground) continue;

@@ -155,8 +155,8 @@ test("the list of shipped scenarios is the files", () => {
     list.map((scenario) => scenario.id).sort(),
     files.map((file) => file.id),
   );
-  for (const { id, protocol, protocolTitle, title, about } of list) {
-    assert.ok(protocolTitle && id.startsWith(`${protocol}/`));
+  for (const { id, protocol, protocolTitle, subject, title, about } of list) {
+    assert.ok(protocolTitle && protocols.includes(protocol) && [protocol, subject].includes(id.split("/")[0]), id);
     assert.ok(title.en && title.zh && about.en && about.zh, id);
   }
 });

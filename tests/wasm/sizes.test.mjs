@@ -9,14 +9,17 @@ const PKG = new URL("../../pkg/", import.meta.url);
 /** Kilobytes of 1,000 bytes after `gzip -9`. */
 const CEILINGS = {
   "consensus_playground_bg.wasm": 138,
+  "modules/election.wasm": 26,
+  "modules/omnipaxos.wasm": 75,
+  "modules/raft-rs.wasm": 240,
   "part_bands.wasm": 58,
   "part_code.wasm": 126,
   "part_course.wasm": 58,
   "part_design.wasm": 14,
   "part_judge.wasm": 270,
   "part_lanes.wasm": 11,
-  "part_explore.wasm": 174,
-  "part_more.wasm": 148,
+  "part_explore.wasm": 177,
+  "part_more.wasm": 150,
   "part_qr.wasm": 7,
   "part_why.wasm": 96,
   "programs/traces_bg.wasm": 190,
@@ -32,6 +35,7 @@ const CEILINGS = {
   "protocol_three_phase_commit.wasm": 40,
   "protocol_total_order.wasm": 42,
   "protocol_two_phase_commit.wasm": 41,
+  "protocol_wasm.wasm": 590,
   "protocol_written.wasm": 360,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */

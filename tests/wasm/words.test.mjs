@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { FOR_PEOPLE, Translator, filled } from "../../www/i18n/messages.js";
+import { FOR_PEOPLE, Translator, filled, tableOf } from "../../www/i18n/messages.js";
 import zh from "../../www/locale/zh.history.js";
 import {
   Judging,
@@ -40,7 +40,10 @@ const MESSAGES = 20;
 const NUMBERS_OF_A_MESSAGE = 9;
 
 const table = (name) => JSON.parse(read(`words/zh/${name}.json`));
-const tables = new Map([...protocols, COMMON, "why"].map((name) => [name, table(name)]));
+/** Each with the entries of the table that it includes. */
+const tables = new Map();
+for (const name of [...protocols, COMMON, "why"])
+  tables.set(name, await tableOf(name, async (path) => String(read(path))));
 const translatorOf = (protocol) => new Translator(wordingOf, tables.get(protocol), tables.get(COMMON));
 /** The sentences of the scenarios. @type {Set<string>} */
 const heard = new Set();
@@ -103,10 +106,13 @@ function* verdicts(playground) {
   }
 }
 
-const scenarios = protocols.flatMap((protocol) =>
-  readdirSync(new URL(`scenarios/${protocol}/`, root))
+const scenarios = readdirSync(new URL("scenarios/", root)).flatMap((folder) =>
+  readdirSync(new URL(`scenarios/${folder}/`, root))
     .filter((name) => name.endsWith(".txt"))
-    .map((name) => ({ protocol, name, text: String(read(`scenarios/${protocol}/${name}`)) })),
+    .map((name) => {
+      const text = String(read(`scenarios/${folder}/${name}`));
+      return { protocol: /^protocol (\w+)/m.exec(text)[1], name, text };
+    }),
 );
 assert.ok(scenarios.length > 0, "there are scenarios, and modules to run them");
 
@@ -195,7 +201,8 @@ test("every sentence of every sheet stands in a table as a whole, and every id h
       }
       playground.free();
     }
-    for (const id of Object.keys(own.names)) if (!known.has(id)) missing.add(`${protocol}: nothing is called ${id}`);
+    for (const id of Object.keys(table(protocol).names))
+      if (!known.has(id)) missing.add(`${protocol}: nothing is called ${id}`);
     for (const id of known) named.add(id);
   }
   for (const id of Object.keys(tables.get(COMMON).names)) if (!named.has(id)) missing.add(`nothing is called ${id}`);
@@ -264,7 +271,7 @@ test("every verdict on every scenario's history is said in Chinese", () => {
 });
 
 test("templates have the same holes on both sides, and nothing stands in a table in vain", () => {
-  const sources = ["src/", "crates/", "www/", "course/"]
+  const sources = ["src/", "crates/", "modules/", "www/", "course/"]
     .flatMap((folder) =>
       readdirSync(new URL(folder, root), { recursive: true })
         .filter((name) => folder === "course/" || /\.(rs|js)$|texts.*\.py$/.test(name))
@@ -279,8 +286,8 @@ test("templates have the same holes on both sides, and nothing stands in a table
     return [...heard].some((words) => new RegExp(pattern).test(words));
   };
   const wrong = new Set();
-  for (const [name, { words }] of tables) {
-    for (const [english, chinese] of Object.entries(words)) {
+  for (const name of tables.keys()) {
+    for (const [english, chinese] of Object.entries(table(name).words)) {
       const [one, other] = [english, chinese]
         .map((text) => [...text.matchAll(HOLE)].map(([, hole]) => hole))
         .map((holes) => [...new Set(holes)].sort().join());

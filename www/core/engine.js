@@ -9,6 +9,8 @@ let isStarted = false;
 const fetching = new Map();
 /** @type {Map<string, WebAssembly.Module>} */
 const modules = new Map();
+/** The user's node modules, by each name that scenarios may use. @type {Map<string, {bytes: Uint8Array, add: () => unknown}>} */
+export const userModules = new Map();
 
 /** Loads the core; tells what it exports. */
 export async function start() {
@@ -22,10 +24,10 @@ export const templateOf = (english) => (isStarted ? wordingOf(english) : []);
 
 /**
  * Begins to fetch a protocol's code, so that it is there when it is asked for.
- * @param {string} id
+ * @param {string} id or a folder of scenarios; one with a hyphen is a built-in node module's, and fetches nothing
  */
-export function fetchProtocol(id) {
-  return fetchModule(`protocol_${id}`);
+export async function fetchProtocol(id) {
+  if (/^\w+$/.test(id)) await fetchModule(`protocol_${id}`);
 }
 
 const MORE = "part_more";
@@ -113,8 +115,11 @@ export function callCore(make) {
     } catch (error) {
       const name = missing(error);
       const module = name === null ? undefined : modules.get(name);
-      if (name === null || module === undefined) throw error;
-      install(name, module);
+      const { kind, code } = Object(error);
+      const added = kind === "module" && userModules.get(code);
+      if (added) callCore(added.add);
+      else if (name && module) install(name, module);
+      else throw error;
     }
   }
 }
@@ -128,7 +133,7 @@ const texts = new Map();
  */
 export async function scenarioText(id) {
   // Nothing else is asked of the server, whatever an address says.
-  if (!/^\w+\/[\w-]+$/.test(id)) return null;
+  if (!/^[\w-]+\/[\w-]+$/.test(id)) return null;
   const text = texts.get(id) ?? textOf(`scenarios/${id}.txt`);
   texts.set(id, text);
   text.then(

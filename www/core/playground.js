@@ -5,14 +5,27 @@ import { Playground as Core, lastPanic, panicOnPurpose } from "../../pkg/consens
 import { callCore, fetchMore, templateOf } from "./engine.js";
 import { fieldsOf } from "./fields.js";
 
-export class Playground {
+/** Gives the class the types of the methods that its constructor copies. */
+const Methods = /** @type {new () => Omit<Core, "beginRewriting" | "rewrite" | "rewritten" | "free" | symbol>} */ (
+  /** @type {unknown} */ (Object)
+);
+
+export class Playground extends Methods {
   /** Null on an English page. @type {import("../i18n/messages.js").Translator | null} */
   translator = null;
   #core;
 
   /** @param {Core} core */
   constructor(core) {
+    super();
     this.#core = core;
+    // A list of the methods would be part of the first load.
+    for (const name of Object.getOwnPropertyNames(Core.prototype)) {
+      Object(this)[name] ??= (/** @type {unknown[]} */ ...values) => {
+        const result = callCore(() => Object(core)[name](...values));
+        return this.translator ? this.translator.translateResult(name, result) : result;
+      };
+    }
   }
 
   static fromText = (/** @type {string} */ text) => new Playground(callCore(() => Core.fromText(text)));
@@ -43,126 +56,6 @@ export class Playground {
   free() {
     this.#core.nextMs();
     this.#core.free();
-  }
-
-  // The scenario
-  sheet = this.#method("sheet");
-  about = this.#method("about");
-  notes = this.#method("notes");
-  note = this.#method("note");
-  expectations = this.#method("expectations");
-
-  // Time
-  replay = this.#method("replay");
-  stop = this.#method("stop");
-  cursor = this.#method("cursor");
-  branches = this.#method("branches");
-  seek = this.#method("seek");
-  forward = this.#method("forward");
-  next = this.#method("next");
-  nextMs = this.#method("nextMs");
-  playUntil = this.#method("playUntil");
-  limit = this.#method("limit");
-  setNow = this.#method("setNow");
-  setPace = this.#method("setPace");
-  act = this.#method("act");
-  can = this.#method("can");
-
-  // The present step
-  nodes = this.#method("nodes");
-  figure = this.#method("figure");
-  clients = this.#method("clients");
-  messages = this.#method("messages");
-  label = this.#method("label");
-  cuts = this.#method("cuts");
-  last = this.#method("last");
-  rules = this.#method("rules");
-  notableRulesOff = this.#method("notableRulesOff");
-  upcoming = this.#method("upcoming");
-  checks = this.#method("checks");
-  meters = this.#method("meters");
-  inspect = this.#method("inspect");
-
-  // The whole branch
-  diagram = this.#method("diagram");
-  statuses = this.#method("statuses");
-  operations = this.#method("operations");
-  describe = this.#method("describe");
-  transcript = this.#method("transcript");
-  leaderSpans = this.#method("leaderSpans");
-  setInterventions = this.#method("setInterventions");
-
-  // In `part_more`
-  text = this.#method("text");
-  link = this.#method("link");
-  query = this.#method("query");
-  divergence = this.#method("divergence");
-  fingerprint = this.#method("fingerprint");
-  json = this.#method("json");
-  jsonActions = this.#method("jsonActions");
-  mermaid = this.#method("mermaid");
-  mermaidNotes = this.#method("mermaidNotes");
-  setTitle = this.#method("setTitle");
-  setNote = this.#method("setNote");
-  setup = this.#method("setup");
-  withSetup = this.#method("withSetup");
-  newRun = this.#method("newRun");
-  forComparison = this.#method("forComparison");
-  forProtocol = this.#method("forProtocol");
-  program = this.#method("program");
-  lies = this.#method("lies");
-  snapshotCut = this.#method("snapshotCut");
-  formulas = this.#method("formulas");
-  metrics = this.#method("metrics");
-  tradeoff = this.#method("tradeoff");
-  bounds = this.#method("bounds");
-  caveats = this.#method("caveats");
-  doubt = this.#method("doubt");
-  figureFailure = this.#method("figureFailure");
-  missed = this.#method("missed");
-  preventions = this.#method("preventions");
-  replayWith = this.#method("replayWith");
-  branchLike = this.#method("branchLike");
-  searchText = this.#method("searchText");
-  searchStart = this.#method("searchStart");
-  checkStart = this.#method("checkStart");
-
-  // In `part_explore`
-  searchOptions = this.#method("searchOptions");
-  searchForm = this.#method("searchForm");
-  searchPlan = this.#method("searchPlan");
-  knownCounterexamples = this.#method("knownCounterexamples");
-  after = this.#method("after");
-  checkPlan = this.#method("checkPlan");
-
-  // In `part_code`
-  code = this.#method("code");
-
-  // In `part_design`
-  design = this.#method("design");
-  openChoice = this.#method("openChoice");
-  choose = this.#method("choose");
-  edit = this.#method("edit");
-  lasso = this.#method("lasso");
-
-  // In `part_lanes`, `part_course` and `part_judge`
-  lanes = this.#method("lanes");
-  quiz = this.#method("quiz");
-  reached = this.#method("reached");
-  history = this.#method("history");
-  versions = this.#method("versions");
-
-  /**
-   * @template {keyof Core & string} Name
-   * @param {Name} name
-   * @returns {Core[Name]}
-   */
-  #method(name) {
-    const call = (/** @type {unknown[]} */ ...values) => {
-      const result = callCore(() => /** @type {Function} */ (this.#core[name])(...values));
-      return this.translator ? this.translator.translateResult(name, result) : result;
-    };
-    return /** @type {Core[Name]} */ (call);
   }
 }
 

@@ -17,12 +17,13 @@ import { keptJson } from "./json-files.js";
  * @typedef {{name: Few, said: string[], subjects: Subject[]}} Family
  * @typedef {{id: string, title: Few, about: Few}} Page one of the site, named without `.html`
  * @typedef {Pick<Subject, "id" | "protocol" | "name" | "about">} Example a source to start from
- * @typedef {{families: Family[], designs: Example[], pages: Page[], own: {protocol: string, subject: string}, terms: Term[]}} Terms `own`
- *   is the source that a user's protocol starts from
+ * @typedef {{families: Family[], designs: Example[], pages: Page[], own: {protocol: string, subject: string},
+ *   modules: {protocol: string}, terms: Term[]}} Terms `own` is the source that a user's protocol starts from;
+ *   `modules` names the protocol that runs node modules
  */
 
 /** @type {() => Promise<Terms>} */
 export const termTable = keptJson("words/terms.json");
 
-/** The name of a subject's source; empty for a built-in protocol. @param {Subject} subject */
+/** The name of a subject's source; empty for a built-in protocol. @param {Example} subject */
 export const sourceOf = ({ id, protocol }) => (id === protocol ? "" : id);

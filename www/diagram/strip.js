@@ -9,8 +9,10 @@ import { createEdge } from "./edge.js";
 import { Rows } from "./rows.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
-/** @typedef {{open(show: (module: typeof import("./run-source.js")) => void): void}} DiagramLoader */
-/** @typedef {{id: number, parent: number|null, at: number, length: number}} Branch */
+/**
+ * @typedef {{load(): Promise<typeof import("./branch-buttons.js")>,
+ *   open(show: (module: typeof import("./run-source.js")) => void): void}} DiagramLoader
+ */
 
 const PAD = 14;
 /** The bars of who led, and the room below the lines for marks. */
@@ -29,7 +31,6 @@ const DRAG_PX = 8;
 const LINES_MAX = 2500;
 /** A run that goes on gets new room in steps, so that the strip stands still between them. */
 const GROWTH = 1.4;
-const BRANCHES_NAMED = 3;
 
 /**
  * @param {HTMLElement} host
@@ -217,10 +218,6 @@ class Strip {
       event.stopPropagation();
       if (step) app.playback.step(/** @type {1 | -1} */ (step));
       else app.playback.seek(branch, Math.min(this.#length(), to ?? 0));
-    });
-    this.branches.addEventListener("click", (event) => {
-      const button = /** @type {HTMLElement} */ (event.target).closest("button");
-      if (button) app.playback.seek(Number(button.dataset.branch), app.run.frame.cursor.index);
     });
   }
 
@@ -411,31 +408,11 @@ class Strip {
     const key = `${present} ${branches} ${this.#extent} ${width} ${app.language}`;
     if (key === this.#waysKey) return;
     this.#waysKey = key;
-    /** @type {Branch[]} */
-    const all = branches > 1 ? app.run.playground.branches() : [];
-    const others = all.filter(({ id }) => id !== present).slice(-BRANCHES_NAMED);
-    const mine = all.find(({ id }) => id === present);
-    const taken = { until: 0 };
-    this.branches.setAttribute("aria-label", app.t("timeline.branches"));
-    fill(
-      this.branches,
-      others
-        .map((branch) => ({ id: branch.id, at: branch.parent === present || !mine?.at ? branch.at : mine.at }))
-        .sort((one, other) => one.at - other.at)
-        .map(({ id, at }) => {
-          const left = Math.max(taken.until, Math.min(x(at), width - 90 * others.length));
-          taken.until = left + 86;
-          return h(
-            "button",
-            {
-              type: "button",
-              data: { branch: id },
-              style: { left: `${left}px` },
-              "aria-label": app.t("timeline.branchGo", { branch: id + 1 }),
-            },
-            app.t("timeline.branch", { branch: id + 1 }),
-          );
-        }),
+    if (branches < 2) return void fill(this.branches);
+    // A failure is reported when an overlay is asked for.
+    this.loader.load().then(
+      ({ showBranchButtons }) => key === this.#waysKey && showBranchButtons(this.branches, app, x, width),
+      () => (this.#waysKey = ""),
     );
   }
 

@@ -10,7 +10,7 @@
  * @typedef {{name: string, found: string, expected: `embed.expected.${string}`}} Diagnostic `expected` is the key of a sentence
  * @typedef {{source: Source | null, consistency: string | null, at: Moment, autoplay: boolean, loop: boolean, speed: number,
  *   controls: Controls, theme: "auto"|"light"|"dark", lang: "en"|"zh"|null, language: "en"|"zh", height: number | null,
- *   loading: Loading, poster: string | null, program: boolean, code: boolean,
+ *   loading: Loading, poster: string | null, program: boolean, code: boolean, module: string | null,
  *   view: "figure"|"circle"|"lanes", diagnostics: Diagnostic[]}} EmbedOptions
  */
 
@@ -33,6 +33,7 @@ export const ATTRIBUTES = /** @type {const} */ ([
   "view",
   "consistency",
   "code",
+  "module",
 ]);
 
 export const HEIGHT = Object.freeze({ usual: 440, code: 700, consistency: 740, least: 200, most: 2000 });
@@ -116,6 +117,9 @@ export function readAttributes(get, around) {
     poster: value("poster", /** @type {string | null} */ (null), (found) =>
       /^(?!https?:|data:image\/)\w[\w+.-]*:/i.test(found) ? null : found,
     ),
+    module: value("module", /** @type {string | null} */ (null), (found) =>
+      /^(?!https?:|data:|blob:)\w[\w+.-]*:/i.test(found) ? null : found,
+    ),
     diagnostics,
   };
 }
@@ -148,7 +152,7 @@ function readSource(get, complain) {
     const fragment = scenario.slice(scenario.indexOf("#") + 1);
     if (/^v\d+\.\S*$/.test(fragment)) return { kind: "link", link: fragment };
     if (/\n/.test(scenario) || /^protocol\s/.test(scenario)) return { kind: "text", text: `${scenario}\n` };
-    if (/^\w+\/[\w-]+$/.test(scenario)) return { kind: "built-in", id: scenario };
+    if (/^[\w-]+\/[\w-]+$/.test(scenario)) return { kind: "built-in", id: scenario };
     return complain("scenario", scenario);
   }
   if (protocol === "") return complain("scenario", "", "something");

@@ -39,6 +39,9 @@ export class Embedded extends RunPage {
   constructor(onError) {
     super(engine);
     this.onError = onError;
+    // The file is for the page's author to give, not for its reader.
+    this.requestModule = (/** @type {import("../core/types.js").CoreError} */ { kind, code }) =>
+      Promise.reject({ kind, code, message: this.t("embed.moduleMissing", { reference: code }) });
     this.on("toast", ({ text, kind }) => {
       this.said = { text, bad: kind === "bad" };
       this.changed();

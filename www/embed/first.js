@@ -20,11 +20,12 @@ else {
   // The root is above this file's folder; a bundle has it one higher.
   const root = new URL("../", beside);
   const scenario = query.get("scenario") ?? "";
-  const [, protocol] = /^(\w+)\/[\w-]+$/.exec(scenario) ?? [];
+  const [, folder] = /^([\w-]+)\/[\w-]+$/.exec(scenario) ?? [];
   ahead("preload", new URL("pkg/consensus_playground_bg.wasm", root));
   if (/^#?v\d+\./.test(location.hash || scenario)) ahead("preload", new URL("pkg/part_more.wasm", root));
-  else if (protocol) {
-    ahead("preload", new URL(`pkg/protocol_${protocol}.wasm`, root));
+  else if (folder) {
+    // With a hyphen it is named after a node module, not after a protocol.
+    if (!folder.includes("-")) ahead("preload", new URL(`pkg/protocol_${folder}.wasm`, root));
     ahead("preload", new URL(`scenarios/${scenario}.txt`, root));
   }
 }

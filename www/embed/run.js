@@ -16,6 +16,7 @@ import { createBar } from "./bar.js";
 import { Embedded } from "./embedded.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
 import { addInteraction } from "./interaction.js";
+import { fetchModule } from "./module.js";
 
 /** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 /** @typedef {{index: number, length: number, ms: number, playing: boolean, protocol: string, title: string,
@@ -38,6 +39,9 @@ const LINES = { least: 1, most: 5 };
 /** The intervals at which listeners hear of a run that plays, and screen readers get the nodes. */
 export const NOTIFY_EVERY_MS = 250;
 const NAMED_EVERY_MS = 1500;
+
+/** The options whose change opens the run anew. @param {EmbedOptions} options */
+const sourceKey = ({ source, at, module }) => JSON.stringify([source, at, module]);
 
 export class Player {
   #app = new Embedded((error) => this.#showError(error));
@@ -149,14 +153,16 @@ export class Player {
   async open() {
     const { options } = this;
     const app = this.#app;
-    this.#source = JSON.stringify([options.source, options.at]);
+    const source = (this.#source = sourceKey(options));
     this.#setFailed(false);
     try {
       if (!options.source) throw { kind: "text", code: "no-source", message: app.t("embed.expected.something") };
+      if (options.module) await fetchModule(app, options.module);
+      if (app.closed || source !== this.#source) return;
       await app.openSource(options);
     } catch (error) {
       await attachTranslator(app, app);
-      if (!app.closed) this.#showError(error);
+      if (!app.closed && source === this.#source) this.#showError(error);
       return;
     }
     await this.#showProgram();
@@ -182,7 +188,7 @@ export class Player {
       if (app.closed) return;
     }
     this.#applyOptions();
-    if (this.#source !== JSON.stringify([options.source, options.at])) await this.open();
+    if (this.#source !== sourceKey(options)) await this.open();
     else await this.#showProgram();
   }
 

@@ -8,8 +8,9 @@
 /** @typedef {import("../../src/page/types.js").Phrase} Phrase */
 
 /**
- * @typedef {{names: Record<string, string>, words: Record<string, string>}} Table what the ids of an
- *   invariant, a setting, a command or a rule are called, and what sentences and words are
+ * @typedef {{names: Record<string, string>, words: Record<string, string>, includes?: string}} Table what the ids of an
+ *   invariant, a setting, a command or a rule are called, and what sentences and words are; `includes` names a table to
+ *   fall back on
  * @typedef {(english: string) => string[]} WordingOf the template of a text, followed by its values; or nothing
  */
 
@@ -306,13 +307,16 @@ const tables = new Map();
 /**
  * @param {string} name
  * @param {TextOf} textOf
+ * @returns {Promise<Table>}
  */
 export function tableOf(name, textOf) {
   let table = tables.get(name);
   if (!table) {
-    table = textOf(`words/zh/${name}.json`).then((text) => {
+    table = textOf(`words/zh/${name}.json`).then(async (text) => {
       if (text === null) throw new Error(`there is no words/zh/${name}.json`);
-      return JSON.parse(text);
+      const own = JSON.parse(text);
+      const base = own.includes && (await tableOf(own.includes, textOf));
+      return { names: { ...base?.names, ...own.names }, words: { ...base?.words, ...own.words } };
     });
     table.catch(() => tables.delete(name));
     tables.set(name, table);

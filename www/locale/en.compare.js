@@ -126,6 +126,9 @@ export default {
   "compare.ready.gossip": "Majorities or gossip",
   "compare.ready.gossip.watch":
     "Watch the stale reads while the network is cut: gossip always answers from what its node knows, a majority register waits.",
+  "compare.ready.library": "Our Raft or raft-rs",
+  "compare.ready.library.watch":
+    "Our model beside the unchanged library. n1 and n2 are cut off at 1500 ms: only raft-rs raises their terms, since its pre-vote is off by default.",
   "compare.ready.views": "Viewstamped or Raft",
   "compare.ready.views.watch":
     "Watch the leader n1 crash at 1500 ms: on the left the next in turn leads a new view, on the right an election begins a new term.",

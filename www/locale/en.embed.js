@@ -32,5 +32,10 @@ export default {
   "embed.expected.height": "a height from 200 to 2000 in pixels",
   "embed.expected.loading": "lazy, eager or click",
   "embed.expected.poster": "the address of a picture",
+  "embed.expected.module": "the address of a .wasm file",
+  "embed.moduleMissing":
+    "It needs the module {reference}. The attribute “module” must give the address of exactly that file.",
+  "embed.moduleNotFetched":
+    "The module at {address} could not be fetched. Check the address; another host must allow it by CORS.",
   "embed.program": "The protocol's source code",
 };

@@ -53,6 +53,7 @@ export default {
   "card.noRule": "No rule was switched off",
   "card.allOn": "Every rule that protects this was on. The cause is outside the rules: a lost disk, a clock, or time.",
   "card.allOnText": "Every rule that protects this was on: the source code itself lets it happen.",
+  "card.allOnModule": "The module’s own code lets it happen, given the events of this run.",
   "card.wouldApply": "It would have applied at step {index}.",
   "card.atCrash": "It would have decided which data survives the crash at step {index}.",
   "card.replay": "Replay with the rule on",

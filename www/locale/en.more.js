@@ -15,6 +15,7 @@ export default {
   "rules.protects": "protects {what}",
   "rules.others": "Rules for progress",
   "rules.ofText": "The rules in this source code",
+  "rules.ofModule": "The rules of this module",
   "rules.also": "Also kept by: {names}",
   "rules.keptBy": "Kept by: {names}",
   "rules.would": "would have applied at step ",

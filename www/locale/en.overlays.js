@@ -62,6 +62,8 @@ export default {
 
   "more.history": "Check a history",
   "more.historyHint": "of your own system: is it linearizable?",
+  "more.file": "Open a file…",
+  "more.fileHint": "a scenario, or your own node as .wasm",
   "more.nodes": "Nodes, logs and clients",
   "more.run": "This run",
   "more.text": "This run as text",
@@ -182,6 +184,10 @@ export default {
   "help.share": "share",
   "help.lesson": "in a lesson: the next caption, the one before",
   "help.help": "this help",
+  "toast.oneBranch": "There is only one branch. Change something in the past to start another.",
+  "toast.noMessage": "No message waits for this node.",
+  "toast.noTimer": "No timer of this node is running.",
+  "help.licences": "Licences of raft-rs and other libraries",
   "help.debug": "In the browser's console, consensusPlayground is the page's state, for debugging and for tests.",
 
   "inspector.client": "Client {name}",

@@ -3,6 +3,8 @@
 export default {
   "share.draft":
     "The code in the editor has not run, so links and files hold the last code that ran. Copy yours from the editor.",
+  "share.module":
+    "Links and texts name the module “{name}” by its hash and do not contain it. Send its .wasm file along; to embed the run, put the file’s address in “module”.",
   "share.solution":
     "These links and files contain the task's solution. The link for students appears below the source code once the task is valid.",
   "share.toStudents": "Go to the link for students",

@@ -15,6 +15,7 @@
  *   | keyof typeof import("./en.history.js").default
  *   | keyof typeof import("./en.lanes.js").default
  *   | keyof typeof import("./en.versions.js").default
+ *   | keyof typeof import("./en.modules.js").default
  *   | keyof typeof import("./en.more.js").default
  *   | keyof typeof import("./en.overlays.js").default
  *   | keyof typeof import("./en.programs.js").default

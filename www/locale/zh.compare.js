@@ -118,6 +118,9 @@ export default {
   "compare.ready.quorums.watch": "看网络分区期间的陈旧读：共识拒绝答复，Dynamo 的法定人数照样答复。",
   "compare.ready.gossip": "多数派还是 Gossip",
   "compare.ready.gossip.watch": "看网络分区期间的陈旧读：Gossip 总是用本节点所知的内容答复，多数派寄存器则会等待。",
+  "compare.ready.library": "我们的 Raft 还是 raft-rs",
+  "compare.ready.library.watch":
+    "左边是我们的模型，右边是未经修改的 raft-rs 库。1500 毫秒时 n1 和 n2 被隔离：只有 raft-rs 会提高它们的任期，因为它默认不启用预投票。",
   "compare.ready.views": "视图戳复制还是 Raft",
   "compare.ready.views.watch": "看领导者 n1 在 1500 毫秒时崩溃：左边由轮到的节点领导新视图，右边通过选举开始新任期。",
   "compare.ready.commit": "两阶段提交还是 Paxos Commit",

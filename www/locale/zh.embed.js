@@ -33,5 +33,8 @@ export default {
   "embed.expected.height": "200 到 2000 像素的高度",
   "embed.expected.loading": "lazy、eager 或 click",
   "embed.expected.poster": "图片的地址",
+  "embed.expected.module": ".wasm 文件的地址",
+  "embed.moduleMissing": "需要模块 {reference}。请用属性“module”给出这个文件的地址。",
+  "embed.moduleNotFetched": "无法获取 {address} 处的模块。请检查地址；其他主机须通过 CORS 允许访问。",
   "embed.program": "协议的源代码",
 };

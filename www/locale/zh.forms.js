@@ -54,6 +54,7 @@ export default {
   "card.noRule": "没有关闭任何规则",
   "card.allOn": "保护这个不变式的规则都开启着。原因在规则之外：丢失的磁盘、时钟，或者时间。",
   "card.allOnText": "保护这个不变式的规则都开启着：是源代码本身让它发生的。",
+  "card.allOnModule": "在本次运行的这些事件下，是模块自身的代码导致了这个结果。",
   "card.wouldApply": "它本会在第 {index} 步起作用。",
   "card.atCrash": "它本会决定第 {index} 步的崩溃留下什么。",
   "card.replay": "开启规则，重新播放",

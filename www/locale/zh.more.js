@@ -16,6 +16,7 @@ export default {
   "rules.protects": "保护：{what}",
   "rules.others": "帮助它继续工作的规则",
   "rules.ofText": "这份源代码中的规则",
+  "rules.ofModule": "这个模块的规则",
   "rules.also": "还有这些规则在维护：{names}",
   "rules.keptBy": "维护它的规则：{names}",
   "rules.would": "本会起作用的步骤：",

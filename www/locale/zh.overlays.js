@@ -63,6 +63,8 @@ export default {
 
   "more.history": "检查历史记录",
   "more.historyHint": "你自己系统的记录是否线性一致？",
+  "more.file": "打开文件…",
+  "more.fileHint": "场景，或你自己的 .wasm 节点",
   "more.nodes": "节点、日志与客户端",
   "more.run": "本次运行",
   "more.text": "本次运行的文本",
@@ -182,6 +184,10 @@ export default {
   "help.share": "分享",
   "help.lesson": "在课程中：下一句，上一句",
   "help.help": "显示本帮助",
+  "toast.oneBranch": "目前只有一个分支。回到过去做些改动，就会产生新的分支。",
+  "toast.noMessage": "没有等待送达此节点的消息。",
+  "toast.noTimer": "此节点没有正在运行的定时器。",
+  "help.licences": "raft-rs 等库的许可证",
   "help.debug": "在浏览器控制台中，consensusPlayground 是本页的状态对象，供调试和测试使用。",
 
   "inspector.client": "客户端 {name}",

@@ -3,6 +3,8 @@
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.share.js").default>} */
 export default {
   "share.draft": "编辑器中的代码尚未运行，因此链接和文件中是上一次能运行的代码。请从编辑器中复制你的代码。",
+  "share.module":
+    "链接和文本只用哈希指明模块“{name}”，不含模块本身。请一并发送它的 .wasm 文件；嵌入时请在“module”中填写文件的地址。",
   "share.solution": "这些链接和文件都含有任务的解答。任务有效后，给学生的链接会出现在源代码下方。",
   "share.toStudents": "查看给学生的链接",
   "share.answer": "这些链接和文件都含有任务空缺处的答案。",

@@ -10,4 +10,10 @@ export class App extends RunPage {
   panels = new Panels(this);
   /** @type {SavedRuns} */
   savedRuns = new SavedRuns(this);
+
+  /** @param {import("../core/errors.js").Engine} engine @param {RunPage["requestModule"]} [requestModule] */
+  constructor(engine, requestModule) {
+    super(engine);
+    this.requestModule = requestModule;
+  }
 }

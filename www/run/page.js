@@ -46,6 +46,8 @@ export class Page extends Emitter {
   theme = startTheme();
   /** Each kind of page has its own. @type {import("./playback.js").Playback} */
   playback = /** @type {any} */ (null);
+  /** Adds a node module that the core misses, or throws. @type {((missing: import("../core/types.js").CoreError) => Promise<void>) | undefined} */
+  requestModule;
 
   #isFrameRequested = false;
   #hasChanged = false;

@@ -13,6 +13,7 @@ import { UndoStack } from "./undo.js";
  * @property {import("../core/types.js").Cursor} act the user has acted; the cursor before that
  * @property {void} undo the undo stack changed
  * @property {void} pace the scheduling mode changed
+ * @property {File | FileSystemDirectoryEntry} file the user has dropped or chosen it
  * @property {void} title
  * @property {{property: string}} why the user asks why a property is violated; empty for the first violation
  * @property {void} headline

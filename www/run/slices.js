@@ -48,7 +48,11 @@ export async function inSlices(page, piece, isObsolete) {
  *   one, and otherwise names the bound
  */
 export async function replayed(page, begin, isObsolete) {
-  const playground = await callCoreAsync(begin);
+  const playground = await callCoreAsync(begin).catch(async (error) => {
+    if (error?.kind !== "module" || !page?.requestModule || isObsolete?.()) throw error;
+    await page.requestModule(error);
+    return callCoreAsync(begin);
+  });
   let cut = "";
   try {
     if (await inSlices(page, playground.replay, isObsolete)) return { playground, cut: null };

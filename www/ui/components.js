@@ -40,6 +40,18 @@ export function button(content, onclick, { look = "edge", name, label, title, pr
       @click=${!isDisabled && onclick}>${content}</button>`;
 }
 
+/** A button that lets the user choose a file. @param {string} words @param {(file: File) => unknown} open @param {ButtonOptions} [options] */
+export function fileButton(words, open, options) {
+  const choose = (/** @type {Event} */ { currentTarget }) =>
+    /** @type {HTMLElement} */ (/** @type {Element} */ (currentTarget).nextElementSibling).click();
+  const onchange = withValue((_, input) => {
+    const file = input.files?.[0];
+    input.value = "";
+    if (file) open(file);
+  });
+  return html`${button(words, choose, options)}<input type="file" hidden aria-hidden="true" tabindex="-1" @change=${onchange}>`;
+}
+
 /** A button that looks like a link. @param {Content} content @param {() => unknown} onclick @param {string} [label] */
 export const link = (content, onclick, label) => button(content, onclick, { look: "link", label });
 

@@ -38,6 +38,9 @@ pub struct Options {
     /// Measure only exploring.
     #[arg(long)]
     explore: bool,
+    /// Measure only raft-rs beside the built-in Raft.
+    #[arg(long)]
+    modules: bool,
 }
 
 /// One line of JSON that a benchmark printed.
@@ -60,6 +63,9 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     }
     if options.explore {
         return explore(project, options.write);
+    }
+    if options.modules {
+        return modules(project, options.write);
     }
     let chromium = setup::chromium(project)?;
     let chromium_version = cmd!(shell, "{chromium} --version").quiet().ignore_stderr().read()?;
@@ -91,7 +97,15 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     }
     growth(project, options.write)?;
     histories(project, options.write)?;
-    explore(project, options.write)
+    explore(project, options.write)?;
+    modules(project, options.write)
+}
+
+/// Searches of a WebAssembly module, natively and in Chromium: a table of its own.
+fn modules(project: &Project, is_written: bool) -> Result<()> {
+    println!("\n== modules, natively and in Chromium ==");
+    let _browser = project.shell.push_env("CHROMIUM_PATH", setup::chromium(project)?);
+    command_table(project, "benches/modules.mjs", is_written.then_some("<!-- modules -->"))
 }
 
 /// The cost of an action as clusters grow, natively and in Node: a table of its own.

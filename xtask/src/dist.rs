@@ -114,9 +114,10 @@ fn make(
         for path in files_below(project, &folder)? {
             let below = Path::new(name).join(path.strip_prefix(&folder)?);
             let below = below.to_string_lossy().replace('\\', "/");
-            // Types and what programs import, no page fetches.
+            // Types, node modules and what programs import, no page fetches.
             let is_for_others = below.ends_with(".d.ts")
                 || FOR_PROGRAMS.contains(&below.as_str())
+                || below.starts_with("pkg/modules/") && below.ends_with(".wasm")
                 || below.starts_with("scenarios/") && !below.ends_with(".txt");
             if !is_for_others {
                 parts.insert(below, shell.read_binary_file(&path)?);

@@ -9,6 +9,7 @@ mod dist;
 mod explore_all;
 mod install;
 mod lessons;
+mod modules;
 mod npm;
 mod paths;
 mod pkg;
@@ -39,6 +40,9 @@ enum Command {
         /// Only bundle the page again, after a change to JavaScript or CSS. Compiles no Rust.
         #[arg(long)]
         page: bool,
+        /// Only build the nodes of modules/, which is enough for the command line.
+        #[arg(long, conflicts_with = "page")]
+        modules: bool,
         /// Write the package to this folder instead of pkg/.
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
@@ -104,10 +108,13 @@ fn folder(project: &Project, named: Option<PathBuf>, usual: &str) -> Result<Path
 fn run(command: Command) -> Result<()> {
     let project = Project::open()?;
     match command {
-        Command::Build { page: true, out } => {
+        Command::Build { modules: true, out, .. } => {
+            pkg::build_modules(&project, &folder(&project, out, "pkg")?)
+        }
+        Command::Build { page: true, out, .. } => {
             pkg::build_page(&project, &folder(&project, out, "pkg")?)
         }
-        Command::Build { page: false, out } => pkg::build(&project, &folder(&project, out, "pkg")?),
+        Command::Build { out, .. } => pkg::build(&project, &folder(&project, out, "pkg")?),
         Command::Parts { module, name } => {
             let question = module.as_deref().zip(name.as_deref());
             let question = question.map(|(module, name)| split::Question { module, name });

@@ -12,6 +12,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use wasmparser::{Parser, Payload, Validator};
 use xshell::cmd;
 
+use crate::modules;
 use crate::paths::Remap;
 use crate::project::{Project, WASM};
 use crate::scenarios;
@@ -41,6 +42,7 @@ const PARTS: &[Part] = &[
     Part {
         id: "more",
         exports: &[
+            "addModule",
             "benchmarkActions",
             "explorer_story",
             "playground_beginLink",
@@ -164,11 +166,18 @@ const PARTS: &[Part] = &[
 ];
 
 /// File names, with `/` after a folder, and their bytes.
-type Files = BTreeMap<String, Vec<u8>>;
+pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// Builds the package into `out`.
 pub fn build(project: &Project, out: &Path) -> Result<()> {
+    build_modules(project, out)?;
     write(project, &make(project)?, out)
+}
+
+/// Builds only the nodes of modules/ into `out`.
+pub fn build_modules(project: &Project, out: &Path) -> Result<()> {
+    setup::wasm_target(project)?;
+    write_changed(project, &modules::make(project, &Remap::new(project)?)?, out)
 }
 
 /// Builds the package into `out` with the modules and the glue that pkg/ has, so without compiling.
@@ -176,7 +185,9 @@ pub fn build_page(project: &Project, out: &Path) -> Result<()> {
     setup::npm_packages(project)?;
     let folder = project.root.join("pkg");
     let is_bundled = |name: &str| {
-        name.split_once('/').is_some_and(|(_, file)| file != TRACES && file != TRACES_GLUE)
+        name.split_once('/').is_some_and(|(folder, file)| {
+            BUNDLES.contains(&folder) && file != TRACES && file != TRACES_GLUE
+        })
     };
     let mut files = page(project, &folder)?;
     for name in names(project, &folder, "").into_iter().filter(|name| !is_bundled(name)) {
@@ -198,6 +209,11 @@ fn write(project: &Project, files: &Files, out: &Path) -> Result<()> {
             }
         }
     }
+    write_changed(project, files, out)
+}
+
+fn write_changed(project: &Project, files: &Files, out: &Path) -> Result<()> {
+    let shell = &project.shell;
     for (name, content) in files {
         let path = out.join(name);
         // An unchanged file keeps its time, so the next `cargo run` need not embed it again.
@@ -251,7 +267,7 @@ fn make(project: &Project) -> Result<Files> {
     setup::wasm_target(project)?;
     setup::npm_packages(project)?;
     let remap = Remap::new(project)?;
-    cargo(project, &remap, "build", &[])?;
+    run(project, &remap, "build", &[])?;
 
     let shell = &project.shell;
     let work = project.target.join("xtask");
@@ -286,6 +302,7 @@ fn make(project: &Project) -> Result<Files> {
             bail!("wasm-bindgen wrote {name}, which xtask/src/pkg.rs does not know how to ship");
         }
     }
+    files.extend(modules::make(project, &remap)?);
     files.extend(page(project, &bound)?);
     files.extend(gallery(project, &files)?);
     for (name, content) in &files {
@@ -336,14 +353,15 @@ fn linked(project: &Project) -> Result<Vec<u8>> {
 /// Runs Clippy on the code for the browser. With the options of the build, the two share their macros.
 pub fn lint(project: &Project) -> Result<()> {
     setup::wasm_target(project)?;
-    cargo(project, &Remap::new(project)?, "clippy", &["--", "-D", "warnings"])
+    let (remap, strict) = (Remap::new(project)?, ["--", "-D", "warnings"]);
+    run(project, &remap, "clippy", &strict)?;
+    modules::run(project, &remap, "clippy", &strict)
 }
 
 /// Runs a command of Cargo on the libraries for the browser.
-fn cargo(project: &Project, remap: &Remap, verb: &str, rest: &[&str]) -> Result<()> {
-    // Set here, flags from the user's environment or configuration cannot change the bytes. Only the
-    // newer form of symbols says which types a generic function is for. Relocations tell which number is an
-    // address: the module is taken apart by them.
+fn run(project: &Project, remap: &Remap, verb: &str, rest: &[&str]) -> Result<()> {
+    // Only the newer form of symbols says which types a generic function is for. Relocations tell which
+    // number is an address: the module is taken apart by them.
     let flags = [
         "-Csymbol-mangling-version=v0",
         "-Clink-arg=--emit-relocs",
@@ -352,9 +370,22 @@ fn cargo(project: &Project, remap: &Remap, verb: &str, rest: &[&str]) -> Result<
         "-Cllvm-args=--inlinehint-threshold=200",
         "-Cllvm-args=--unroll-runtime=false",
     ];
+    let arguments =
+        [verb, "--profile=wasm", "-p", "consensus-playground", "-p", "consensus-playground-traces"];
+    cargo(project, remap, &arguments, &flags, rest)
+}
+
+/// Runs Cargo for WebAssembly, with these flags for the compiler.
+pub fn cargo(
+    project: &Project,
+    remap: &Remap,
+    arguments: &[&str],
+    flags: &[&str],
+    rest: &[&str],
+) -> Result<()> {
+    // Set here, flags from the user's environment or configuration cannot change the bytes.
     let flags = format!("{}\x1f{}", remap.encoded_rustflags()?, flags.join("\x1f"));
-    let packages = ["-p", "consensus-playground", "-p", "consensus-playground-traces"];
-    cmd!(project.shell, "cargo {verb} {packages...} --profile wasm --lib --target {WASM} --locked")
+    cmd!(project.shell, "cargo {arguments...} --lib --target {WASM} --locked")
         .args(rest)
         .env("CARGO_ENCODED_RUSTFLAGS", flags)
         .env("CARGO_INCREMENTAL", "0")

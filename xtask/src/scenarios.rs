@@ -1,6 +1,7 @@
 //! The list of shipped scenarios that the page offers before it opens one: names and descriptions of
-//! `scenarios/<protocol>/*.txt`, in the order of the file `ORDER` beside them. Their texts stay files
-//! of their own, fetched when they are opened.
+//! `scenarios/<folder>/*.txt`, in the order of the file `ORDER` beside them. Their texts stay files
+//! of their own, fetched when they are opened. A folder is named after its protocol, or after the built-in
+//! module that its scenarios run.
 
 use std::path::Path;
 
@@ -18,14 +19,16 @@ pub fn list(project: &Project) -> Result<String> {
         if !folder.join("ORDER").is_file() {
             continue;
         }
-        let protocol = name(&folder)?;
-        let title = title_of(shell, &project.root.join("src/protocols").join(&protocol))?;
+        let name = name(&folder)?;
+        let source = project.root.join("src/protocols").join(&name);
+        // A module's title is its name.
+        let title = if source.is_dir() { title_of(shell, &source)? } else { name };
         for scenario in shell.read_file(folder.join("ORDER"))?.lines() {
-            entries.push(entry(shell, &folder, &protocol, &title, scenario)?);
+            entries.push(entry(shell, &folder, &title, scenario)?);
         }
         // These keep their addresses, and so their pages in the site.
         for scenario in shell.read_file(folder.join("UNLISTED")).unwrap_or_default().lines() {
-            let mut entry = entry(shell, &folder, &protocol, &title, scenario)?;
+            let mut entry = entry(shell, &folder, &title, scenario)?;
             entry["unlisted"] = true.into();
             entries.push(entry);
         }
@@ -49,23 +52,17 @@ fn title_of(shell: &Shell, folder: &Path) -> Result<String> {
     bail!("{} has no `title: \"…\"`", folder.display())
 }
 
-fn entry(
-    shell: &Shell,
-    folder: &Path,
-    protocol: &str,
-    protocol_title: &str,
-    name: &str,
-) -> Result<Value> {
+fn entry(shell: &Shell, folder: &Path, protocol_title: &str, scenario: &str) -> Result<Value> {
     let text = shell
-        .read_file(folder.join(format!("{name}.txt")))
-        .with_context(|| format!("{}/ORDER names {name}", folder.display()))?;
+        .read_file(folder.join(format!("{scenario}.txt")))
+        .with_context(|| format!("{}/ORDER names {scenario}", folder.display()))?;
     // `protocol written pbft` is about `pbft`, and `protocol raft` about `raft`.
-    let subject = text.lines().find_map(|line| line.strip_prefix("protocol "));
+    let names = text.lines().find_map(|line| line.strip_prefix("protocol ")).unwrap_or_default();
     Ok(json!({
-        "id": format!("{protocol}/{name}"),
-        "protocol": protocol,
+        "id": format!("{}/{scenario}", name(folder)?),
+        "protocol": names.split_whitespace().next(),
         "protocolTitle": protocol_title,
-        "subject": subject.and_then(|names| names.split_whitespace().last()),
+        "subject": names.split_whitespace().last(),
         "title": words(&text, "title"),
         "about": words(&text, "about"),
     }))

@@ -98,13 +98,13 @@ pub(super) fn check(arguments: &CheckArguments) -> Result<Ending, BadInput> {
     let mut unopened = None;
     for file in &arguments.files {
         report.name = file.display().to_string();
-        match input::read(file, DOCUMENT_BYTES_MAX, "a document") {
-            Ok(text) => report.document(file, &text),
-            Err(error) => {
-                if let Some(BadInput(earlier)) = unopened.replace(error) {
-                    terminal::complain(&format!("error: {earlier}"));
-                }
-            }
+        let checked = match super::modules::is_module(file) {
+            true => input::scenario(file).map(|scenario| report.module(&scenario)),
+            false => input::read(file, DOCUMENT_BYTES_MAX, "a document")
+                .map(|text| report.document(file, &text)),
+        };
+        if let Some(BadInput(earlier)) = checked.err().and_then(|error| unopened.replace(error)) {
+            terminal::complain(&format!("error: {earlier}"));
         }
     }
     unopened.map_or_else(|| report.end(), Err)
@@ -144,7 +144,11 @@ fn source_in(claim: &Claim) -> Result<Option<String>, String> {
         }
         Claim::Preset(_) | Claim::Query(_) => return Ok(None),
     };
-    Ok(scenario.config.definition.map(|definition| definition.source().to_string()))
+    Ok(scenario
+        .config
+        .definition
+        .filter(|it| it.design().is_some())
+        .map(|it| it.source().to_string()))
 }
 
 impl Report<'_> {
@@ -174,6 +178,11 @@ impl Report<'_> {
                 _ => self.complain(complaints(*line, claim)),
             }
         }
+    }
+
+    fn module(&mut self, scenario: &Scenario) {
+        self.shown += 1;
+        self.program(scenario);
     }
 
     /// Checks source code that is no task.

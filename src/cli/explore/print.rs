@@ -50,7 +50,7 @@ pub(super) fn print(Explored { value, report, transcript, mut caveats, .. }: Exp
     caveats::print(&caveats);
     failures.iter().for_each(|caveat| say!("failed: {}", caveat.text));
     if let Some(link) = value["link"].as_str() {
-        say!("replay: consensus-playground run --link '{link}'");
+        say!("replay: {}", crate::cli::modules::replay_command(link));
     }
 }
 

@@ -31,7 +31,7 @@ const POLL: Duration = Duration::from_millis(10);
 enum Event {
     Round(Report),
     /// The path back from the finding, and the evidence of all workers.
-    Evidence(Vec<u64>, Evidence),
+    Evidence(Vec<u64>, Box<Evidence>),
     End(End),
 }
 
@@ -76,7 +76,7 @@ impl<S: Space<State: Send> + 'static> Parallel<S> {
             worker.search(peers, &is_endless, &|report| send(Event::Round(report.clone())));
             let mut evidence = Evidence::default();
             peers.gather(&(task.evidence)(&space)).into_iter().for_each(|part| evidence.add(part));
-            send(Event::Evidence(worker.trace(peers), evidence));
+            send(Event::Evidence(worker.trace(peers), Box::new(evidence)));
         };
         let ended = move |end| drop(ends.send(Event::End(end)));
         cluster::start(layout, Box::new(work), Box::new(ended))?;
@@ -109,7 +109,7 @@ impl<S: Space> Search<S> for Parallel<S> {
             match event {
                 _ if self.has_ended => {}
                 Event::Round(report) => self.report = report,
-                Event::Evidence(path, evidence) => (self.path, self.evidence) = (path, evidence),
+                Event::Evidence(path, evidence) => (self.path, self.evidence) = (path, *evidence),
                 Event::End(End::Finished) => self.has_ended = true,
                 Event::End(End::Panicked(panic)) => resume_unwind(panic),
                 Event::End(End::Disconnected(why)) => {

@@ -27,6 +27,10 @@ const COLUMN: &str = " | ";
 const PART: &str = "; ";
 /// The word in the place of a property where the request's goals are reached.
 const GOAL: &str = "goal";
+/// The part of a header after which steps follow.
+const THEN: &str = "then";
+/// The mark of a name that is no rule.
+const NO_RULE: char = '!';
 
 /// A rule, and how a run that breaks without it is found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -38,8 +42,10 @@ pub struct Hunt<'a> {
     /// The protocol as a scenario names it: with the name of its text, if it is written as one.
     #[serde(skip)]
     named: &'a str,
-    /// The rule's.
+    /// The rule's; or the counterexample's own, if it is found with all rules on.
     pub rule: &'a str,
+    #[serde(skip)]
+    has_rule: bool,
     /// True if looking for it takes long enough to be left out of the ordinary tests.
     pub is_larger: bool,
     /// The lines of the empty scenario's header behind its protocol.
@@ -66,10 +72,23 @@ impl<'a> Hunt<'a> {
             .map_err(|_| format!("expected a number of actions, found “{length}”"))?;
         let header: Vec<&str> = header.split(PART).collect();
         let protocol = named.split(' ').next().unwrap_or(named);
-        let text = scenario(named, &header, Some(rule));
+        let (rule, has_rule) =
+            rule.strip_prefix(NO_RULE).map_or((rule, true), |name| (name, false));
+        let text = scenario(named, &header, has_rule.then_some(rule));
         let request = request.split(PART).collect();
         let property = Some(found).filter(|found| *found != GOAL);
-        Ok(Hunt { protocol, named, rule, is_larger, header, text, request, property, length })
+        Ok(Hunt {
+            protocol,
+            named,
+            rule,
+            has_rule,
+            is_larger,
+            header,
+            text,
+            request,
+            property,
+            length,
+        })
     }
 
     /// The scenario from which its run is searched, with the rule on.
@@ -83,7 +102,7 @@ impl<'a> Hunt<'a> {
         let has_text =
             || text::parse(&self.text).is_ok_and(|own| own.config.definition == *definition);
         self.protocol == sheet.id
-            && sheet.rule(self.rule).is_some()
+            && sheet.rule(self.rule).is_some() == self.has_rule
             && (definition.is_none() || has_text())
     }
 
@@ -99,18 +118,24 @@ impl<'a> Hunt<'a> {
 }
 
 fn scenario(protocol: &str, header: &[&str], without: Option<&str>) -> String {
+    let (header, steps) = header.split_at(header.iter().take_while(|it| **it != THEN).count());
     let mut text = ["protocol ", protocol, "\n", &header.join("\n"), "\n"].concat();
     if let Some(rule) = without {
         text.push_str(&["without ", rule, "\n"].concat());
     }
-    text
+    steps.iter().skip(1).fold(text, |text, step| text + step + "\n")
 }
 
-/// All that is known, in the table's order.
+/// The counterexamples of rules, in the table's order.
 ///
 /// # Errors
 /// The wrong line, with what was expected and what was found.
 pub fn hunts() -> Result<Vec<Hunt<'static>>, String> {
+    Ok(all_known()?.into_iter().filter(|hunt| hunt.has_rule).collect())
+}
+
+/// These, and those that are found with all rules on.
+pub(crate) fn all_known() -> Result<Vec<Hunt<'static>>, String> {
     read(TABLE)
 }
 
@@ -119,7 +144,7 @@ pub fn hunts() -> Result<Vec<Hunt<'static>>, String> {
 /// # Errors
 /// The wrong line, with what was expected and what was found.
 pub fn hunt(protocol: &str, rule: &str) -> Result<Option<Hunt<'static>>, String> {
-    Ok(hunts()?.into_iter().find(|hunt| hunt.protocol == protocol && hunt.rule == rule))
+    Ok(all_known()?.into_iter().find(|hunt| hunt.protocol == protocol && hunt.rule == rule))
 }
 
 fn read(table: &str) -> Result<Vec<Hunt<'_>>, String> {

@@ -19,6 +19,8 @@ mod options;
 mod plan;
 mod properties;
 
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use known_counterexamples::all_known;
 pub use known_counterexamples::{Hunt, hunt, hunts};
 pub use options::{SearchOptions, options};
 pub use plan::{Goal, OFFERS_MAX, Plan, Reductions, WAIT_MS};

@@ -261,6 +261,12 @@ impl Plan {
 
 /// The budget of a search that names none. For source code it has each kind of event that has a handler.
 pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
+    if scenario.config.module().is_some_and(|module| !module.is_raft()) {
+        let has_commands = !scenario.sheet().commands.is_empty();
+        let reads_clock = scenario.config.declares(|it| it.reads_clock);
+        return (Budget::usual().with(Surprise::Command, has_commands.into()))
+            .with(Surprise::Wait, reads_clock.into());
+    }
     let (Some(source), Some(design)) = (scenario.config.source(), scenario.config.design()) else {
         return Budget::usual();
     };

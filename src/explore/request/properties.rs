@@ -66,7 +66,9 @@ impl Properties {
 
     /// All that a protocol declares: its invariants and, in source code, `eventually_` and `promises`.
     pub(in crate::explore) fn declared(config: &Config) -> Self {
-        let Some(source) = config.source() else { return Self::USUAL };
+        // As for the built-in Raft, `reads-are-current` stands for the check of histories.
+        let is_raft = config.module().is_some_and(|module| module.is_raft());
+        let Some(source) = config.user_code().filter(|_| !is_raft) else { return Self::USUAL };
         let declared = Properties { liveness: source.declarations.has_liveness, ..Self::USUAL };
         match source.promised() {
             // These speak of the end of a run, and replicas may differ in its middle.
@@ -197,7 +199,7 @@ impl Judged {
 
 fn judge(world: &World, properties: Properties) -> Judgement {
     let mut open = None;
-    let promised = world.config().source().and_then(|source| source.promised());
+    let promised = world.config().user_code().and_then(|source| source.promised());
     for model in properties.models() {
         let verdict = match Some(model) == promised {
             true => judge_promise(world).map(|(_, verdict)| verdict),

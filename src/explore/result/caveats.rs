@@ -184,6 +184,7 @@ fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
 /// Where the search took a finite part of infinitely many, or of too many, possibilities.
 fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
     let mut caveats = Vec::new();
+    caveats.extend(origin.config().module().map(|_| evidence.digests.caveat()));
     if let Some(growing) = &evidence.cycles.growing {
         let text = worded!(
             "The search cannot end: no state repeats in some runs, since these seem to grow without bound: \

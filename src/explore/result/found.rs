@@ -16,8 +16,17 @@ const FOLLOWED_MAX: usize = 500;
 /// The run to what a search found, without what does not matter; `None` where nothing was found.
 ///
 /// # Errors
-/// The run cannot be repeated, a bug.
+/// The run cannot be repeated: a bug, or a wrong digest of a module.
 pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
+    repeated_run(search).map_err(|error| match search.space().origin().config().module() {
+        Some(_) => search.space().evidence().digests.mismatch.unwrap_or_else(|| {
+            "the found run cannot be repeated, so the module's digest omits some state".to_owned()
+        }),
+        None => error,
+    })
+}
+
+fn repeated_run(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
     const UNREPEATABLE: &str = "a run that cannot be repeated; a bug";
     let (Some((initial, mut steps)), Some(finding)) = (search.run(), search.finding()) else {
         return Ok(None);
@@ -43,7 +52,9 @@ pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
     }
     // The reason names nodes and values, which may be others in the shorter run.
     let world = world_after(worlds, &actions).ok_or(UNREPEATABLE)?;
-    let finding = worlds.finding_in(&world).unwrap_or_else(|| finding.clone());
+    // With a wrong digest, the real run may not violate anything.
+    let trusted = || world.config().module().is_none().then(|| finding.clone());
+    let finding = worlds.finding_in(&world).or_else(trusted).ok_or(UNREPEATABLE)?;
     Ok(Some(FoundRun { actions, finding, goal: worlds.plan().goal.clone() }))
 }
 

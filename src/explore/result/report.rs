@@ -132,7 +132,7 @@ fn properties(
     let program = origin.config().code().map(|code| code.program());
     let caveats = super::search_caveats(worlds, evidence);
     let has_gap = |kind: &str| caveats.iter().any(|it| it.inconclusive && it.kind == kind);
-    let is_proof = is_complete && !has_gap("handlers") && !has_gap("clock");
+    let is_proof = is_complete && !["handlers", "clock", "digest"].into_iter().any(has_gap);
     let is_found =
         |id: &str| matches!(finding, Some(Finding::Violation { property, .. }) if property == id);
     let verdict = |is_violated: bool, is_checked: bool| match is_violated {
@@ -163,8 +163,8 @@ fn properties(
     for (place, invariant) in origin.sheet().invariants.iter().enumerate() {
         let was_violated = worlds.ignored().iter().any(|it| usize::from(it.invariant) == place);
         let function = program.and_then(|program| program.invariants.get(place));
-        let is_untested =
-            function.is_none() && invariant.id == "assertions" && has_gap("assertions");
+        let is_untested = evidence.coverage.lacks_facts(origin.config(), place)
+            || (function.is_none() && invariant.id == "assertions" && has_gap("assertions"));
         let verdict = verdict(
             was_violated || is_found(invariant.id),
             plan.properties.invariants && !is_untested,

@@ -3,8 +3,14 @@
 use serde::{Deserialize, Serialize};
 
 use crate::explore::request::liveness::Outlook;
+use crate::protocol::Opaque;
 use crate::protocol::choice::Record;
+use crate::protocol::node_module::DigestCheck;
 use crate::world::{Coverage, World};
+use stdx::sorted_map::SortedMap;
+
+/// The digest of a module is tested on so many of its first steps.
+const MODULE_STEPS_MAX: usize = 10_000;
 
 /// The evidence on which a search's verdict rests.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -32,6 +38,9 @@ pub struct Evidence {
     pub(in crate::explore) has_held_timer: bool,
     pub(in crate::explore) has_time_passed: bool,
     pub(in crate::explore) cycles: CycleEvidence,
+    #[serde(skip)]
+    pub(super) module_steps: SortedMap<u64, Opaque>,
+    pub(in crate::explore) digests: DigestCheck,
 }
 
 /// The results of the search for fair cycles, which one worker makes alone.
@@ -65,6 +74,7 @@ impl Evidence {
     pub fn add(&mut self, other: Evidence) {
         self.coverage.add(other.coverage);
         self.offers |= other.offers;
+        self.digests.add(other.digests);
         self.has_telling_history |= other.has_telling_history;
         self.outlook.add(other.outlook);
         self.histories.extend(other.histories);
@@ -88,6 +98,9 @@ impl Evidence {
     pub(super) fn add_record(&mut self, record: &Record) {
         self.has_large_choice |= record.has_large_choice;
         self.add_lines(&record.lines);
+        if self.module_steps.len() < MODULE_STEPS_MAX {
+            self.module_steps.extend(record.module_step.clone());
+        }
     }
 
     fn add_lines(&mut self, lines: &[u32]) {

@@ -336,6 +336,10 @@ impl Worlds {
         evidence.handlers = self.handlers.iter().map(|[it, _]| it.load(Relaxed)).collect();
         evidence.reached = self.verdicts.reached();
         evidence.coverage.add(self.origin.coverage());
+        if let Some(module) = self.origin.config().module() {
+            let steps = std::mem::take(&mut evidence.module_steps);
+            evidence.digests = module.check_digests(&mut steps.values());
+        }
         Evidence { histories: self.judged.histories(), ..evidence }
     }
 

@@ -25,7 +25,7 @@ fn budgets(plan: &SearchPlan) -> Vec<&str> {
 
 #[test]
 fn every_known_counterexample_is_the_same_request_after_the_form() {
-    let table = explore::hunts().unwrap();
+    let table = explore::all_known().unwrap();
     assert!(table.len() > 120);
     for entry in table {
         let scenario = text::parse(&entry.text).unwrap();

@@ -11,7 +11,8 @@ use crate::world::Refusal;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SessionError {
-    /// `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched.
+    /// `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched; `module` for a
+    /// file that `addModule` must be given.
     pub kind: &'static str,
     /// A stable word for the reason, for translation.
     pub code: String,

@@ -98,7 +98,7 @@ pub fn shipped_text(name: &str) -> Result<String, SessionError> {
 impl Session {
     /// The protocol's text; `None` where the protocol is built in.
     pub fn program(&self) -> Option<&str> {
-        let definition = self.timeline.scenario().config.definition.as_ref();
+        let definition = self.timeline.scenario().config.source();
         definition.map(|definition| &**definition.source())
     }
 

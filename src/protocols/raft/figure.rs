@@ -158,7 +158,7 @@ fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
             };
             if let Some((granted, Some(won))) = seen.latest(counted) {
                 (has_traces, voters) = (seen.steps_since(&won) < GONE_STEPS, granted);
-                if let Some((last, _)) = won.received(id) {
+                if let Some(last) = won.sender() {
                     voters.insert(last);
                 }
             }

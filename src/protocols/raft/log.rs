@@ -136,6 +136,12 @@ impl Log {
         self.entries.push(entry);
     }
 
+    /// Like [`Log::push`], but a configuration does not take effect by being in the log.
+    pub(crate) fn push_inactive(&mut self, entry: Arc<Entry>) {
+        self.push(entry);
+        self.configurations.clear();
+    }
+
     /// Removes every entry after a place; what a snapshot stands for cannot be removed.
     pub fn truncate(&mut self, index: u64) {
         let kept = index.saturating_sub(self.base) as usize;

@@ -56,6 +56,7 @@ use std::sync::Arc;
 
 pub use configuration::Configuration;
 pub use invariants::Ghost;
+pub(super) use invariants::INVARIANTS;
 pub use log::{Command, Entry, Log};
 pub use membership::Change;
 pub use message::{AppendResult, Message};

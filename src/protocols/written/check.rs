@@ -214,7 +214,9 @@ impl<'a> Checked<'a> {
 
     /// The meter of something that must hold in the end.
     pub fn meter(&self) -> Meter {
-        let name = super::kept::word(self.property.about.as_deref().unwrap_or(&self.property.name));
+        let name = crate::protocols::interned::word(
+            self.property.about.as_deref().unwrap_or(&self.property.name),
+        );
         Meter { name, value: u64::from(self.verdict() == Ok(Verdict::Holds)), of: 1 }
     }
 }

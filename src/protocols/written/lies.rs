@@ -6,9 +6,10 @@ use std::sync::Arc;
 use language::Graph;
 
 use super::state::{Message, Setup};
-use super::{Written, code_of, kept};
+use super::{Written, code_of};
 use crate::model::ids::NodeId;
 use crate::protocol::Cluster;
+use crate::protocols::interned;
 use stdx::worded;
 
 /// The most lies that a refusal names.
@@ -34,7 +35,8 @@ pub fn listed(
 
     let mut random = |least, _| least;
     let lies = code.program.lies(liar.0, &honest, setup.surroundings(&mut random));
-    let lies = lies.map_err(|problem| kept::word(&worded!("{0} failed: {1}.", liar, problem)))?;
+    let lies =
+        lies.map_err(|problem| interned::word(&worded!("{0} failed: {1}.", liar, problem)))?;
     let with_code = |(claim, held)| {
         (claim, Message { code: Arc::clone(&code), setup: Arc::clone(&setup), held })
     };
@@ -58,5 +60,5 @@ pub fn forge(
     let mut named: Vec<&str> = lies.iter().take(NAMED_MAX).map(|(known, _)| &**known).collect();
     named.extend((lies.len() > NAMED_MAX).then_some("…"));
     let named = named.join(", ");
-    Err(kept::word(&worded!("{0} cannot make that message; expected one of: {1}", liar, named)))
+    Err(interned::word(&worded!("{0} cannot make that message; expected one of: {1}", liar, named)))
 }

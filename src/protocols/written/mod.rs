@@ -10,7 +10,6 @@ mod event;
 mod examples;
 mod figure;
 mod inspected;
-mod kept;
 mod lies;
 mod node_names;
 mod read;

@@ -3,12 +3,12 @@
 use language::{Handler, MessageKind as Kind, Program};
 
 use super::comments::{comment, is_word_in};
-use super::kept::{self, Lists, word};
 use super::view;
 use crate::model::operation::OperationKind;
 use crate::protocol::{
     CommandKind, Invariant, MessageKind, Rule, Setting, SettingRange, Sheet, TimerKind, Tone,
 };
+use crate::protocols::interned::{self, Lists, word};
 use consistency::Model;
 
 /// The name in scenarios.
@@ -85,7 +85,7 @@ pub fn of(
         period: view::period_field(program).map_or(EMPTY.period, |field| word(field)),
         ..EMPTY
     };
-    kept::sheet(sheet, lists)
+    interned::sheet(sheet, lists)
 }
 
 /// The first words of a docstring: up to a colon, or to the end of its first sentence.

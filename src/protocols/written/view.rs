@@ -3,13 +3,14 @@
 
 use language::{Graph, Item, Program};
 
+use super::figure;
 use super::node_names::named;
 use super::state::{Disk, Message, Node};
-use super::{figure, kept};
 use crate::model::card::Card;
 use crate::model::view::{
     Field, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, NodeView, Shape, WholeLog,
 };
+use crate::protocols::interned;
 
 const ROLES: &[&str] = &["role", "state", "status", "mode"];
 const PERIODS: &[&str] = &["term", "ballot", "view", "epoch", "round"];
@@ -86,7 +87,7 @@ pub fn node_view(node: &Node) -> NodeView {
     let mut view = fields_view(program, state);
     let role =
         places(program, "role", ROLES).first().map(|place| program.printed(state, place + 1));
-    view.role = role.and_then(|role| kept::role(&role)).unwrap_or("node");
+    view.role = role.and_then(|role| interned::role(&role)).unwrap_or("node");
     view.shape = match view.role {
         role if LEADS.contains(&role) => Shape::Double,
         role if TRIES.contains(&role) => Shape::Dashed,
@@ -210,7 +211,7 @@ fn log(program: &Program, state: &Graph) -> Option<LogView> {
     };
     let field = &program.fields[place];
     Some(LogView {
-        title: kept::word(&field.name),
+        title: interned::word(&field.name),
         durable: field.is_durable,
         cells: (1..).zip(&items).skip(skipped).map(cell).collect(),
         skipped: skipped as u64,

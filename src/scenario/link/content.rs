@@ -295,7 +295,10 @@ fn read_definition(reader: &mut Reader<'_>, protocol: u8) -> Read<Option<Definit
     let version = reader.number32("the version of the protocol's language", u32::MAX)?;
     let text = reader.lines("the protocol's source code", TEXT_BYTES_MAX)?;
     let read = entry.define(Source::Text(text, version)).transpose();
-    read.map_err(|fault| format!("the protocol's source code, {fault}"))
+    read.map_err(|fault| match entry.id() {
+        crate::protocols::wasm::ID => fault.message,
+        _ => format!("the protocol's source code, {fault}"),
+    })
 }
 
 fn write_words(out: &mut Writer, words: &Words) {

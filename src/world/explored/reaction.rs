@@ -405,7 +405,9 @@ mod tests {
         for place in 0..REGISTRY.len() as u8 {
             for without_rules in [false, true] {
                 let (mut outcomes, mut views) = (Outcomes::new(), Views::new());
-                for seed in 0..12 {
+                // Unoptimised, the interpreter of modules is a thousand times slower than the others.
+                let seeds = if Scenario::new(place).config.module().is_some() { 1 } else { 12 };
+                for seed in 0..seeds {
                     let mut config = Scenario::new(place).config;
                     if without_rules {
                         config.rules = RuleSet::default();

@@ -2,6 +2,7 @@
 
 import { learn } from "../../i18n/i18n.js";
 import { searchWorker } from "../../lib/workers.js";
+import { withModule } from "../user-modules.js";
 
 /**
  * @typedef {{view?: import("./search.js").View, story?: import("./search.js").Story | null,
@@ -42,7 +43,7 @@ export function runJob(job, signal) {
           isSampled: data.report?.isSampled,
         });
     };
-    worker.postMessage(job);
+    worker.postMessage(withModule(job));
     worker.postMessage({ kind: "caption", caption: { language: "en", title: "", note: "" } });
   });
 }

@@ -12,6 +12,7 @@ import {
   whyAnswer,
 } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync, start } from "../engine.js";
+import { addModuleBytes } from "../user-modules.js";
 import { withWordings } from "../worker-templates.js";
 
 /** The length of a slice: short enough that pausing feels like pausing. */
@@ -63,9 +64,10 @@ function reason(error) {
   return known ? withWordings({ why: String(error.message), down: false }) : { why: String(error), down: true };
 }
 
-/** @param {Job} job */
+/** @param {Job & {moduleBytes?: Uint8Array}} job */
 async function work(job) {
   const { memory } = await (started ??= start());
+  if (job.moduleBytes) await addModuleBytes(job.moduleBytes);
   if (job.kind === "survey") {
     scope.postMessage({ kind: "done", survey: await callCoreAsync(() => surveyOf(job.text, job.seeds)) });
   } else if (job.kind === "why") {

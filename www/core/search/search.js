@@ -3,6 +3,7 @@
 
 import { searchWorker } from "../../lib/workers.js";
 import { learn } from "../../i18n/i18n.js";
+import { withModule } from "../user-modules.js";
 
 /** @typedef {import("../../../src/page/types.js").SearchPlan} Plan */
 /** @typedef {import("../../../src/page/types.js").SearchForm} Form */
@@ -195,7 +196,7 @@ export class Search {
       event.preventDefault();
       this.#die(level, event.message || "");
     };
-    worker.postMessage({ kind: "explore", text: this.text, request: level.request });
+    worker.postMessage(withModule({ kind: "explore", text: this.text, request: level.request }));
   }
 
   /** @param {Level} level @param {any} data what its worker says */

@@ -3,6 +3,7 @@
 import { learn } from "../../i18n/i18n.js";
 import { searchWorker } from "../../lib/workers.js";
 import { fieldsOf } from "../fields.js";
+import { withModule } from "../user-modules.js";
 
 /** @import { WhyEscape, WhyPicture, WhyReport } from "../../../src/page/types.js" */
 /**
@@ -37,7 +38,7 @@ export class WhyWorker {
           if (data.kind === "failed") reject(new Error(data.why));
           else resolve(data.answer);
         };
-        worker.postMessage({ kind: "why", text, fields: fieldsOf({ request, ...fields }) });
+        worker.postMessage(withModule({ kind: "why", text, fields: fieldsOf({ request, ...fields }) }));
       });
     const answer = this.#last.then(send);
     this.#last = answer;

@@ -1,5 +1,5 @@
 // The known counterexamples: for each rule of the protocol, the search that finds a violation without it, and a button
-// that opens the empty scenario, fills in the form and searches.
+// that opens its start, fills in the form and searches. A few need no rule off, and have a name in place of the rule.
 
 import { callCoreAsync } from "../../core/engine.js";
 import { translate } from "../../i18n/i18n.js";
@@ -28,6 +28,8 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
   let rule = "";
   let isChosen = false;
 
+  const withAllRules = () => known.map(({ entry }) => entry.rule).filter((id) => !ruleOf(app, id));
+
   /** @param {string} id */
   function choose(id) {
     [rule, isChosen] = [id, true];
@@ -43,23 +45,27 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       const label = app.t(isOn ? "explore.known.areOn" : "explore.known.areOff");
       return choices.length > 0 && html`<optgroup label=${label}>${options(choices, rule)}</optgroup>`;
     };
-    const { text, without } = sheet.rules.find(({ id }) => id === rule) ?? {};
+    const { text = app.t("explore.known.allOnText"), without } = ruleOf(app, rule) ?? {};
+    const others = withAllRules().map((id) => ({
+      value: id,
+      words: app.t("explore.known.noRule", { name: nameOf(app, id) }),
+    }));
     const view = html`
       <div>${heading(app.t("explore.known"))}</div>
       <div class="explore-row">
         <label for="explore-rule">${app.t("explore.known.rule")}</label>
-        <select id="explore-rule" @change=${withValue(choose)}>${group(false)}${group(true)}</select>
+        <select id="explore-rule" @change=${withValue(choose)}>${options(others, rule)}${group(false)}${group(true)}</select>
       </div>
       <div>
         <p>${text}</p>
-        ${quiet(html`<b>${app.t("rules.without")}</b>${without}`)}
+        ${without && quiet(html`<b>${app.t("rules.without")}</b>${without}`)}
         ${guard([known, rule, app.language], () => known.filter((one) => one.entry.rule === rule).map((one) => describe(app, one)))}
         ${buttons(button(app.t("explore.known.go"), search, { look: "strong", name: "search" }))}
       </div>`;
     render(view, root);
   }
 
-  /** Opens the empty scenario with the rule off, and searches from there. */
+  /** Opens the counterexample's start, and searches from its last step. */
   async function search() {
     const [hadWork, formerNodes] = [app.run.isModified, app.run.about.nodes];
     isChosen = true;
@@ -69,7 +75,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
     try {
       const text = await callCoreAsync(() => scenarioOf(app, counterexample));
       if (!(await app.run.openText(text, { isModified: false }))) return;
-      app.playback.pause();
+      app.playback.seek(0, app.run.frame.cursor.length);
     } catch (error) {
       return app.reportError(error);
     }
@@ -95,7 +101,8 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       const present = subjectOf(app) + (app.run.playground.program() ?? "");
       if (subject !== present) [subject, known, isChosen] = [present, app.run.playground.knownCounterexamples(), false];
       if (wanted) [rule, isChosen] = [wanted, true];
-      else if (!isChosen) rule = (app.run.frame.rules.find(({ on }) => !on) ?? app.run.sheet.rules[0])?.id ?? "";
+      else if (!isChosen)
+        rule = app.run.frame.rules.find(({ on }) => !on)?.id ?? withAllRules()[0] ?? app.run.sheet.rules[0]?.id ?? "";
       root.hidden = rule === "";
       if (!root.hidden) show();
       if (!wanted) return;
@@ -106,11 +113,18 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
   };
 }
 
+/** @param {App} app @param {string} id */
+const ruleOf = (app, id) => app.run.sheet.rules.find((rule) => rule.id === id);
+
+/** The name of a counterexample that needs no rule off. @param {App} app @param {string} id */
+const nameOf = (app, id) => app.say(id.replaceAll("-", " "));
+
 /** The scenario that a counterexample starts from, with a title. @param {App} app @param {Counterexample} counterexample */
 function scenarioOf(app, { entry: { rule, text } }) {
   const name = plain(rule, app.run.sheet);
-  const title = (/** @type {"en" | "zh"} */ language) => translate(language, "explore.known.title", { rule: name });
-  const without = app.run.sheet.rules.find(({ id }) => id === rule)?.without ?? "";
+  const key = ruleOf(app, rule) ? "explore.known.title" : "explore.known.allOn";
+  const title = (/** @type {"en" | "zh"} */ language) => translate(language, key, { rule: name });
+  const without = ruleOf(app, rule)?.without ?? "";
   const words = app.language === "zh" ? { "title.zh": title("zh"), "about.zh": without } : { about: without };
   return app.engine.Playground.described(text, { title: title("en"), ...words });
 }

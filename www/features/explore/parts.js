@@ -1,5 +1,6 @@
 // Helpers for the parts of the exploring panel.
 
+import { referenceIn } from "../../core/user-modules.js";
 import { lookUp } from "../../i18n/i18n.js";
 import { plain } from "../../core/names.js";
 
@@ -24,7 +25,15 @@ export function subjectOf(app) {
   const { id, timers, rules, operations } = app.run.sheet;
   // A design declares its own budget.
   const declared = app.run.frame.figure?.isDeclared && app.run.playground.program()?.trim();
-  return JSON.stringify([id, timers.map(({ name }) => name), rules.map((rule) => rule.id), operations, declared]);
+  const module = referenceIn(app.run.recoveryText);
+  return JSON.stringify([
+    id,
+    module,
+    timers.map(({ name }) => name),
+    rules.map((rule) => rule.id),
+    operations,
+    declared,
+  ]);
 }
 
 /**

@@ -4,12 +4,12 @@ import { whyOf } from "../../core/errors.js";
 import { lookUp } from "../../i18n/i18n.js";
 import { reasonWords } from "../../i18n/reasons.js";
 import { addStyles } from "../../lib/workers.js";
-import { buttons, heading, quiet } from "../../ui/components.js";
+import { buttons, fileButton, heading, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { whyButton } from "../../ui/why-button.js";
 import { evidence } from "./evidence.js";
 import { mapOf, titleOf } from "./map.js";
-import { fileButton, limitFields, progress, subjectOf } from "./options.js";
+import { limitFields, progress, subjectOf } from "./options.js";
 import { Overlay } from "./overlay.js";
 import { Record } from "./record.js";
 import { Verdicts, capital, nameOf } from "./verdicts.js";
@@ -53,11 +53,7 @@ export function create(host, app) {
   }
 
   /** @param {File} file */
-  const open = (file) =>
-    import("./open.js").then(
-      ({ openFile }) => openFile(app, file),
-      (error) => app.reportNotFetched(error),
-    );
+  const open = (file) => app.emit("file", file);
 
   /** @param {Models} all */
   const verdictsOf = (all) => Verdicts.ofModels(all, record.shown?.facts?.object, (id) => record.verdict(id));

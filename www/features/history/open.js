@@ -15,7 +15,7 @@ import "./words.js";
 /** @typedef {import("../../run/app.js").App} App */
 
 /** Every scenario has this line, and no format of histories does. */
-const SCENARIO = /^[ \t]*protocol[ \t]+\w+[ \t]*(#.*)?\r?$/m;
+const SCENARIO = /^[ \t]*protocol[ \t]+\w+([ \t]+[\w@-]+)?[ \t]*(#.*)?\r?$/m;
 const HEAD_BYTES = 1 << 16;
 
 /** @type {ReturnType<typeof createFilePage> | undefined} */
@@ -34,7 +34,7 @@ export async function openFile(app, dropped) {
     const text = file.size > FILE_BYTES_MAX ? null : await textOf(file);
     if (ticket !== opened) return;
     if (text && SCENARIO.test(text.slice(0, HEAD_BYTES))) return await openScenario(app, name, text);
-    page ??= createFilePage(app, (another) => openFile(app, another));
+    page ??= createFilePage(app, (another) => app.emit("file", another));
     page.open(file.name, text);
   } catch (error) {
     app.toast(app.t("consistency.unreadable", { name, why: whyOf(app, error) }), "bad");

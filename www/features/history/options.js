@@ -112,15 +112,3 @@ export function progress(app, check, nameOf) {
       <small class="quiet">${words}</small>
     </div>`;
 }
-
-/** A button that lets the user choose a file. @param {string} words @param {(file: File) => unknown} open */
-export function fileButton(words, open) {
-  const choose = (/** @type {Event} */ { currentTarget }) =>
-    /** @type {HTMLElement} */ (/** @type {Element} */ (currentTarget).nextElementSibling).click();
-  const onchange = withValue((_, input) => {
-    const file = input.files?.[0];
-    input.value = "";
-    if (file) open(file);
-  });
-  return html`${button(words, choose)}<input type="file" hidden aria-hidden="true" tabindex="-1" @change=${onchange}>`;
-}

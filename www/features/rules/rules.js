@@ -6,7 +6,7 @@ import { addStyles } from "../../lib/workers.js";
 import { button, details, heading, icon, joined, link, quiet } from "../../ui/components.js";
 import { html, live, noChange, render, repeat } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
-import { invariantsOf, reasonOf } from "./violation.js";
+import { invariantsOf, reasonOf, runsModule } from "./violation.js";
 
 /** @typedef {import("../../core/types.js").Sheet["rules"][number]} Rule */
 /** @typedef {{rule: string, count: number, at: number[]}} Missed the steps at which a rule would have applied */
@@ -71,9 +71,10 @@ export function create(host, app) {
         </details>`;
     };
     const others = rulesOf(undefined);
+    const othersTitle = hasSource ? "rules.ofText" : runsModule(app) ? "rules.ofModule" : "rules.others";
     const otherSection = () => html`
-      <details class="guarantee" .open=${unfold(hasSource, others)}>
-        <summary>${icon("steps", 15)}<span>${app.t(hasSource ? "rules.ofText" : "rules.others")}</span></summary>
+      <details class="guarantee" .open=${unfold(othersTitle !== "rules.others", others)}>
+        <summary>${icon("steps", 15)}<span>${app.t(othersTitle)}</span></summary>
         ${list(others)}
       </details>`;
     const look = "edge with-icon";

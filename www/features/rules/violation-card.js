@@ -6,7 +6,7 @@ import { fetchMore } from "../../core/engine.js";
 import { button, details, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { whyButton } from "../../ui/why-button.js";
-import { lastViolation } from "./violation.js";
+import { lastViolation, runsModule } from "./violation.js";
 
 /** @typedef {import("./violation.js").Violation} Violation */
 /**
@@ -96,7 +96,7 @@ export function createCard(host, app) {
           <dd class="card-rule">
             <span class="card-switch" aria-hidden="true"></span><div>${rule.text}<small>${when}</small></div>
           </dd>`
-      : html`<dd>${failing.length > 0 ? failing : app.t(app.run.hasSource ? "card.allOnText" : "card.allOn")}</dd>`;
+      : html`<dd>${failing.length > 0 ? failing : app.t(app.run.hasSource ? "card.allOnText" : runsModule(app) ? "card.allOnModule" : "card.allOn")}</dd>`;
     const view = html`
       <dl>
         <dt>${app.t("card.invariant")}</dt><dd class="quote">${invariant}</dd>
@@ -177,6 +177,8 @@ export function createCard(host, app) {
   app.on("open", () => {
     replay = null;
     dismissed = "";
+    // The next run may have another violation at the same step.
+    shown &&= "outdated";
   });
   fetchMore().then(update, update);
 }

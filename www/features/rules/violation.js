@@ -38,6 +38,9 @@ export function reasonOf(app, violated) {
   return { why: app.say(why), state };
 }
 
+/** True if the nodes are a module: the protocol is followed by a name, and has no source code. @param {App} app */
+export const runsModule = ({ run }) => /^protocol \w+ [\w-]/m.test(run.recoveryText) && !run.hasSource;
+
 /** The violated ones come first. @param {App} app @returns {Invariant[]} */
 export function invariantsOf({ run: { sheet, frame } }) {
   return sheet.invariants

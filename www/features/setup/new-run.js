@@ -5,6 +5,7 @@ import { fetchMore } from "../../core/engine.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
 import { plain } from "../../core/names.js";
 import { sourceOf, termTable } from "../../core/search-terms.js";
+import { nameOf, referenceIn } from "../../core/user-modules.js";
 import { pageSettings } from "../../lib/query.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { button, details, icon, onSubmit, options, quiet, unlessTyping, withValue } from "../../ui/components.js";
@@ -16,7 +17,7 @@ import { Draft } from "./draft.js";
 import { protocolField, seedField } from "./setting-fields.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../core/search-terms.js").Subject} Subject */
+/** @typedef {import("../../core/search-terms.js").Example & {nodes?: number}} Subject */
 /** @typedef {import("../../ui/html.js").Content} Content */
 
 /** @type {HTMLDialogElement | null} */
@@ -36,6 +37,7 @@ export async function openNewRun(app, onError) {
   const comparison = comparisonAddress(app);
   const steps = { less: app.t("new.less"), more: app.t("new.more") };
   const draft = new Draft(app);
+  const modules = openModule(app);
   openDialog?.close();
   const dialog = (openDialog = createDialog({ class: "new-run", "aria-labelledby": "new-run-title" }));
   dialog.addEventListener("close", app.playback.hold());
@@ -189,7 +191,7 @@ export async function openNewRun(app, onError) {
         <div>
           <div class="new-kinds" role="radiogroup" aria-label=${app.t("new.protocol")}>
             ${families.map(({ name, subjects }) => html`<b>${app.words(name)}</b><div>${subjects.map(choice)}</div>`)}
-            <b>${app.t("new.yours")}</b><div>${choice(null)}</div>
+            <b>${app.t("new.yours")}</b><div>${modules.map(choice)}${choice(null)}</div>
           </div>
           <div class="new-others">
             ${otherPage("compare", comparison)}${otherPage("programs", `programs.html${pageSettings()}`)}
@@ -217,8 +219,18 @@ export async function openNewRun(app, onError) {
     </form>`;
 
   // A built-in scenario names its source; an edit of that source ends the run's tie to the scenario.
-  const named = /^protocol \S+ (\S+)$/m.exec(app.run.scenarioId ? app.run.scenarioText : "")?.[1] ?? draft.protocol;
-  await choose(families.flatMap(({ subjects }) => subjects).find(({ id }) => id === named) ?? null);
+  const named =
+    /^protocol \w+ ([\w@-]+)$/m.exec(app.run.scenarioId ? app.run.scenarioText : app.run.recoveryText)?.[1] ??
+    draft.protocol;
+  await choose([...families.flatMap(({ subjects }) => subjects), ...modules].find(({ id }) => id === named) ?? null);
   dialog.showModal();
   /** @type {HTMLElement | null} */ (dialog.querySelector(".new-kinds :checked"))?.focus();
+}
+
+/** The user's module of the open run as a choice, if it has one. @param {App} app @returns {Subject[]} */
+function openModule({ run }) {
+  const id = referenceIn(run.recoveryText);
+  const untranslated = (/** @type {string} */ text) => ({ en: text, zh: text });
+  const [name, about] = [nameOf(id), run.sheet.source].map(untranslated);
+  return id ? [{ id, protocol: run.about.protocol, name, about }] : [];
 }

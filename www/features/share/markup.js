@@ -12,7 +12,7 @@ const BANDS_HEIGHT = 740;
 /**
  * The shared run, as an embed names it: a shipped scenario at a moment, or the link that holds everything. In their
  * place may stand a script of the figure "Strong, weak, eventual".
- * @typedef {{scenario?: string, at?: number | null, view?: string, consistency?: string}} Source
+ * @typedef {{scenario?: string, at?: number | null, view?: string, consistency?: string, module?: string}} Source
  */
 
 /** The folder that others reach the playground in; documents cannot name one that nobody else can open. */
@@ -50,12 +50,13 @@ export function markdownPicture(title, file, url) {
  * The custom element and the script that makes it one. Generators of documentation leave a `<div>` alone.
  * @param {Source} source
  */
-export function elementMarkup({ scenario = "", at = null, view, consistency }) {
+export function elementMarkup({ scenario = "", at = null, view, consistency, module }) {
   const shown = consistency ? `consistency="${escapeText(consistency)}"` : `scenario="${escapeText(scenario)}"`;
   const moment = (at === null ? "" : ` at="${at}"`) + (isChosen(view) ? ` view="${view}"` : "");
+  const file = module ? ` module="${escapeText(module)}"` : "";
   return (
     `<script type="module" src="${escapeText(site())}pkg/embed/auto.js"></script>\n` +
-    `<div><consensus-playground ${shown}${moment} height="${consistency ? BANDS_HEIGHT : HEIGHT}"></consensus-playground></div>`
+    `<div><consensus-playground ${shown}${file}${moment} height="${consistency ? BANDS_HEIGHT : HEIGHT}"></consensus-playground></div>`
   );
 }
 
@@ -63,12 +64,13 @@ export function elementMarkup({ scenario = "", at = null, view, consistency }) {
  * @param {Source} source
  * @param {string} title
  */
-export function frameMarkup({ scenario = "", at = null, view, consistency }, title) {
+export function frameMarkup({ scenario = "", at = null, view, consistency, module }, title) {
   const isLink = /^v\d+\./.test(scenario);
   const query = [
     consistency ? `consistency=${consistency}` : !isLink && `scenario=${scenario}`,
     !isLink && at !== null && `at=${at}`,
     isChosen(view) && `view=${view}`,
+    module && `module=${module}`,
   ]
     .filter(Boolean)
     .join("&");

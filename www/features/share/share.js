@@ -2,6 +2,7 @@
 // run; nothing is stored on a server.
 
 import { whyOf } from "../../core/errors.js";
+import { nameOf, referenceIn } from "../../core/user-modules.js";
 import { addWords } from "../../i18n/i18n.js";
 import { SITE, pageAddress } from "../../lib/root.js";
 import { canCopyPictures, copyPng, copyText, saveFile } from "../../lib/save.js";
@@ -72,7 +73,13 @@ export function create(host, app) {
     // An unchanged built-in scenario has a short name, which stands for the whole run.
     const id = app.run.isModified || !isWhole ? null : app.run.scenarioId;
     const { index } = app.run.frame.cursor;
-    const source = { scenario: id ?? link, at: id === null ? null : index, view: app.run.view };
+    const name = nameOf(referenceIn(app.run.recoveryText));
+    const source = {
+      scenario: id ?? link,
+      at: id === null ? null : index,
+      view: app.run.view,
+      module: name && `${name}.wasm`,
+    };
     const step = index > 0 || app.run.about.openAt > 0 ? `&at=${index}` : "";
     // A copy of the page may have other scenarios than the site that its links lead to.
     const isNamed = id !== null && SITE?.origin === location.origin;
@@ -83,6 +90,7 @@ export function create(host, app) {
         ${heading(app.t("share.link"))}
         ${app.savedRuns.hasDraft && html`<p class="warn">${app.t("share.draft")}</p>`}
         ${taskNote()}
+        ${name && html`<p class="warn">${app.t("share.module", { name })}</p>`}
         ${url ? [field("link", app.t("share.link"), url), lengthNote(url.length)] : html`<p class="warn">${problem}</p>`}
         ${isLinked && qrSection(url)}
         ${isLinked && heading(app.t("share.embed"), app.t("share.embedHint"))}

@@ -3,6 +3,8 @@
 
 import { isCoreError, reasonWords, withRetry } from "../../core/errors.js";
 import { fieldsOf } from "../../core/fields.js";
+import { referenceIn } from "../../core/user-modules.js";
+import { requestModule } from "../../features/modules/modules.js";
 import { attachTranslator } from "../../i18n/i18n.js";
 import { Page } from "../../run/page.js";
 import { PairPlayback, playAhead } from "./playback.js";
@@ -47,6 +49,7 @@ export class Comparison extends Page {
   constructor(engine) {
     super();
     this.engine = engine;
+    this.requestModule = (/** @type {CoreError} */ missing) => requestModule(this, missing);
     /** The left run and the right one. @type {Column[]} */
     this.columns = [new Column(this), new Column(this)];
   }
@@ -188,7 +191,8 @@ export class Comparison extends Page {
     const [{ about, playground }] = this.columns;
     const { protocol, nodes, seed, network } = about;
     const [clients, busyWorkload] = [Math.max(1, about.clients), about.workloads[0]?.id ?? []];
-    const text = playground.newRun(fieldsOf({ protocol, nodes, clients, seed, network, busyWorkload }));
+    const start = referenceIn(playground.text());
+    const text = playground.newRun(fieldsOf({ protocol, start, nodes, clients, seed, network, busyWorkload }));
     return this.open({ make: () => this.engine.Playground.beginText(text), right: null, atMs: 0, whole: true }).then(
       () => this.playback.play(),
       (error) => this.reportError(error),

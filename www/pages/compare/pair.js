@@ -2,6 +2,7 @@
 
 import { isCoreError } from "../../core/errors.js";
 import { callCoreAsync } from "../../core/engine.js";
+import { referenceIn } from "../../core/user-modules.js";
 import { opened } from "./load.js";
 import { orderedPartners } from "./partners.js";
 
@@ -34,8 +35,9 @@ export async function makePair(page, { make, check, right, settings, whole }) {
     /** @type {unknown} */
     let problem = null;
     const { protocol } = left.about();
-    // The commands of a source are its own, so at last it is compared with itself.
-    const partners = [...orderedPartners(protocol), ...(left.program() === undefined ? [] : [protocol])];
+    // The commands of a source or a module are its own, so at last it is compared with itself.
+    const isUsers = left.program() !== undefined || referenceIn(left.text()) !== "";
+    const partners = [...orderedPartners(protocol), ...(isUsers ? [protocol] : [])];
     for (const id of right ? [right] : partners) {
       try {
         const apart = !right && id === protocol ? await contrastTo(page, left) : {};

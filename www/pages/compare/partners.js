@@ -7,7 +7,7 @@ import { READY } from "./ready.js";
 /** @typedef {import("./ready.js").Ready} Ready */
 
 /** The most ready comparisons on offer: more would not be read. */
-const OFFERED_MAX = 8;
+const OFFERED_MAX = 9;
 
 /** The ready comparisons whose protocols are there. */
 export function offered() {

@@ -26,6 +26,14 @@ export const READY = [
     lines: `${STORE}\n\nat 1500\ncrash n4\nat 2600\nrestart n4`,
   },
   {
+    id: "library",
+    left: "raft",
+    right: "wasm",
+    fromMs: 1300,
+    cut: 2,
+    lines: `${REGISTER}\nset reads read-index\n\n${SPLIT}`,
+  },
+  {
     id: "reads",
     left: "raft",
     right: "raft",

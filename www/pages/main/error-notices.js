@@ -1,6 +1,7 @@
 // What the error dialog says on the main page. After a panic it offers the run as a link and as text, and to continue.
 
 import { fetchMore } from "../../core/engine.js";
+import { retry } from "../../core/errors.js";
 import { h } from "../../lib/dom.js";
 import { pageAddress } from "../../lib/root.js";
 import { DEFAULT_SCENARIO } from "./url.js";
@@ -17,14 +18,18 @@ export function errorNotices(app) {
     return openDefault();
   };
   return {
-    refusal: ({ kind, line, column }, message) => ({
-      title: app.t(kind === "text" ? "error.text" : "error.link"),
-      content: [h("p", null, message, line ? ` (${app.t("error.place", { line, column: column ?? 1 })})` : "")],
-      choices: [
-        [app.t("error.openDefault"), leaveAddress],
-        savedRuns.list().length > 0 && [app.t("error.restore"), () => savedRuns.restore()],
-      ],
-    }),
+    refusal(error, message) {
+      const { kind, line, column } = error;
+      return {
+        title: app.t(kind === "text" ? "error.text" : "error.link"),
+        content: [h("p", null, message, line ? ` (${app.t("error.place", { line, column: column ?? 1 })})` : "")],
+        choices: [
+          kind === "module" && [app.t("error.again"), () => retry(error)],
+          [app.t("error.openDefault"), leaveAddress],
+          savedRuns.list().length > 0 && [app.t("error.restore"), () => savedRuns.restore()],
+        ],
+      };
+    },
     async panic(message) {
       await fetchMore().catch(() => {});
       let { recoveryLink: link, recoveryText: text } = run;

@@ -2,6 +2,7 @@
 
 import { html, nodesOf } from "../../ui/html.js";
 import { note, openPanel, popTitle, standBelow } from "../../ui/popover.js";
+import { licences } from "./licences.js";
 
 /** @import { Key } from "../../locale/keys.js" */
 
@@ -43,7 +44,8 @@ export function openHelp(app, button) {
     ${popTitle(app.t("help.title"))}
     <ul class="help-list">${[1, 2, 3, 4].map((number) => html`<li>${app.t(`help.pointer${number}`)}</li>`)}</ul>
     <table class="keys"><tbody>${rows}</tbody></table>
-    ${note(app.t("help.debug"))}`;
+    ${note(app.t("help.debug"))}
+    ${licences(app)}`;
   const panel = openPanel(button.getBoundingClientRect(), { title: app.t("help.title"), className: "pop-help" }, [
     nodesOf(view),
   ]);

@@ -1,12 +1,11 @@
 // The keyboard: single keys that act while focus is not in a field. The help lists them.
 
-import { inboxes, takeItem } from "../../stage/inbox.js";
 import { askAsClient } from "./transport.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
-/** The delay of a held-up message. */
-const DELAY_MS = 50;
+/** @type {Record<string, Parameters<typeof import("./key-commands.js").takeNext>[2] | undefined>} */
+const INBOX_KEYS = { d: "deliver", x: "drop", u: "duplicate", l: "delay", t: "timer" };
 
 /**
  * @param {App} app
@@ -27,7 +26,7 @@ export function createKeys(app, controls, overlays, helpButton) {
     }
     if (event.key === "Escape" && controls.gestures.cutting) return controls.gestures.setCutting(null);
     if (event.key === "f") return overlays.open(({ togglePresentation }) => togglePresentation(app));
-    const run = handler(app, controls, () => overlays.open(({ openHelp }) => openHelp(app, helpButton)), event);
+    const run = handler(app, controls, overlays, helpButton, event);
     if (!run) return;
     event.preventDefault();
     run();
@@ -55,15 +54,26 @@ function ownsKeys(event) {
 /**
  * @param {App} app
  * @param {import("../../stage/controls.js").StageControls} controls
- * @param {() => void} help
+ * @param {import("./overlays.js").Overlays} overlays
+ * @param {HTMLElement} helpButton
  * @param {KeyboardEvent} event
  * @returns {(() => void) | undefined}
  */
-function handler(app, controls, help, event) {
+function handler(app, controls, overlays, helpButton, event) {
   const node = app.run.selection?.type === "node" ? app.run.selection.node : -1;
   const { nodes, cursor } = app.run.frame;
   const state = nodes[node];
   if (/^[1-9]$/.test(event.key)) return () => selectNode(app, Number(event.key) - 1);
+  // Unlike an overlay, a command is not cancelled by the next one.
+  const later = (/** @type {(module: typeof import("./overlays.js")) => void} */ run) => () =>
+    overlays.load().then(run, (error) => app.reportNotFetched(error));
+  const what = INBOX_KEYS[event.key];
+  if (what)
+    return needNode(
+      app,
+      state,
+      later(({ takeNext }) => takeNext(app, node, what)),
+    );
   switch (event.key) {
     case " ":
       return () => app.playback.toggle();
@@ -85,29 +95,19 @@ function handler(app, controls, help, event) {
       return needNode(app, state, () => app.run.act({ type: state.status === "down" ? "restart" : "crash", node }));
     case "p":
       return needNode(app, state, () => app.run.act({ type: state.status === "paused" ? "resume" : "pause", node }));
-    case "d":
-      return needNode(app, state, () => takeNext(app, node, "deliver"));
-    case "x":
-      return needNode(app, state, () => takeNext(app, node, "drop"));
-    case "u":
-      return needNode(app, state, () => takeNext(app, node, "duplicate"));
-    case "l":
-      return needNode(app, state, () => takeNext(app, node, "delay"));
-    case "t":
-      return needNode(app, state, () => takeNext(app, node, "timer"));
     case "r":
       return () => askAsClient(app, controls);
     case "v":
       return () => app.run.setView({ figure: "circle", circle: "lanes", lanes: "figure" }[app.run.view]);
     case "b":
-      return () => nextBranch(app);
+      return later(({ nextBranch }) => nextBranch(app));
     case "i":
       return () => app.panels.show("code", { focus: true });
     case "s":
       return () => app.panels.show("share");
     case "?":
     case "/":
-      return help;
+      return () => overlays.open(({ openHelp }) => openHelp(app, helpButton));
     default:
       return undefined;
   }
@@ -133,29 +133,4 @@ function selectNode(app, node) {
   const button = document.querySelector(`[data-endpoint="${node}"]`);
   if (button instanceof HTMLElement && document.activeElement?.matches("[data-endpoint]"))
     button.focus({ preventScroll: true });
-}
-
-/**
- * @param {App} app
- * @param {number} node
- * @param {"deliver"|"drop"|"duplicate"|"delay"|"timer"} what
- */
-function takeNext(app, node, what) {
-  const items = inboxes(app).get(node) ?? [];
-  const item = items.find(({ type }) => type === (what === "timer" ? "timer" : "message"));
-  if (!item) app.toast(app.t(what === "timer" ? "toast.noTimer" : "toast.noMessage"));
-  else if (item.type !== "message" || what === "deliver") takeItem(app, item);
-  else if (what === "delay") app.run.act({ type: "delay", message: item.id, byMs: DELAY_MS });
-  else app.run.act({ type: what === "duplicate" ? "duplicate" : "drop", message: item.id });
-}
-
-/** @param {App} app */
-function nextBranch(app) {
-  const { branch, branches, index } = app.run.frame.cursor;
-  if (branches < 2) {
-    app.toast(app.t("toast.oneBranch"));
-    return;
-  }
-  const ids = app.run.playground.branches().map((/** @type {{id: number}} */ { id }) => id);
-  app.playback.seek(ids[(ids.indexOf(branch) + 1) % ids.length], index);
 }

@@ -4,6 +4,7 @@
 import { openCourse, openQuiz } from "./course-loader.js";
 import { fetchMore, isMoreThere } from "../../core/engine.js";
 import { openHelp } from "./help.js";
+import { chooseFile } from "./open-file.js";
 import { togglePresentation } from "./presentation.js";
 import { openSpeedMenu } from "./speed-menu.js";
 import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
@@ -33,6 +34,7 @@ export function openOverflowMenu(app, button, onError) {
       hint: app.t("more.historyHint"),
       run: () => app.panels.show("consistency"),
     },
+    { label: app.t("more.file"), icon: "up", hint: app.t("more.fileHint"), run: () => chooseFile(app) },
     {
       label: app.t("view.menu"),
       icon: "columns",

@@ -7,6 +7,7 @@ import { fetchWords } from "../../i18n/i18n.js";
 import { addStyles } from "../../lib/workers.js";
 import { submits } from "../../ui/popover.js";
 import { openCourse, openLesson } from "./course-loader.js";
+import { modules, openFile } from "./open-file.js";
 import { createSourceButtons } from "./source-buttons.js";
 
 /** @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./overlays.js")>} Overlays */
@@ -22,6 +23,7 @@ export async function prepare(app) {
     for (const toast of document.querySelectorAll(".toast:is(.offer, .info:not(:has(.edge)))")) toast.remove();
   });
   await addStyles("pages/main/overlays.css");
+  app.on("file", (file) => void openFile(app, file));
   createWhyButton(app);
   createSourceButtons(app);
 }
@@ -48,17 +50,19 @@ export function gallery(app, opener, onError) {
   return openGallery(app, onError, { list, lesson: (id) => openLesson(app, id) });
 }
 
-/** @param {import("../../run/app.js").App} app @param {File | FileSystemDirectoryEntry} dropped */
-export async function openDropped(app, dropped) {
-  await (await import("../../features/history/open.js")).openFile(app, dropped);
+/** @param {import("../../run/app.js").App} app @param {import("../../core/types.js").CoreError} missing */
+export async function requestModule(app, missing) {
+  await (await modules()).requestModule(app, missing);
 }
 
 export * from "../../stage/menus-and-forms.js";
+export { showBranchButtons } from "../../diagram/branch-buttons.js";
 export { createRunDiagram } from "../../diagram/run-source.js";
 export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { openPartitionForm } from "../../stage/partition-form.js";
 export { anchorOf, standBelow } from "../../ui/popover.js";
 export { openCourse, openLesson } from "./course-loader.js";
+export { nextBranch, takeNext } from "./key-commands.js";
 export { openHelp } from "./help.js";
 export { openOverflowMenu } from "./overflow-menu.js";
 export { openSpeedMenu } from "./speed-menu.js";

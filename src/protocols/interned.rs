@@ -56,6 +56,8 @@ pub fn sheet(sheet: Sheet, lists: Lists) -> &'static Sheet {
     let is_it = |known: &&&'static Sheet| {
         let words = |sheet: &Sheet| (sheet.title, sheet.source, sheet.guarantee, sheet.period);
         words(known) == words(&sheet)
+            && (known.id, known.nodes_range) == (sheet.id, sheet.nodes_range)
+            && known.nodes_default == sheet.nodes_default
             && (known.messages, known.timers) == (&messages[..], &timers[..])
             && (known.commands, known.rules) == (&commands[..], &rules[..])
             && (known.invariants, known.settings) == (&invariants[..], &settings[..])

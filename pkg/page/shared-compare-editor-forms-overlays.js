@@ -1,1 +1,0 @@
-import{i as r}from"./shared.js";async function o(t){let n=await r(t);if(n===null)throw new Error(`${t} is missing`);return JSON.parse(n)}function e(t){let n=null;return()=>(n??=o(t),n.catch(()=>n=null),n)}var i=e("pkg/scenarios.json");export{o as a,e as b,i as c};

@@ -1,0 +1,205 @@
+//! Nodes that are WebAssembly modules (docs/modules.md): other people's libraries behind the interface of
+//! `crates/guest`, run by `crates/sandbox`.
+//!
+//! One machine runs all modules. As with user-defined protocols, disks and messages carry theirs with them.
+
+mod catalogue;
+mod digests;
+mod invariants;
+mod raft_mapping;
+mod sheet;
+mod state;
+mod step;
+mod validation;
+mod view;
+
+use std::any::Any;
+
+use guest::wire::Event;
+
+use crate::model::card::Card;
+use crate::model::figure::Figure;
+use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
+use crate::model::initial_data::{Owner, Remembered};
+use crate::model::view::{MessageLabel, NodeView, WholeLog};
+use crate::protocol::observation::Observation;
+use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::{Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source};
+use crate::protocols::raft::Raft;
+use consistency::Model;
+use stdx::Phrase;
+
+pub use catalogue::{BUILT_IN, add_module};
+pub use sandbox::FILE_BYTES_MAX;
+pub use sheet::ID;
+use state::{Disk, Message, Node};
+
+/// The bytes that count as one value in the bounds of a run.
+const VALUE_BYTES: usize = 32;
+
+/// The protocol that runs modules.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Wasm;
+
+impl Protocol for Wasm {
+    type Node = Node;
+    type Disk = Disk;
+    type Message = Message;
+    type Ghost = invariants::Ghost;
+
+    const SHEET: &'static Sheet = &sheet::EMPTY;
+
+    fn sheet() -> &'static Sheet {
+        catalogue::find(Source::Usual).map_or(Self::SHEET, |usual| usual.sheet())
+    }
+
+    fn define(&self, source: Source<'_>) -> Option<Result<Definition, Fault>> {
+        let fault = |why: Phrase| Fault { line: 1, column: 1, message: why.english() };
+        Some(catalogue::find(source).map_err(fault))
+    }
+
+    /// A module that guarantees more says so.
+    fn promises(&self, _: u16, _: &[u32]) -> Model {
+        Model::Eventual
+    }
+
+    fn boot(&self, context: &mut Context<'_, Self>, disk: Disk) -> Node {
+        let event = Event::Boot {
+            me: context.me.0,
+            nodes: context.node_count,
+            settings: context.settings.to_vec(),
+            disk: disk.records.iter().map(|(key, bytes)| (key, bytes.to_vec().into())).collect(),
+        };
+        let mut node = Node::new(context.me, disk);
+        step::take(context, &mut node, event);
+        node
+    }
+
+    fn on_message(
+        &self,
+        context: &mut Context<'_, Self>,
+        node: &mut Node,
+        from: NodeId,
+        message: &Message,
+    ) {
+        let (kind, bytes) = (message.sent.kind, message.sent.bytes.clone());
+        step::take(context, node, Event::Message { from: from.0, kind, bytes });
+    }
+
+    fn on_timer(&self, context: &mut Context<'_, Self>, node: &mut Node, timer: TimerId) {
+        step::take(context, node, Event::Timer(timer.0));
+    }
+
+    fn on_request(&self, context: &mut Context<'_, Self>, node: &mut Node, request: &Request) {
+        step::take(context, node, Event::Request(step::guest_request(request)));
+    }
+
+    fn on_command(
+        &self,
+        context: &mut Context<'_, Self>,
+        node: &mut Node,
+        command: u8,
+        argument: NodeId,
+    ) {
+        step::take(context, node, Event::Command(command, argument.0));
+    }
+
+    fn disk<'a>(&self, node: &'a Node) -> &'a Disk {
+        &node.disk
+    }
+
+    fn surviving(&self, disk: &Disk, _: RuleSet) -> Disk {
+        disk.synced.as_deref().unwrap_or(disk).clone()
+    }
+
+    fn replaced(&self, lost: &Disk) -> Disk {
+        let raft = lost.raft().map(|node| raft_mapping::stopped(Raft.replaced(&node.disk)));
+        Disk { module: lost.module.clone(), raft, ..Disk::default() }
+    }
+
+    fn waits_for_disk(&self, message: &Message, _: RuleSet) -> bool {
+        message.waits_for_disk
+    }
+
+    fn is_dead(&self, _: &Node, _: &Message, _: RuleSet) -> bool {
+        false
+    }
+
+    fn is_late(&self, node: &Node, message: &Message) -> bool {
+        let epoch = node.disk.raft().map_or(node.disk.view.epoch, |raft| raft.disk.term);
+        (1..epoch).contains(&message.sent.epoch)
+    }
+
+    fn check_invariants(
+        &self,
+        ghost: &mut Self::Ghost,
+        cluster: &Cluster<'_, Self>,
+        touched: NodeId,
+        report: &mut dyn FnMut(u8, Phrase),
+    ) {
+        invariants::check(ghost, cluster, touched, report);
+    }
+
+    fn values_in(&self, state: &dyn Any) -> u64 {
+        let node = state.downcast_ref().map(Node::bytes);
+        let disk = || state.downcast_ref::<Disk>().map(|disk| disk.records.bytes());
+        let message = || state.downcast_ref::<Message>().map(|message| message.sent.bytes.len());
+        (node.or_else(disk).or_else(message).unwrap_or(0) / VALUE_BYTES) as u64
+    }
+
+    fn tolerance(&self, fault: FaultKind, node: NodeId, cluster: &Cluster<'_, Self>) -> Tolerance {
+        match cluster.disk(node).module().descriptor.reads_clock {
+            true => Tolerance::Undeclared,
+            false => Tolerance::asynchronous(fault),
+        }
+    }
+
+    fn view(&self, node: &Node) -> NodeView {
+        view::node_view(node)
+    }
+
+    fn disk_view(&self, disk: &Disk) -> NodeView {
+        view::disk_view(disk)
+    }
+
+    fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
+        view::card(owner, disk, node)
+    }
+
+    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+        view::figure(seen)
+    }
+
+    fn whole_log(&self, disk: &Disk, node: Option<&Node>) -> Option<WholeLog> {
+        Raft.whole_log(&disk.raft()?.disk, node.and_then(|node| node.disk.raft()))
+    }
+
+    fn keeps_copy(&self, node: &Node, key: &str, owner: &Owner<'_>) -> bool {
+        node.disk.raft().is_none_or(|raft| Raft.keeps_copy(raft, key, owner))
+    }
+
+    // A descriptor does not say what its rules protect.
+    fn is_safety_rule(&self, _: RuleId, _: &[u32]) -> Option<bool> {
+        Some(true)
+    }
+
+    fn label(&self, message: &Message) -> MessageLabel {
+        view::label(message)
+    }
+
+    fn period_of(&self, message: &Message) -> u64 {
+        message.sent.epoch
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        message.sent.kind
+    }
+
+    fn parse_disk(&self, _: &[&str], _: u16) -> Result<Disk, String> {
+        Err("no initial disk, since only the module knows its format; use steps instead".to_owned())
+    }
+
+    fn remembers(&self, _: &Disk, _: &Owner<'_>) -> Option<Vec<Remembered>> {
+        None
+    }
+}

@@ -1,0 +1,171 @@
+//! A module's nodes and messages for people: Raft's views if it reports Raft's state, and else its own.
+
+use guest::View;
+use guest::wire::Value;
+
+use super::state::{Disk, Message, Node};
+use super::{Wasm, raft_mapping};
+use crate::model::card::Card;
+use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
+use crate::model::ids::NodeId;
+use crate::model::initial_data::Owner;
+use crate::model::operation::Operation;
+use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, NodeView, Shape};
+use crate::protocol::Protocol;
+use crate::protocol::observation::Observation;
+use crate::protocols::raft::Raft;
+use crate::protocols::{interned, parts};
+use stdx::{worded, wording};
+
+const TRAPPED: &str = "trapped";
+const TABLE_ROWS_MAX: usize = 4;
+const SHORT_CHARS_MAX: usize = 120;
+
+/// A module's text as one short line.
+pub fn short(text: &str) -> String {
+    let line = format!("{text:.SHORT_CHARS_MAX$}");
+    line.replace(char::is_control, " ") + if line.len() < text.len() { "…" } else { "" }
+}
+
+fn fields(pairs: &[(String, String)]) -> Vec<Field> {
+    pairs.iter().map(|(name, value)| Field::new(short(name), value)).collect()
+}
+
+fn shape(view: &View) -> Shape {
+    match &*view.role {
+        "leader" => Shape::Double,
+        "candidate" => Shape::Dashed,
+        _ => Shape::Plain,
+    }
+}
+
+/// An operation is abbreviated as in the built-in protocols.
+fn entry_text(text: &str) -> String {
+    let text = short(text);
+    let operation = Operation::parse(&text.split(' ').collect::<Vec<_>>());
+    operation.map_or(text, |operation| operation.brief())
+}
+
+/// The last entries of its log, if it has one.
+fn log(view: &View, most: usize) -> Option<LogView> {
+    let log = view.log.as_ref()?;
+    let hidden = log.entries.len().saturating_sub(most);
+    let skipped = u64::from(log.skipped) + hidden as u64;
+    let cell = |(index, (epoch, text)): (u64, &(u64, String))| LogCell {
+        index,
+        period: *epoch,
+        text: entry_text(text),
+        committed: index <= log.decided.into(),
+    };
+    let cells = (skipped + 1..).zip(&log.entries[hidden..]).map(cell).collect();
+    Some(LogView { title: "log", durable: true, cells, skipped })
+}
+
+pub fn node_view(node: &Node) -> NodeView {
+    let own = &node.disk.view;
+    let mut view = match node.disk.raft() {
+        Some(raft) => Raft.view(raft),
+        None => NodeView {
+            role: interned::role(&short(&own.role)).unwrap_or("node"),
+            shape: shape(own),
+            period: own.epoch,
+            logs: log(own, LOG_CELLS_MAX).into_iter().collect(),
+            ..disk_view(&node.disk)
+        },
+    };
+    view.volatile.extend(fields(&own.fields));
+    view.data = fields(&own.data);
+    if let Some(why) = &node.trap {
+        (view.role, view.shape) = (TRAPPED, Shape::Dotted);
+        view.volatile.insert(0, Field::new("trap", why.english()));
+    }
+    view
+}
+
+pub fn disk_view(disk: &Disk) -> NodeView {
+    match disk.raft() {
+        Some(raft) => Raft.disk_view(&raft.disk),
+        None => {
+            let durable = vec![Field::new("records", disk.records.iter().len())];
+            NodeView { role: "crashed", durable, ..NodeView::default() }
+        }
+    }
+}
+
+pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
+    let mut card = match (disk.raft(), log(&disk.view, LOG_CELLS_MAX)) {
+        (Some(raft), _) => Raft.card(owner, &raft.disk, node.and_then(|node| node.disk.raft())),
+        (_, Some(log)) => Card::default().with_log(log.skipped + log.cells.len() as u64, log.cells),
+        _ => Card::default(),
+    };
+    if node.is_some_and(|node| node.trap.is_some()) {
+        TRAPPED.clone_into(&mut card.activity);
+    }
+    card
+}
+
+pub fn figure(seen: &Observation<'_, Wasm>) -> Figure {
+    let mut figure = match seen.disk(NodeId(0)).raft {
+        Some(_) => raft_mapping::figure(seen),
+        None if seen.ids().any(|id| seen.disk(id).view.log.is_some()) => rows(seen),
+        None => tables(seen),
+    };
+    for tile in &mut figure.tiles {
+        if seen.node(NodeId(tile.node)).is_some_and(|node| node.trap.is_some()) {
+            tile.status = Some(TRAPPED.to_owned());
+        }
+    }
+    figure
+}
+
+fn rows(seen: &Observation<'_, Wasm>) -> Figure {
+    let (mut figure, mut decided) =
+        (Figure { arrangement: Arrangement::Rows, ..Figure::default() }, 0);
+    for id in seen.ids() {
+        let (view, mut cells) = (&seen.disk(id).view, Vec::new());
+        for entry in log(view, parts::LOG_CELLS_MAX as usize).into_iter().flat_map(|log| log.cells)
+        {
+            decided = decided.max(if entry.committed { entry.index } else { 0 });
+            let state = if entry.committed { CellState::Settled } else { CellState::Open };
+            cells.push(Cell::entry(entry.index, entry.text, entry.period, state));
+        }
+        let tier = (seen.node(id).is_some() && shape(view) != Shape::Plain).into();
+        let parts = vec![parts::no_tally(), Part::new(PartKind::Log, "index", 0, cells)];
+        figure.tiles.push(Tile { tier, ..Tile::of(id, parts) });
+    }
+    let mark = worded!("decided up to {0}", decided);
+    figure.parts.push(Part::mark(&mark, decided, &["dashed: not known to be decided"]));
+    figure
+}
+
+fn tables(seen: &Observation<'_, Wasm>) -> Figure {
+    let tile = |id| {
+        let view = &seen.disk(id).view;
+        let pairs = view.fields.iter().chain(&view.data).take(TABLE_ROWS_MAX);
+        let row = |(name, value): &(String, String)| match seen.node(id) {
+            Some(_) => parts::row(&short(name), &short(value), 0, CellState::Settled),
+            None => parts::row(&short(name), "", 0, CellState::Missing),
+        };
+        // Room for data that comes later, so that nodes do not move.
+        let size = (view.fields.len() as u64 + seen.keys()).min(TABLE_ROWS_MAX as u64);
+        let table = parts::fields(pairs.map(row).collect());
+        let table = Part { size: size.max(table.size), ..table };
+        Tile::of(id, if table.size > 0 { vec![table] } else { Vec::new() })
+    };
+    Figure { tiles: seen.ids().map(tile).collect(), ..Figure::default() }
+}
+
+pub fn label(message: &Message) -> MessageLabel {
+    let sent = &message.sent;
+    let kind = &message.module.descriptor.messages[usize::from(sent.kind)];
+    let text = |value: &Value| match value {
+        Value::Number(number) => number.to_string(),
+        Value::Text(text) => short(text),
+        _ => String::new(),
+    };
+    let values: Vec<String> = sent.values.iter().map(text).collect();
+    let named = kind.fields.iter().zip(&values).filter(|(_, value)| !value.is_empty());
+    let fields = named.map(|(name, value)| Field::new(short(name), value)).collect();
+    let template = if sent.label.is_empty() { &kind.name } else { &sent.label };
+    MessageLabel { short: wording::filled(&short(template), values), fields }
+}
