@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { frameOf } from "../../www/core/frame.js";
-import { MESSAGE, MESSAGE_STRIDE } from "../../www/core/types.js";
+import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../../www/core/types.js";
+import { crosses, endpointBox, pathBetween } from "../../www/stage/paths.js";
 import { openText } from "../../xtask/picture.mjs";
 import { sample, scaled } from "./sample.mjs";
 import { LAPTOP, PHONE, folder, faults, draw } from "./drawn.mjs";
@@ -32,12 +33,9 @@ function begun(id, nodes, clientCount) {
 
 test("every subject stays legible with one to nine nodes while the user interferes", (context) => {
   const found = new Map();
-  let [pictures, faultsDone] = [0, 0];
-  const generator = (state) => (count) => (state = (state * 48271) % 2147483647) % count;
-  const shared = generator(1);
-  for (const { picture, protocol } of sample(families.flatMap(({ subjects }) => subjects))) {
-    // A module has its own draws, so that it does not change the cases of the subjects after it.
-    const below = protocol === "wasm" ? generator(1) : shared;
+  let [state, pictures, faultsDone] = [1, 0, 0];
+  const below = (count) => (state = (state * 48271) % 2147483647) % count;
+  for (const { picture } of sample(families.flatMap(({ subjects }) => subjects))) {
     for (let nodes = 1; nodes <= 9; nodes++) {
       const playground = begun(picture.scenario, nodes);
       if (!playground) continue;
@@ -96,6 +94,25 @@ test("every subject keeps its own figure with two to nine nodes and up to three 
     }
   }
   assert.deepEqual(found, []);
+});
+
+test("in a chain of any length, no path goes under a card", () => {
+  for (let nodes = 3; nodes <= 9; nodes++) {
+    for (const clients of [1, 2, 3]) {
+      const playground = begun("written/chain-head-to-tail", nodes, clients);
+      playground.seek(0, playground.cursor().length);
+      const { layout } = draw(playground, LAPTOP).scene;
+      const cards = [...layout.nodes.keys()];
+      const ends = [...cards, ...layout.clients.map((_, client) => CLIENT_BASE + client)];
+      for (const pair of ends.flatMap((from) => ends.map((to) => [from, to]))) {
+        if (pair[0] === pair[1] || Math.min(...pair) >= CLIENT_BASE) continue;
+        const path = pathBetween(layout, ...pair);
+        const crossed = cards.filter((card) => !pair.includes(card) && crosses(path, endpointBox(layout, card), 0));
+        assert.deepEqual(crossed, [], `${nodes} nodes, ${clients} clients: ${pair.join(" → ")}`);
+      }
+      playground.free();
+    }
+  }
 });
 
 /** The texts at the end of a run of a written protocol. */

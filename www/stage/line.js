@@ -119,14 +119,43 @@ function folded({ figure: { tiles }, box, narrow, ems }) {
         return { x: Math.round(x), y: Math.round(y), w, h: cardHeight(tile, { em, lines, isFlat }), isFlat };
       });
       /** @type {import("./layout.js").Arranged["route"]} */
-      const route = (_, from, to) => {
+      const route = (layout, from, to) => {
         const [a, b] = [from, to].map((end) => chain.findIndex(({ node }) => node === end));
-        return a >= 0 && b >= 0 && Math.abs(b - a) === 1 ? linkPath(nodes[from], nodes[to], b > a, em) : undefined;
+        if (a >= 0 && b >= 0 && Math.abs(b - a) === 1) return linkPath(nodes[from], nodes[to], b > a, em);
+        const places = chain.map(({ node }) => nodes[node]);
+        return narrow ? undefined : pathBetweenRows(layout, places, from, to);
       };
       return { nodes, em, lines, route, seatsEnd: left, drawBehind: drawLinks };
     }
   }
   return null;
+}
+
+/**
+ * The path between the two rows of a folded line, for ends that are so far apart that a curve would cross a card.
+ * @param {import("./layout.js").Layout} layout
+ * @param {import("./layout.js").Place[]} places of the line, in order
+ * @param {number} from
+ * @param {number} to
+ */
+function pathBetweenRows(layout, places, from, to) {
+  const [first, second] = places;
+  const edge = first.x - first.w / 2;
+  // The two directions run side by side.
+  const aside = from < to ? 4 : -4;
+  const y = (first.y + places[places.length - 1].y) / 2 + aside;
+  const [start, end] = [from, to].map((endpoint) => {
+    const [card, client] = [layout.nodes[endpoint], layout.clients[endpoint - CLIENT_BASE]];
+    if (card ? !places.includes(card) : client.left + client.w > edge) return null;
+    // The middle of a card is left to the arrow at the fold.
+    const x = (card ? card.x - card.w / 3 : edge - 10) + aside;
+    const near = card
+      ? [{ x, y: card.y + (Math.sign(y - card.y) * card.h) / 2 }]
+      : [client.x + client.r + 3, x].map((at) => ({ x: at, y: client.y + aside }));
+    return [{ x, y }, ...near.reverse()];
+  });
+  if (!start || !end || Math.abs(start[0].x - end[0].x) < second.x - first.x + 2) return undefined;
+  return { ...pathAlong([...start.reverse(), ...end], start.length - 1), isDetour: true };
 }
 
 /**
