@@ -140,6 +140,31 @@ test("a text, a link and a comparison ask for the file until it is the right one
   await page.close();
 });
 
+test("New run takes a file, and the browser keeps the last twenty", async () => {
+  const { page, calm } = await open(browser, server.address, "", STILL);
+  const builds = Array.from({ length: 21 }, (_, at) =>
+    Buffer.concat([OTHER_BUILD.subarray(0, -1), Buffer.of(97 + at)]),
+  );
+  const named = (build) => `protocol wasm election@${createHash("sha256").update(build).digest("hex")}`;
+  const isOpen = (build) => page.waitForFunction((line) => probe.core.text().startsWith(line), named(build));
+  await press(page, "New run");
+  await choose(page.getByRole("button", { name: /^Your own library/ }), builds[0]);
+  await isOpen(builds[0]);
+  for (const build of builds.slice(1)) {
+    await drop(page.locator("#stage"), "node.wasm", build);
+    await isOpen(build);
+  }
+  await page.waitForURL(/#v/);
+  await page.reload();
+  await runs(page, "election");
+  await drop(page.locator("#stage"), "run.txt", named(builds[1]));
+  await isOpen(builds[1]);
+  await drop(page.locator("#stage"), "run.txt", named(builds[0]));
+  await page.getByRole("dialog", { name: /needs the module/ }).waitFor();
+  calm();
+  await page.close();
+});
+
 test("a module that loops or grows shows its violation, and another file says what it lacks", async () => {
   const { page, calm } = await open(browser, server.address, "", STILL);
   for (const [content, words] of [

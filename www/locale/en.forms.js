@@ -15,6 +15,8 @@ export default {
   "new.compareAbout": "on one clock",
   "new.programs": "Your own programs",
   "new.programsAbout": "started by a command, seen live",
+  "new.module": "Your own library",
+  "new.moduleAbout": "as a .wasm file",
   "new.nodes": "Nodes",
   "new.majority": "A majority is {size}: {spare} may crash.",
   "new.clients": "Clients",

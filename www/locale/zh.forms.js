@@ -16,6 +16,8 @@ export default {
   "new.compareAbout": "同一个时钟",
   "new.programs": "你自己的程序",
   "new.programsAbout": "由命令启动，实时观看",
+  "new.module": "你自己的库",
+  "new.moduleAbout": "一个 .wasm 文件",
   "new.nodes": "节点",
   "new.majority": "多数是 {size} 个：可以崩溃 {spare} 个。",
   "new.clients": "客户端",

@@ -40,7 +40,7 @@ export function button(content, onclick, { look = "edge", name, label, title, pr
       @click=${!isDisabled && onclick}>${content}</button>`;
 }
 
-/** A button that lets the user choose a file. @param {string} words @param {(file: File) => unknown} open @param {ButtonOptions} [options] */
+/** A button that lets the user choose a file. @param {Content} words @param {(file: File) => unknown} open @param {ButtonOptions} [options] */
 export function fileButton(words, open, options) {
   const choose = (/** @type {Event} */ { currentTarget }) =>
     /** @type {HTMLElement} */ (/** @type {Element} */ (currentTarget).nextElementSibling).click();

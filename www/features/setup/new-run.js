@@ -8,7 +8,17 @@ import { sourceOf, termTable } from "../../core/search-terms.js";
 import { nameOf, referenceIn } from "../../core/user-modules.js";
 import { pageSettings } from "../../lib/query.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
-import { button, details, icon, onSubmit, options, quiet, unlessTyping, withValue } from "../../ui/components.js";
+import {
+  button,
+  details,
+  fileButton,
+  icon,
+  onSubmit,
+  options,
+  quiet,
+  unlessTyping,
+  withValue,
+} from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, live, render } from "../../ui/html.js";
 import { comparisonAddress } from "../../ui/comparison-address.js";
@@ -177,9 +187,17 @@ export async function openNewRun(app, onError) {
   const chosenAbout = () =>
     chosen ? app.words(chosen.about) : app.t(draft.start ? "new.own.about" : "new.own.present");
 
+  /** @param {"compare" | "programs" | "module"} name */
+  const twoLines = (name) => html`<b>${app.t(`new.${name}`)}</b><small>${app.t(`new.${name}About`)}</small>`;
+
   /** @param {"compare" | "programs"} name @param {string} href */
-  const otherPage = (name, href) =>
-    html`<a class="new-kind" href=${href}><b>${app.t(`new.${name}`)}</b><small>${app.t(`new.${name}About`)}</small></a>`;
+  const otherPage = (name, href) => html`<a class="new-kind" href=${href}>${twoLines(name)}</a>`;
+
+  /** @param {File} file */
+  function openFile(file) {
+    dialog.close();
+    app.emit("file", file);
+  }
 
   const form = () => html`
     <form @submit=${onSubmit(start)}>
@@ -195,6 +213,7 @@ export async function openNewRun(app, onError) {
           </div>
           <div class="new-others">
             ${otherPage("compare", comparison)}${otherPage("programs", `programs.html${pageSettings()}`)}
+            ${fileButton(twoLines("module"), openFile, { look: "new-kind" })}
           </div>
         </div>
         <div class="new-fields">
