@@ -37,6 +37,7 @@ use crate::history::promise::is_telling;
 use crate::model::budget::{Budget, Surprise};
 use crate::model::ids::{Endpoint, NodeId};
 use crate::protocol::Sheet;
+use crate::protocol::node_module::DigestCheck;
 use crate::world::{SplitWorld, Violation, World};
 use stdx::sorted_map::SortedMap;
 use stdx::stable_hash::scramble;
@@ -145,6 +146,8 @@ pub struct Worlds {
     pub(in crate::explore) growing: OnceLock<Option<String>>,
     /// The evidence before the search for cycles, which goes beyond the budget only in part.
     within_budget: OnceLock<Evidence>,
+    /// The last check of a module's digest, with the number of steps that it had.
+    digests: Mutex<(usize, DigestCheck)>,
 }
 
 impl Worlds {
@@ -173,6 +176,7 @@ impl Worlds {
             copies: Copies::default(),
             deadlines: Deadlines::default(),
             within_budget: OnceLock::new(),
+            digests: Mutex::default(),
             keeps_order,
             origin,
             plan,
@@ -338,7 +342,11 @@ impl Worlds {
         evidence.coverage.add(self.origin.coverage());
         if let Some(module) = self.origin.config().module() {
             let steps = std::mem::take(&mut evidence.module_steps);
-            evidence.digests = module.check_digests(&mut steps.values());
+            let mut checked = locked(&self.digests);
+            if checked.0 != steps.len() {
+                *checked = (steps.len(), module.check_digests(&mut steps.values()));
+            }
+            evidence.digests = checked.1.clone();
         }
         Evidence { histories: self.judged.histories(), ..evidence }
     }
