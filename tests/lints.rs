@@ -428,8 +428,7 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         table["words"].as_object().into_iter().flatten().map(|(key, _)| key.clone()).collect()
     };
     let common = keys("common");
-    // Some shared code speaks only of source code or of modules.
-    let user_defined = &keys("written") | &keys("wasm");
+    let of_modules = ["crates/sandbox/", "src/protocol/node_module.rs"];
     let (mut missing, mut count) = (Vec::new(), 0);
     let is_core = |source: &&Source| {
         source.is_below(&["src/", "crates/consistency/", "crates/language/", "crates/sandbox/"])
@@ -441,8 +440,10 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         let own = match protocol {
             Some(protocol) => keys(protocol),
             None if source.is_below(&["src/why/"]) => keys("why"),
-            None if source.is_below(&["crates/sandbox/"]) => keys("wasm"),
-            None => user_defined.clone(),
+            None if source.is_below(&of_modules) => keys("wasm"),
+            None if source.path == "src/world/coverage.rs" => &keys("written") | &keys("wasm"),
+            // The language and its editor speak of written protocols only.
+            None => keys("written"),
         };
         // A template of signs alone is the same in every language.
         for template in templates(&source.text).filter(|text| text.contains(char::is_alphabetic)) {
