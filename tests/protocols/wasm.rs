@@ -70,6 +70,39 @@ fn the_stale_read_needs_its_duplicate() {
 }
 
 #[test]
+fn a_leader_shows_the_start_of_its_read_queue() {
+    let mut run = raft_rs("clients 3\ntimeout n1 election\nsettle");
+    for (steps, expected) in [
+        ("invoke A get x to n3\ndeliver A->n3\ndeliver n3->n1", Some("n3.1")),
+        ("invoke B get x to n1\ndeliver B->n1", Some("n3.1 n1.1")),
+        ("invoke C get x to n1\ndeliver C->n1", Some("n3.1 n1.1 …")),
+        ("settle", None),
+    ] {
+        run.step(steps).unwrap();
+        let fields = run.node("n1").unwrap().volatile;
+        assert_eq!(fields.iter().find(|it| it.name == "queue").map(|it| &*it.value), expected);
+    }
+}
+
+/// A module cannot link this crate, so `guest::Store` is a second state machine.
+#[test]
+fn raft_rs_answers_every_operation_as_the_built_in_raft() {
+    let requests = "A get x, A cas x 1 2, A append x 1, A cas x 2 3, A cas x 1 9, A transfer x y 4, \
+                    A transfer x y 6, A transfer y y 4, A get y, A put z tea, A transfer z x 0, \
+                    A transfer x z 1, A get x, A delete x, A get x, A dequeue q, A enqueue q a, \
+                    A enqueue q b, A dequeue q, A unlock f, A lock f, A lock f, B lock f, B unlock f, \
+                    A unlock f, B lock f";
+    let steps = Vec::from_iter(requests.split(", ").map(|it| format!("invoke {it}\nsettle\n")));
+    let [ours, theirs] = ["raft", "wasm raft-rs"].map(|protocol| {
+        let text = format!("protocol {protocol}\nnodes 1\nclients 2\nrun 400\n{}", steps.concat());
+        let answer = |line: &str| Some(line.split_once(" Reply (answer ")?.1.to_owned());
+        Vec::from_iter(Run::parse(&text).unwrap().transcript().lines().filter_map(answer))
+    });
+    assert_eq!(ours.len(), steps.len());
+    assert_eq!(ours, theirs);
+}
+
+#[test]
 fn a_cluster_restarts_from_its_disks_with_its_data_and_members() {
     let run = raft_rs(
         "nodes 4\nset members 3\ntimeout n1 election\nsettle\ninvoke A put x 5 to n1\nsettle\n\

@@ -10,7 +10,7 @@ pub struct View {
     pub role: String,
     /// Its term, ballot or view.
     pub epoch: u64,
-    /// Names and values. Without a log, the first four are on the stage.
+    /// Names and values. Without a log, the first four are on the stage; in Raft's figure, the first.
     pub fields: Vec<(String, String)>,
     /// Its copy of the clients' data, as keys and values.
     pub data: Vec<(String, String)>,

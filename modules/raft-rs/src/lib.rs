@@ -111,6 +111,7 @@ impl Node for Server {
             self.handle_ready(context);
         }
         self.service.answer_reads(context, self.raw.raft.raft_log.applied);
+        self.service.show(context, &self.raw);
         self.clock.arm(context, &mut self.raw);
         let state = facts::state(&self.raw, self.configuration, context.nodes());
         if state != self.reported {
@@ -154,7 +155,6 @@ impl Server {
         if !committed.is_empty() {
             committed.iter().for_each(|entry| self.apply(context, entry));
             self.raw.advance_apply();
-            self.service.show(context);
         }
     }
 

@@ -5,10 +5,13 @@ use raft::{GetEntriesContext, ReadState};
 
 use crate::descriptor::APPLY_BEFORE_READING;
 use crate::storage::READ_COUNT;
+use crate::transport::read_name;
 use crate::{RawNode, is_leader, node_id};
 
 /// A restart applies the whole log in one step, which must stay within its fuel.
 const ENTRIES_MAX: u64 = 1000;
+/// The queue of a leader that is cut off grows with every retry.
+const READS_SHOWN: usize = 2;
 
 /// The context of a read: its node, its number there, and the request.
 pub type ReadContext = (NodeId, u64, Request);
@@ -19,12 +22,14 @@ pub struct Service {
     read_count: u64,
     /// The reads that have their read index.
     pub reads: Vec<(Request, u64)>,
+    /// The applied index and the start of the read queue, as the view has them.
+    shown: (u64, Vec<Vec<u8>>),
 }
 
 impl Service {
     pub fn new(disk: &Disk) -> Self {
         let read_count = disk.get(&READ_COUNT).map_or(0, |bytes| decode(bytes));
-        Service { store: Store::default(), read_count, reads: Vec::new() }
+        Service { store: Store::default(), read_count, reads: Vec::new(), shown: (0, Vec::new()) }
     }
 
     pub fn write(&mut self, context: &mut Context, raw: &mut RawNode, request: &Request) {
@@ -53,8 +58,19 @@ impl Service {
         }
     }
 
-    pub fn show(&self, context: &mut Context) {
-        context.show(View::default().data(self.store.data()));
+    /// Shows the data, and the reads that wait for a majority, if either has changed.
+    pub fn show(&mut self, context: &mut Context, raw: &RawNode) {
+        let queue = raw.raft.read_only.read_index_queue.iter().take(READS_SHOWN + 1);
+        if self.shown.0 == raw.raft.raft_log.applied && queue.clone().eq(&self.shown.1) {
+            return;
+        }
+        self.shown = (raw.raft.raft_log.applied, queue.clone().cloned().collect());
+        let mut names: Vec<String> = queue.map(|read| read_name(read)).collect();
+        if let Some(rest) = names.get_mut(READS_SHOWN) {
+            "…".clone_into(rest);
+        }
+        let view = View::default().data(self.store.data());
+        context.show(if names.is_empty() { view } else { view.field("queue", names.join(" ")) });
     }
 
     /// The library may drop the read without a word; the client then retries.

@@ -75,7 +75,7 @@ fn add_fields(sent: &mut guest::Message, message: &Message) {
 }
 
 /// `n3.1` for the first read at n3; empty for no read.
-fn read_name(context: &[u8]) -> String {
+pub fn read_name(context: &[u8]) -> String {
     if context.is_empty() {
         return String::new();
     }

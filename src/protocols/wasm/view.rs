@@ -111,8 +111,11 @@ pub fn figure(seen: &Observation<'_, Wasm>) -> Figure {
         None => tables(seen),
     };
     for tile in &mut figure.tiles {
-        if seen.node(NodeId(tile.node)).is_some_and(|node| node.trap.is_some()) {
+        let Some(Node { trap, disk, .. }) = seen.node(NodeId(tile.node)) else { continue };
+        if trap.is_some() {
             tile.status = Some(TRAPPED.to_owned());
+        } else if let Some((name, value)) = disk.raft().and(disk.view.fields.first()) {
+            tile.status = Some(worded!("{0}: {1}", short(name), short(value)));
         }
     }
     figure
