@@ -192,7 +192,7 @@ export default {
   "explore.known.nodes": "The known counterexample has {nodes|node|nodes}.",
   "explore.known.alsoOff": "This search also switches off: {names}.",
   "explore.known.noRule": "(all rules on) {name}",
-  "explore.known.allOn": "With every rule on",
+  "explore.known.allOn": "With every rule on: {rule}",
   "explore.known.allOnText": "This counterexample occurs with every rule on.",
   "explore.known.title": "Without the rule “{rule}”",
   "explore.state.unreached": "A required state was never reached",

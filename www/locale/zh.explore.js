@@ -189,7 +189,7 @@ export default {
   "explore.known.nodes": "已知的反例有 {nodes} 个节点。",
   "explore.known.alsoOff": "这次搜索还关闭了：{names}。",
   "explore.known.noRule": "无：{name}",
-  "explore.known.allOn": "所有规则都生效",
+  "explore.known.allOn": "所有规则都生效：{rule}",
   "explore.known.allOnText": "所有规则都生效时，也会出现这个反例。",
   "explore.known.title": "关闭规则“{rule}”",
   "explore.state.unreached": "要求的状态从未到达",

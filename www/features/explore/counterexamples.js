@@ -95,6 +95,12 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
 
   return {
     root,
+    /** The name of a counterexample that has the last step's violation with all rules on; empty if none is known. */
+    ofViolation() {
+      const { violated } = app.run.frame.last;
+      const entries = app.run.playground.knownCounterexamples().map(({ entry }) => entry);
+      return entries.find((one) => !ruleOf(app, one.rule) && violated.includes(one.property ?? ""))?.rule ?? "";
+    },
     /** @param {string} wanted the rule to choose; empty for none @param {boolean} startsNow whether to search at once */
     update(wanted, startsNow) {
       // Counterexamples are known for built-in sources only, so an edit makes it another subject.
@@ -121,7 +127,7 @@ const nameOf = (app, id) => app.say(id.replaceAll("-", " "));
 
 /** The scenario that a counterexample starts from, with a title. @param {App} app @param {Counterexample} counterexample */
 function scenarioOf(app, { entry: { rule, text } }) {
-  const name = plain(rule, app.run.sheet);
+  const name = ruleOf(app, rule) ? plain(rule, app.run.sheet) : nameOf(app, rule);
   const key = ruleOf(app, rule) ? "explore.known.title" : "explore.known.allOn";
   const title = (/** @type {"en" | "zh"} */ language) => translate(language, key, { rule: name });
   const without = ruleOf(app, rule)?.without ?? "";

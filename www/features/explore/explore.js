@@ -103,10 +103,11 @@ export function create(host, app) {
     update({ without = "", start: startsNow = false } = {}) {
       draft.hidden = !app.savedRuns.hasDraft;
       draft.textContent = app.t("explore.draft");
-      known.update(without, startsNow);
+      const wanted = without || (startsNow ? known.ofViolation() : "");
+      known.update(wanted, startsNow);
       form.update();
       successors.update();
-      if (startsNow && !without) form.searchFromStart((request) => start(request, form.root, true));
+      if (startsNow && !wanted) form.searchFromStart((request) => start(request, form.root, true));
     },
   };
 }

@@ -78,9 +78,10 @@ export function createCard(host, app) {
       )
       .slice(0, CLIENTS_MAX)
       .join(" ");
-    // A reason that was made from source code begins with the invariant, which stands above. A note says more.
+    // A reason that was made from source code begins with the invariant, which stands above; that of a module knows
+    // nothing of its code. A note says more.
     const { note } = app.run.frame;
-    const noted = state && !note?.isPast && !app.run.isModified && app.words(note);
+    const noted = (state || runsModule(app)) && !note?.isPast && !app.run.isModified && app.words(note);
     const happened =
       noted || (state && why.startsWith(invariant) && why.slice(invariant.length).replace(/^[.。]?\s*/, "")) || why;
     const when =
