@@ -59,7 +59,7 @@ enum Command {
     /// one HTML file.
     Dist {
         /// The site's address, for the files that must name it: links from the single file, pictures of
-        /// scenarios and lessons.
+        /// scenarios and lessons. The default is `homepage` in Cargo.toml.
         #[arg(long, value_name = "URL")]
         site: Option<String>,
         /// Write it to this folder instead of dist/.
@@ -122,6 +122,7 @@ fn run(command: Command) -> Result<()> {
             Ok(())
         }
         Command::Dist { out, site } => {
+            let site = site.or_else(|| project.site.clone());
             let site = site.as_deref().map(dist::Site::read).transpose()?;
             dist::write(&project, &folder(&project, out, dist::FOLDER)?, site.as_ref())
         }

@@ -28,6 +28,10 @@ pub struct Project {
     pub description: String,
     /// `license` in Cargo.toml.
     pub license: String,
+    /// `homepage` in Cargo.toml, unless it is empty: the address of the site.
+    pub site: Option<String>,
+    /// `repository` in Cargo.toml, unless it is empty.
+    pub repository: Option<String>,
 }
 
 impl Project {
@@ -73,6 +77,8 @@ impl Project {
             version: text(playground, "version")?.to_owned(),
             description: text(playground, "description")?.to_owned(),
             license: text(playground, "license")?.to_owned(),
+            site: address(playground, "homepage"),
+            repository: address(playground, "repository"),
             shell,
             root,
             target,
@@ -93,4 +99,9 @@ impl Project {
 
 fn text<'a>(value: &'a Value, key: &str) -> Result<&'a str> {
     value[key].as_str().with_context(|| format!("`{key}` is missing in Cargo.toml"))
+}
+
+/// Crates cannot inherit a key that is absent, so an unknown address is written as an empty one.
+fn address(package: &Value, key: &str) -> Option<String> {
+    package[key].as_str().filter(|address| !address.is_empty()).map(str::to_owned)
 }
