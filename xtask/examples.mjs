@@ -1,15 +1,14 @@
 // Builds examples/ with the generators of documentation that they are for: `node xtask/examples.mjs HOME
-// PACKAGE`. They are installed into HOME first: MkDocs and Sphinx by pip, VitePress and Vite by npm, mdBook
-// by micromamba or Cargo; what is there already is used again. PACKAGE is the folder of the npm package, which is checked
-// by those who know its pitfalls, packed, and installed into an application. HOME/examples/ holds the result.
-// Without PACKAGE the generators are only installed.
+// PACKAGE`. They are installed into HOME first: MkDocs and Sphinx by pip, VitePress and Vite by npm; what is there
+// already is used again. PACKAGE is the folder of the npm package, which is checked by those who know its pitfalls,
+// packed, and installed into an application. HOME/examples/ holds the result.
 
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { mdbook } from "./manual/mdbook.mjs";
 import { root } from "./replace.mjs";
 
-const MDBOOK = "0.5.2";
 /** Neither npm nor pip repeats a download whose connection breaks in the middle. */
 const DOWNLOAD = { tries: 3 };
 const isWindows = process.platform === "win32";
@@ -64,26 +63,6 @@ install("npm", readFileSync(join(sources, "package-lock.json"), "utf8"), () => {
   for (const name of ["package.json", "package-lock.json"]) cpSync(join(sources, name), join(home, name));
   run("VitePress and Vite by npm", "npm", ["ci", "--no-audit", "--no-fund"], DOWNLOAD);
 });
-install("mdbook", MDBOOK, () => {
-  const folder = join(home, "mdbook");
-  rmSync(folder, { recursive: true, force: true });
-  // conda-forge's build saves minutes of compiling, but nobody has to have micromamba.
-  const channel = ["--override-channels", "--channel", "conda-forge"];
-  const create = ["create", "--yes", "--prefix", folder, ...channel, `mdbook=${MDBOOK}`];
-  const { status, error, stderr } = spawnSync("micromamba", create, { encoding: "utf8" });
-  if (status === 0) return console.log("mdBook by micromamba");
-  console.log(`mdBook is compiled, since micromamba ${error ? "is not installed" : `failed:\n${stderr}`}`);
-  run(
-    "mdBook by Cargo",
-    "cargo",
-    ["install", "mdbook", "--version", MDBOOK, "--locked", "--debug", "--no-default-features", "--root", folder],
-    // Nobody debugs it, and without that it is built in half the time.
-    { env: { CARGO_PROFILE_DEV_DEBUG: "0", CARGO_TARGET_DIR: join(home, "mdbook-target") } },
-  );
-});
-rmSync(join(home, "mdbook-target"), { recursive: true, force: true });
-
-if (packed === undefined) process.exit(0);
 
 rmSync(copies, { recursive: true, force: true });
 cpSync(sources, copies, { recursive: true });
@@ -93,7 +72,7 @@ const node = (what, script, values, folder) =>
 
 run("MkDocs", python, ["-m", "mkdocs", "--quiet", "build", "--strict"], { folder: join(copies, "mkdocs") });
 run("Sphinx", python, ["-m", "sphinx", "-q", "-W", ".", "site"], { folder: join(copies, "sphinx") });
-run("mdBook", join(home, "mdbook/bin/mdbook"), ["build", "--dest-dir", "site"], { folder: join(copies, "mdbook") });
+run("mdBook", mdbook(), ["build", "--dest-dir", "site"], { folder: join(copies, "mdbook") });
 node("VitePress", "vitepress/bin/vitepress.js", ["build", "--outDir", "site"], join(copies, "vitepress"));
 
 node("publint", "publint/src/cli.js", ["run", packed, "--strict"], home);

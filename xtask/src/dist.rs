@@ -12,12 +12,12 @@ use std::path::{Path, PathBuf};
 use xshell::cmd;
 
 use crate::project::Project;
-use crate::{lessons, npm, scenarios, setup};
+use crate::{lessons, manual, npm, scenarios, setup};
 
 /// The folder where nobody names another.
 pub const FOLDER: &str = "dist";
 
-/// The pages, below www/ and in the site.
+/// The pages, in the checkout and in the site.
 const PAGES: [&str; 5] =
     ["index.html", "compare.html", "consistency.html", "programs.html", "embed/index.html"];
 
@@ -94,8 +94,9 @@ fn write_from(
     for (name, content) in &files {
         shell.write_file(out.join(name), content)?;
     }
+    manual::build(project, &out.join(manual::FOLDER), "../")?;
     let bytes: usize = files.values().map(Vec::len).sum();
-    println!("{} files, {bytes} bytes in {}", files.len(), out.display());
+    println!("{} files of {bytes} bytes, and the manual, in {}", files.len(), out.display());
     Ok(())
 }
 
@@ -106,7 +107,7 @@ fn make(
     pictured: Pictured<'_>,
 ) -> Result<Files> {
     let shell = &project.shell;
-    let page = |path| Ok((path, shell.read_file(project.root.join("www").join(path))?));
+    let page = |path| Ok((path, shell.read_file(project.root.join(path))?));
     let pages = PAGES.into_iter().map(page).collect::<Result<Vec<_>>>()?;
     let mut parts = Files::new();
     for name in ["pkg", "scenarios", "course", "words"] {
@@ -114,9 +115,10 @@ fn make(
         for path in files_below(project, &folder)? {
             let below = Path::new(name).join(path.strip_prefix(&folder)?);
             let below = below.to_string_lossy().replace('\\', "/");
-            // Types, node modules and what programs import, no page fetches.
+            // Types, node modules and what programs import, no page fetches. The site has its own manual.
             let is_for_others = below.ends_with(".d.ts")
                 || FOR_PROGRAMS.contains(&below.as_str())
+                || below.starts_with("pkg/manual/")
                 || below.starts_with("pkg/modules/") && below.ends_with(".wasm")
                 || below.starts_with("scenarios/") && !below.ends_with(".txt");
             if !is_for_others {

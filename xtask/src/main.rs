@@ -9,6 +9,7 @@ mod dist;
 mod explore_all;
 mod install;
 mod lessons;
+mod manual;
 mod modules;
 mod npm;
 mod paths;
@@ -47,6 +48,8 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },
+    /// Write the generated parts of docs/, and build the manual into pkg/manual/.
+    Manual,
     /// Say what is in the modules of the last build, the largest first: bytes, modules, name.
     Parts {
         /// Say instead how this module (core, judge, raft …) reaches something.
@@ -55,8 +58,8 @@ enum Command {
         /// Part of the name of that function.
         name: Option<String>,
     },
-    /// Write the site, ready for any server and any folder: pages, package, scenarios, and all of it as
-    /// one HTML file.
+    /// Write the site, ready for any server and any folder: pages, manual, package, scenarios, and the page
+    /// as one HTML file.
     Dist {
         /// The site's address, for the files that must name it: links from the single file, pictures of
         /// scenarios and lessons. The default is `homepage` in Cargo.toml.
@@ -115,6 +118,7 @@ fn run(command: Command) -> Result<()> {
             pkg::build_page(&project, &folder(&project, out, "pkg")?)
         }
         Command::Build { out, .. } => pkg::build(&project, &folder(&project, out, "pkg")?),
+        Command::Manual => manual::update(&project),
         Command::Parts { module, name } => {
             let question = module.as_deref().zip(name.as_deref());
             let question = question.map(|(module, name)| split::Question { module, name });

@@ -1,0 +1,61 @@
+// The manual in Chromium, as the binary serves it.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { chapters, placeOf } from "../../xtask/manual/links.mjs";
+import { ELEMENT, opened, stateOf } from "../browser/host.mjs";
+import { idle } from "../browser/idle.mjs";
+import { STILL, browser, server, useBrowser } from "../browser/lib.mjs";
+
+useBrowser();
+
+async function reader(t, viewport = { width: 1280, height: 720 }) {
+  const page = await browser.newPage({ viewport, ...STILL });
+  t.after(() => page.close());
+  const errors = [];
+  page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
+  page.on("pageerror", (error) => errors.push(String(error)));
+  await page.addInitScript(() =>
+    addEventListener("consensus-error", ({ detail }) => console.error(detail.message), true),
+  );
+  await page.goto(`${server.address}pkg/manual/index.html`);
+  return { page, errors };
+}
+
+test("every figure opens without a complaint", async (t) => {
+  const { page, errors } = await reader(t);
+  const FIGURE =
+    /<consensus-playground[^]*?<\/consensus-playground>|<pre><code class="language-consensus">[^]*?<\/pre>/g;
+  const built = (chapter) => readFileSync(`pkg/manual/${placeOf(chapter).replace(/md$/, "html")}`, "utf8");
+  const figures = new Set(chapters().flatMap((chapter) => built(chapter).match(FIGURE) ?? []));
+  assert.ok(figures.size > 40);
+  // All in one page, which loads the core once.
+  for (const figure of figures) {
+    await page.locator("main").evaluate((main, html) => (main.innerHTML = html), figure);
+    await opened(page).catch(() => errors.push("it did not open"));
+    const complaints = await page.locator("[part~=complaints]:visible, [part~=trouble]:visible").allInnerTexts();
+    assert.deepEqual([...errors, ...complaints], [], figure);
+  }
+});
+
+test("the search leads to a protocol's page, and the top bar to the playground", async (t) => {
+  const { page, errors } = await reader(t);
+  await page.getByRole("button", { name: "Toggle Searchbar" }).click();
+  await page.getByRole("searchbox").pressSequentially("hinted");
+  await page.locator("#mdbook-searchresults a[href^='protocols/quorum']").first().click();
+  await page.waitForURL(/protocols\/quorum/);
+  await page.locator("#mdbook-menu-bar").getByRole("link", { name: "Open the playground" }).click();
+  await page.waitForSelector("body.ready");
+  assert.deepEqual(errors, []);
+});
+
+test("an arrow key in a figure does not turn the page", async (t) => {
+  const { page } = await reader(t);
+  await opened(page);
+  await page.locator(ELEMENT).getByRole("button", { name: "Play" }).press("ArrowRight");
+  await idle(page);
+  assert.match(page.url(), /index\.html$/);
+  assert.equal((await stateOf(page)).protocol, "raft");
+  await page.locator("main h1 a").press("ArrowRight");
+  await page.waitForURL(/installing/);
+});

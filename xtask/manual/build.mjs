@@ -1,0 +1,65 @@
+// Builds the manual: `node xtask/manual/build.mjs OUT SITE_ROOT`. SITE_ROOT leads from OUT to the playground's
+// index.html: `../` for dist/manual, `../../` for pkg/manual.
+//
+// Links in docs/ are written for the repository, and some leave that folder. So mdBook gets a copy of the pages and of
+// the files that they link to, with the links adjusted.
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, posix, resolve } from "node:path";
+import { root } from "../replace.mjs";
+import { SUMMARY, chapters, placeOf, withLinks } from "./links.mjs";
+import { mdbook } from "./mdbook.mjs";
+
+const [out, siteRoot] = process.argv.slice(2);
+const pages = chapters();
+const book = mkdtempSync(join(tmpdir(), "playground-manual-"));
+process.once("exit", () => rmSync(book, { recursive: true, force: true }));
+
+/** Reports a fault and goes on, so that one build names them all. @param {string} message */
+function complain(message) {
+  console.error(message);
+  process.exitCode = 1;
+}
+
+/** @param {string} file */
+const exists = (file) => statSync(join(root, file), { throwIfNoEntry: false })?.isFile();
+
+/** @param {string} path @param {string} old @param {string} text */
+const replaceIn = (path, old, text) => writeFileSync(path, readFileSync(path, "utf8").replaceAll(old, text));
+
+/** A link's target in the book. A file that is no page is copied there. @param {string} page @param {string} file */
+function target(page, file) {
+  const folder = posix.dirname(placeOf(page));
+  const isPlayground = /^[^/]+\.html$/.test(file);
+  if (!exists(file)) complain(`${page} links to ${file}; expected a file of the repository`);
+  else if (isPlayground) return posix.join(posix.relative(folder, "."), siteRoot, file);
+  else if (!file.endsWith(".md")) cpSync(join(root, file), join(book, "src", placeOf(file)));
+  else if (!pages.includes(file)) complain(`${page} links to ${file}; expected a page that ${SUMMARY} lists`);
+  return posix.relative(folder, placeOf(file));
+}
+
+for (const page of [SUMMARY, ...pages]) {
+  const text = exists(page) ? readFileSync(join(root, page), "utf8") : "";
+  const copy = join(book, "src", placeOf(page));
+  mkdirSync(dirname(copy), { recursive: true });
+  writeFileSync(
+    copy,
+    withLinks(page, text, ({ file, suffix }) => target(page, file) + suffix),
+  );
+}
+for (const name of ["book.toml", "theme"]) cpSync(join(root, "docs", name), join(book, name), { recursive: true });
+replaceIn(join(book, "theme/head.hbs"), "SITE_ROOT/", siteRoot);
+
+const { status, stderr } = spawnSync(mdbook(), ["build", book, "--dest-dir", resolve(out)], {
+  encoding: "utf8",
+  env: { ...process.env, MDBOOK_LOG: "warn" },
+});
+// A warning is a fault too: an unclosed tag, for one, hides text.
+if (status !== 0 || stderr) complain(`mdBook: ${stderr}`);
+if (status === 0) {
+  // A book has one language, and browsers choose the glyphs of Chinese by this attribute.
+  for (const page of pages.filter((name) => name.endsWith(".zh.md")))
+    replaceIn(join(out, placeOf(page).replace(/md$/, "html")), "<main>", '<main lang="zh-Hans">');
+  rmSync(join(out, ".nojekyll"));
+}

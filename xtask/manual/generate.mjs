@@ -1,0 +1,16 @@
+// Writes the generated parts of docs/: `node xtask/manual/generate.mjs`. With `--check` it fails if one is outdated.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../replace.mjs";
+import * as commandLine from "./command-line.mjs";
+import * as protocols from "./protocols.mjs";
+
+for (const generator of [commandLine, protocols]) {
+  for (const [page, text] of await generator.pages()) {
+    if (readFileSync(join(root, page), "utf8") === text) continue;
+    if (process.argv.includes("--check")) {
+      console.error(`${page} is outdated; run \`cargo xtask manual\``);
+      process.exitCode = 1;
+    } else writeFileSync(join(root, page), text);
+  }
+}
