@@ -11,6 +11,7 @@ mod history;
 mod input;
 #[cfg(unix)]
 mod live;
+mod manual;
 mod memory;
 mod modules;
 mod names;
@@ -61,6 +62,8 @@ struct ServeArguments {
 enum Command {
     /// Serve the page (the default command). Idle connections are closed after a minute.
     Serve(ServeArguments),
+    /// Open the manual in the browser. It is built in, and served until Ctrl-C.
+    Manual(manual::ManualArguments),
     /// Run a scenario and print what happens.
     Run {
         /// A scenario's name, such as raft/figure-8; a .txt, .py or .wasm file; or `-` for standard input.
@@ -186,6 +189,7 @@ pub fn main() -> ExitCode {
     let result = modules::add_named(&matches).and_then(|()| match arguments.command {
         None => run_server(&arguments.serve),
         Some(Command::Serve(serve)) => run_server(&serve),
+        Some(Command::Manual(arguments)) => manual::open(&arguments),
         Some(Command::Run { file, link, json, mermaid, history }) => {
             run::run(file.as_deref(), link.as_deref(), json, mermaid, history.as_deref())
         }
@@ -208,17 +212,16 @@ pub fn main() -> ExitCode {
         Ok(Ending::Undecided) => ExitCode::from(2),
         Ok(Ending::Limited) => ExitCode::from(3),
         Err(BadInput(message)) => {
-            terminal::complain(&format!("error: {message}"));
+            let pointer = matches.subcommand_name().and_then(|it| manual::pointer(it, &message));
+            terminal::complain(&format!("error: {message}{}", pointer.unwrap_or_default()));
             ExitCode::from(2)
         }
     }
 }
 
 fn run_server(arguments: &ServeArguments) -> Result<Ending, BadInput> {
-    match serve::serve(arguments.port, arguments.open, arguments.sources) {
-        Ok(()) => Ok(Ending::Held),
-        Err(error) => Err(BadInput(format!("{error:#}"))),
-    }
+    let site = if arguments.sources { site::Site::of_sources() } else { site::Site::new() };
+    serve::serve(site, arguments.port, "", arguments.open)
 }
 
 /// Help and version go to standard output; anything else is bad input, told in one line.

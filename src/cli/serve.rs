@@ -13,27 +13,29 @@ use axum::http::{Method, Response, header};
 use tokio::net::TcpListener;
 
 use super::connection::Patient;
-use super::site::{HEADERS, Site, allows_gzip};
+use super::site::{HEADERS, Site, allows_gzip, policy};
+use super::{BadInput, Ending};
 
 /// The longest time that a connection may lie idle. `serve --help` says it, too.
 const IDLE: Duration = Duration::from_secs(60);
 
-/// Serves the playground until the process is stopped.
+/// Serves a site until the process is stopped, and prints the address of one of its pages.
 ///
-/// Port 0 picks a free one. `open` also opens the page in the user's browser. With `sources`, the page
-/// loads its scripts and styles as they were written, one by one; in a checkout they are read from disk.
+/// Port 0 picks a free one. `open` also opens that page in the user's browser.
 ///
 /// # Errors
 /// The port is in use or may not be used; the message names it and says what to do.
-pub fn serve(port: u16, open: bool, sources: bool) -> Result<()> {
-    let runtime = tokio::runtime::Builder::new_multi_thread()
+pub(super) fn serve(site: Site, port: u16, page: &str, open: bool) -> Result<Ending, BadInput> {
+    tokio::runtime::Builder::new_multi_thread()
         .enable_all()
         .build()
-        .context("could not start the server")?;
-    runtime.block_on(listen(port, open, sources))
+        .context("could not start the server")
+        .and_then(|runtime| runtime.block_on(listen(site, port, page, open)))
+        .map_err(|error| format!("{error:#}"))?;
+    Ok(Ending::Held)
 }
 
-async fn listen(port: u16, open: bool, sources: bool) -> Result<()> {
+async fn listen(site: Site, port: u16, page: &str, open: bool) -> Result<()> {
     let listener = match TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await {
         Ok(listener) => listener,
         Err(error) if error.kind() == ErrorKind::AddrInUse => bail!(
@@ -47,14 +49,13 @@ async fn listen(port: u16, open: bool, sources: bool) -> Result<()> {
         }
     };
     let port = listener.local_addr().context("the listener has no address")?.port();
-    let address = format!("http://127.0.0.1:{port}/");
+    let address = format!("http://127.0.0.1:{port}/{page}");
     println!("Consensus Playground is at {address} (Ctrl-C stops it)");
     if open && let Err(error) = open::that_detached(&address) {
         eprintln!("No browser could be opened ({error}): open the address yourself.");
     }
     // One site for the life of the process: its files are sent without being copied.
-    let site: &'static Site =
-        Box::leak(Box::new(if sources { Site::of_sources() } else { Site::new() }));
+    let site: &'static Site = Box::leak(Box::new(site));
     if let Some(checkout) = site.checkout() {
         println!("Its files are read from {}", checkout.display());
     }
@@ -81,6 +82,7 @@ pub(super) fn file(site: &'static Site, request: &Request) -> Response<Body> {
     for (field, value) in HEADERS {
         response = response.header(field, value);
     }
+    response = response.header(header::CONTENT_SECURITY_POLICY, policy(request.uri().path()));
     if answer.is_gzip {
         response = response.header(header::CONTENT_ENCODING, "gzip");
     }

@@ -18,29 +18,32 @@ static WWW: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/www");
 static WORDS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/words");
 static PKG: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/pkg");
 
+/// The pages. They lie outside www/, where a plain file server has them at the same addresses.
+const PAGES: [(&str, &[u8]); 5] = [
+    ("/index.html", include_bytes!("../../index.html")),
+    ("/compare.html", include_bytes!("../../compare.html")),
+    ("/consistency.html", include_bytes!("../../consistency.html")),
+    ("/programs.html", include_bytes!("../../programs.html")),
+    ("/embed/index.html", include_bytes!("../../embed/index.html")),
+];
+
 /// The folders of scripts and styles as the pages name them, each with the way from its page to the
 /// sources, which have the same names.
 const BUNDLES: [(&str, &str); 4] = [
-    ("../pkg/page/", ""),
+    ("pkg/page/", ""),
     ("../pkg/embed/", ""),
-    ("../pkg/programs/", ""),
-    ("../pkg/consistency/", "pages/consistency/"),
+    ("pkg/programs/", ""),
+    ("pkg/consistency/", "pages/consistency/"),
 ];
 
-/// The folders that are served under their own names. Every other path is below www/.
+/// The folders that are served under their own names. Every other path but a page's is below www/.
 const FOLDERS: [&str; 4] = ["pkg", "scenarios", "course", "words"];
 
 /// Names a checkout whose files are served instead of the built-in ones. Browser tests set it.
 const CHECKOUT_VARIABLE: &str = "CONSENSUS_PLAYGROUND_CHECKOUT";
 
 /// Sent with every answer.
-pub(super) const HEADERS: [(&str, &str); 5] = [
-    (
-        "Content-Security-Policy",
-        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
-         img-src 'self' data: blob:; connect-src 'self'; font-src 'self'; worker-src 'self' blob:; \
-         base-uri 'none'; form-action 'none'",
-    ),
+pub(super) const HEADERS: [(&str, &str); 4] = [
     ("X-Content-Type-Options", "nosniff"),
     // Another build may be served at this address a minute later.
     ("Cache-Control", "no-cache"),
@@ -103,6 +106,9 @@ impl Site {
         site.add("/scenarios/", presets::folder());
         site.add("/course/", shipped::folder());
         site.add("/words/", &WORDS);
+        for (path, content) in PAGES {
+            site.built_in.insert(path.to_owned(), File { content, gzip: OnceLock::new() });
+        }
         site
     }
 
@@ -115,6 +121,11 @@ impl Site {
         for folder in folder.dirs() {
             self.add(prefix, folder);
         }
+    }
+
+    /// The paths of the built-in files, each starting with `/`.
+    pub(super) fn paths(&self) -> impl Iterator<Item = &str> {
+        self.built_in.keys().map(String::as_str)
     }
 
     /// The checkout that files are read from, if any.
@@ -157,7 +168,7 @@ impl Site {
     /// A file as a browser needs it to run the page from its sources.
     fn read_source(&self, path: &str) -> Option<Cow<'static, [u8]>> {
         let content = self.read(path)?;
-        if path.ends_with(".html") {
+        if is_page(path) {
             let page = String::from_utf8_lossy(&content).into_owned();
             let page =
                 BUNDLES.iter().fold(page, |page, (bundle, sources)| page.replace(bundle, sources));
@@ -173,13 +184,32 @@ impl Site {
     }
 }
 
+/// The Content Security Policy of the file at a path.
+pub(super) fn policy(path: &str) -> String {
+    // mdBook writes scripts and styles into its pages, and frames its contents where scripts are off.
+    let (inline, frames) = if path.starts_with("/pkg/manual/") {
+        (" 'unsafe-inline'", "; frame-src 'self'")
+    } else {
+        ("", "")
+    };
+    format!(
+        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'{inline}; style-src 'self'{inline}; \
+         img-src 'self' data: blob:; connect-src 'self'; font-src 'self'; worker-src 'self' blob:; \
+         base-uri 'none'; form-action 'none'{frames}"
+    )
+}
+
+fn is_page(path: &str) -> bool {
+    PAGES.iter().any(|(page, _)| *page == path)
+}
+
 fn named_checkout() -> Option<PathBuf> {
     std::env::var_os(CHECKOUT_VARIABLE).map(PathBuf::from)
 }
 
 /// The checkout of this project that contains a folder.
 fn checkout_around(folder: &Path) -> Option<PathBuf> {
-    let marks = ["www/index.html", "pkg/consensus_playground_bg.wasm"];
+    let marks = ["www/main.js", "pkg/consensus_playground_bg.wasm"];
     let is_checkout = |folder: &&Path| marks.iter().all(|mark| folder.join(mark).is_file());
     folder.ancestors().find(is_checkout).map(Path::to_owned)
 }
@@ -192,7 +222,7 @@ fn file_of(path: &str) -> Option<PathBuf> {
         name.starts_with(|first: char| first != '.')
             && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
     };
-    let folder = if FOLDERS.contains(&names[0]) { "" } else { "www" };
+    let folder = if is_page(path) || FOLDERS.contains(&names[0]) { "" } else { "www" };
     names.iter().all(is_plain).then(|| [folder].iter().chain(&names).collect())
 }
 
@@ -355,6 +385,14 @@ mod tests {
             for path in paths.into_iter().chain(["/Cargo.toml", "/..\\Cargo.toml"]) {
                 assert_eq!(site.answer(true, path, true).status, 404, "{path}");
             }
+        }
+    }
+
+    #[test]
+    fn only_the_manual_may_have_inline_scripts() {
+        assert!(policy("/pkg/manual/").contains("'wasm-unsafe-eval' 'unsafe-inline'"));
+        for (page, _) in PAGES {
+            assert!(!policy(page).contains("unsafe-inline"), "{page}");
         }
     }
 

@@ -396,7 +396,8 @@ fn check_goes_on_where_a_scenario_cannot_be_read_and_ends_with_two() {
         assert!(line.starts_with(start), "{line}");
     }
     let errors = String::from_utf8(output.stderr).unwrap();
-    assert_eq!(errors, "error: 4 places cannot be read; see above\n");
+    let pointer = "(help: `consensus-playground manual command-line`)";
+    assert_eq!(errors, format!("error: 4 places cannot be read; see above {pointer}\n"));
     assert!(complains(&["check", "no/such.md"], b"").contains("no/such.md"));
     assert!(complains(&["check"], b"").contains("required"));
 }

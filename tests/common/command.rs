@@ -30,7 +30,8 @@ pub fn ends(code: i32, arguments: &[&str], input: Option<&str>) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-/// The one line on standard error of a command that must find its input bad.
+/// The one line on standard error of a command that must find its input bad, without its pointer to the
+/// manual (tests/manual/command.test.mjs).
 pub fn complains(arguments: &[&str], input: &[u8]) -> String {
     let output = playground(arguments, Some(input));
     let errors = String::from_utf8(output.stderr).unwrap();
@@ -38,7 +39,10 @@ pub fn complains(arguments: &[&str], input: &[u8]) -> String {
     assert_eq!(String::from_utf8(output.stdout).unwrap(), "", "{arguments:?}");
     assert_eq!(errors.lines().count(), 1, "{arguments:?}: {errors}");
     assert!(errors.starts_with("error: ") && errors.ends_with('\n'), "{errors:?}");
-    errors
+    match errors.split_once(" (help: `consensus-playground manual ") {
+        Some((message, _)) => format!("{message}\n"),
+        None => errors,
+    }
 }
 
 /// One object on one line.
