@@ -5,6 +5,8 @@
 //! the optimiser comes from npm's `binaryen`, and the page is bundled by npm's `esbuild`, both pinned in
 //! package-lock.json.
 
+pub mod freshness;
+
 use anyhow::{Context, Result, bail};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -12,12 +14,14 @@ use wasm_bindgen_cli_support::Bindgen;
 use wasmparser::{Parser, Payload, Validator};
 use xshell::cmd;
 
+use crate::manual;
 use crate::modules;
 use crate::paths::Remap;
 use crate::project::{Project, WASM};
 use crate::scenarios;
 use crate::setup;
 use crate::split::{self, Part, Question, Split, split};
+use freshness::CHECKSUM;
 
 const MODULE: &str = "consensus_playground_bg.wasm";
 /// The readers of recorded runs.
@@ -182,20 +186,34 @@ pub fn build_modules(project: &Project, out: &Path) -> Result<()> {
 
 /// Builds the package into `out` with the modules and the glue that pkg/ has, so without compiling.
 pub fn build_page(project: &Project, out: &Path) -> Result<()> {
+    write(project, &make_page(project)?, out)
+}
+
+fn make_page(project: &Project) -> Result<Files> {
     setup::npm_packages(project)?;
-    let folder = project.root.join("pkg");
-    let is_bundled = |name: &str| {
-        name.split_once('/').is_some_and(|(folder, file)| {
-            BUNDLES.contains(&folder) && file != TRACES && file != TRACES_GLUE
-        })
-    };
-    let mut files = page(project, &folder)?;
-    for name in names(project, &folder, "").into_iter().filter(|name| !is_bundled(name)) {
-        let content = project.shell.read_binary_file(folder.join(&name))?;
-        files.entry(name).or_insert(content);
-    }
+    let mut files = read(project)?;
+    files.retain(|name, _| is_compiled(name) || name == CHECKSUM);
+    files.extend(page(project, &project.root.join("pkg"))?);
     files.extend(gallery(project, &files)?);
-    write(project, &files, out)
+    Ok(files)
+}
+
+/// True if it takes the Rust compiler to make this file of the package.
+fn is_compiled(name: &str) -> bool {
+    name.ends_with(".wasm")
+        || name.starts_with("modules/")
+        || GLUE.contains(&name)
+        || name.strip_prefix("programs/") == Some(TRACES_GLUE)
+}
+
+/// The files of pkg/, without the manual, which has its own command and test.
+fn read(project: &Project) -> Result<Files> {
+    let folder = project.root.join("pkg");
+    let mut names = names(project, &folder, "");
+    names.retain(|name| !name.starts_with(manual::FOLDER));
+    let read =
+        |name: String| Ok((name.clone(), project.shell.read_binary_file(folder.join(name))?));
+    names.into_iter().map(read).collect()
 }
 
 fn write(project: &Project, files: &Files, out: &Path) -> Result<()> {
@@ -225,30 +243,6 @@ fn write_changed(project: &Project, files: &Files, out: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Builds the package in memory and names the files of pkg/ that differ from it.
-pub fn stale_files(project: &Project) -> Result<Vec<String>> {
-    let fresh = make(project)?;
-    let folder = project.root.join("pkg");
-    let mut stale = Vec::new();
-    for (name, content) in &fresh {
-        match project.shell.read_binary_file(folder.join(name)) {
-            Ok(committed) if committed == *content => {}
-            Ok(committed) => stale.push(format!(
-                "pkg/{name} differs ({} bytes committed, {} bytes built)",
-                committed.len(),
-                content.len()
-            )),
-            Err(_) => stale.push(format!("pkg/{name} is missing")),
-        }
-    }
-    for name in names(project, &folder, "") {
-        if !fresh.contains_key(&name) {
-            stale.push(format!("pkg/{name} is not part of the package; delete it"));
-        }
-    }
-    Ok(stale)
-}
-
 /// The files in a folder of the package and in those below it, by their names in the package.
 fn names(project: &Project, folder: &Path, prefix: &str) -> Vec<String> {
     let mut found = Vec::new();
@@ -267,6 +261,8 @@ fn make(project: &Project) -> Result<Files> {
     setup::wasm_target(project)?;
     setup::npm_packages(project)?;
     let remap = Remap::new(project)?;
+    // Read first, so that an edit during the build does not pass for compiled.
+    let sources = freshness::sources(project)?;
     run(project, &remap, "build", &[])?;
 
     let shell = &project.shell;
@@ -305,6 +301,7 @@ fn make(project: &Project) -> Result<Files> {
     files.extend(modules::make(project, &remap)?);
     files.extend(page(project, &bound)?);
     files.extend(gallery(project, &files)?);
+    files.insert(CHECKSUM.to_owned(), freshness::checksum(&sources, &files));
     for (name, content) in &files {
         remap.check(Path::new(name), content)?;
     }

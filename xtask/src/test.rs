@@ -1,4 +1,4 @@
-//! `cargo xtask test`: every check the project has, one headline each, stopping at the first that fails.
+//! `cargo xtask test`: the project's checks, one headline each, stopping at the first that fails.
 
 mod background;
 mod native;
@@ -25,8 +25,11 @@ pub struct Options {
     /// The native tests that are marked `#[ignore]` because they take minutes.
     #[arg(long, conflicts_with_all = ["quick", "only"])]
     long: bool,
-    /// Run only these steps: fmt, types, clippy, native, generators, docs, browser, wasm, pkg, install. Names
-    /// after `browser` are files of tests/browser/, which then test www/ as it is on disk.
+    /// The slow checks of what is shipped, which a release needs: docs, rebuild, install, release.
+    #[arg(long, conflicts_with_all = ["quick", "long", "only"])]
+    packaging: bool,
+    /// Run only these steps: fmt, types, clippy, native, clippy-wasm, pkg, manual, browser, wasm, or those of
+    /// `--packaging`. Names after `browser` are files of tests/browser/, which test www/ as it is on disk.
     #[arg(long, value_name = "STEP", num_args = 1..)]
     only: Vec<String>,
     /// Write the timings to this file, for the run that started this one.
@@ -34,17 +37,15 @@ pub struct Options {
     timings: Option<PathBuf>,
 }
 
-const QUICK: [Step; 5] = [Step::Fmt, Step::Types, Step::Clippy, Step::Native, Step::Wasm];
+const QUICK: [Step; 6] =
+    [Step::Fmt, Step::Types, Step::Clippy, Step::Native, Step::ClippyWasm, Step::Wasm];
 
-/// The steps that run in the background unless they were named: each with the step after which it starts, and
-/// its niceness. `pkg` is a long chain on one core, which must not be left for the end. `install` fills
-/// the core that `docs` leaves idle.
-const BACKGROUND: [(Step, Step, u8); 4] = [
-    (Step::Pkg, Step::Clippy, 0),
-    (Step::Wasm, Step::Types, 19),
-    (Step::Generators, Step::Types, 19),
-    (Step::Install, Step::Native, 19),
-];
+/// This step and those after it run with `--packaging`.
+const FIRST_OF_PACKAGING: Step = Step::Docs;
+
+/// The steps that run in the background unless they were named. They start after `types`, which installs from
+/// npm, and fill the core that is idle while the library compiles.
+const BACKGROUND: [Step; 3] = [Step::ClippyWasm, Step::Pkg, Step::Wasm];
 
 /// What became of a step.
 struct Outcome {
@@ -57,10 +58,12 @@ struct Outcome {
 /// Runs the steps that the options ask for.
 pub fn run(project: &Project, options: &Options) -> Result<()> {
     let (named, files) = read_only(&options.only)?;
+    let (full, packaging) = Step::value_variants().split_at(FIRST_OF_PACKAGING as usize);
     let (scope, usual) = match options {
         Options { quick: true, .. } => (Scope::Quick, &QUICK[..]),
         Options { long: true, .. } => (Scope::Long, &[Step::Native][..]),
-        _ => (Scope::Full, Step::value_variants()),
+        Options { packaging: true, .. } => (Scope::Full, packaging),
+        _ => (Scope::Full, full),
     };
     let steps = if named.is_empty() { usual } else { &named };
     let runner = Runner::new(project, scope, files);
@@ -119,12 +122,10 @@ fn run_steps(runner: &Runner<'_>, steps: &[Step], uses_background: bool) -> Resu
         if has_failed {
             break;
         }
-        for (later, after, niceness) in BACKGROUND {
-            if uses_background && after == step && steps.contains(&later) {
-                runner.prepare_for(later)?;
+        for later in BACKGROUND {
+            if uses_background && step == Step::Types && steps.contains(&later) {
                 let is_quick = runner.scope == Scope::Quick;
-                let process = Background::start(runner.project, &later.name(), niceness, is_quick)?;
-                started.push((later, process));
+                started.push((later, Background::start(runner.project, &later.name(), is_quick)?));
             }
         }
     }

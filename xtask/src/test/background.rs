@@ -18,8 +18,8 @@ pub struct Background {
 }
 
 impl Background {
-    /// Starts the step of this name; `niceness` is its priority as `nice` takes it.
-    pub fn start(project: &Project, step: &str, niceness: u8, is_quick: bool) -> Result<Self> {
+    /// Starts the step of this name, at the lowest priority.
+    pub fn start(project: &Project, step: &str, is_quick: bool) -> Result<Self> {
         let folder = project.shell.create_dir(project.target.join("xtask"))?;
         let [log, timings] = ["log", "json"].map(|ending| folder.join(format!("{step}.{ending}")));
         project.shell.remove_path(&timings)?;
@@ -27,7 +27,7 @@ impl Background {
         let xtask = std::env::current_exe()?;
         let mut command = Command::new(if cfg!(unix) { "nice".as_ref() } else { xtask.as_path() });
         if cfg!(unix) {
-            command.args(["-n", &niceness.to_string()]).arg(&xtask);
+            command.args(["-n", "19"]).arg(&xtask);
         }
         command.args(["test", "--only", step, "--timings"]).arg(&timings);
         command.args(is_quick.then_some("--quick"));

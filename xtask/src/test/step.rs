@@ -19,20 +19,24 @@ pub enum Step {
     Fmt,
     /// The JavaScript type-checks against the generated types.
     Types,
-    /// Clippy has no complaint, natively and for the browser.
+    /// Clippy has no complaint about the native code.
     Clippy,
     /// Unit, integration and documentation tests.
     Native,
-    /// The generators of examples/ are installed.
-    Generators,
-    /// Other people's documents with runs in them work in Chromium: examples/, built by their generators.
-    Docs,
+    /// Clippy has no complaint about the code for the browser.
+    ClippyWasm,
+    /// pkg/ was built from the present sources.
+    Pkg,
+    /// The manual is up to date, and its links, figures and tutorials work.
+    Manual,
     /// The page works in Chromium.
     Browser,
     /// The module in Node answers as the native library does.
     Wasm,
+    /// Other people's documents with runs in them work in Chromium: examples/, built by their generators.
+    Docs,
     /// pkg/ is what the source builds, byte for byte.
-    Pkg,
+    Rebuild,
     /// Cargo and npm install from the repository, and both programs run a scenario elsewhere.
     Install,
 }
@@ -40,7 +44,7 @@ pub enum Step {
 impl Step {
     /// As `--only` takes it.
     pub fn name(&self) -> String {
-        format!("{self:?}").to_lowercase()
+        self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
 
     /// As the output names it.
@@ -54,7 +58,9 @@ impl Step {
             Step::Wasm => "WebAssembly in Node",
             Step::Browser => "the page in Chromium",
             Step::Install => "installed from git",
-            Step::Generators => "generators of examples",
+            Step::ClippyWasm => "clippy for WebAssembly",
+            Step::Manual => "the manual",
+            Step::Rebuild => "pkg/ is reproducible",
             Step::Docs => "examples in Chromium",
         }
     }
@@ -63,9 +69,9 @@ impl Step {
     pub fn advice(self) -> &'static str {
         match self {
             Step::Fmt => "Run `cargo fmt --all` and `npx oxfmt`.",
-            Step::Clippy => "Mend what clippy names above.",
+            Step::Clippy | Step::ClippyWasm => "Mend what clippy names above.",
             Step::Native => "Mend the test named above; `cargo test NAME` runs it alone.",
-            Step::Pkg => "Run `cargo xtask build` and commit pkg/.",
+            Step::Pkg | Step::Rebuild => "Run `cargo xtask build` and commit pkg/.",
             Step::Types => "Mend the types named above; www/jsconfig.json says what is checked.",
             Step::Wasm => {
                 "Mend the test named above; its file in tests/wasm/ also runs alone with `node --test FILE`."
@@ -77,7 +83,7 @@ impl Step {
                 "Mend what the command above complains of: what is installed is what Cargo.toml and \
                  package.json say, from the files that git would add."
             }
-            Step::Generators => "Install what is named above, or check the network.",
+            Step::Manual => "Mend the page named above, run `cargo xtask manual`, and commit pkg/.",
             Step::Docs => {
                 "Mend what is named above; `cargo xtask test --only docs` runs this step alone."
             }
@@ -103,15 +109,6 @@ impl<'a> Runner<'a> {
         Runner { project, scope, files, binary: OnceCell::new(), site: OnceCell::new() }
     }
 
-    /// Does what must be done before a step runs beside the others.
-    pub fn prepare_for(&self, step: Step) -> Result<()> {
-        // It overwrites the binary in the target folder.
-        if step == Step::Install {
-            self.binary()?;
-        }
-        Ok(())
-    }
-
     /// Runs a step, and adds the times of its parts to `timings`.
     pub fn run(&self, step: Step, timings: &mut Vec<Timing>) -> Result<()> {
         let project = self.project;
@@ -126,15 +123,11 @@ impl<'a> Runner<'a> {
             Step::Clippy => {
                 cmd!(shell, "cargo clippy --workspace --all-targets --locked -- -D warnings")
                     .run()?;
-                pkg::lint(project)?;
             }
+            Step::ClippyWasm => pkg::lint(project)?,
             Step::Native => native::run(project, self.scope, timings)?,
-            Step::Pkg => {
-                let stale = pkg::stale_files(project)?;
-                if !stale.is_empty() {
-                    bail!("{}", stale.join("\n"));
-                }
-            }
+            Step::Pkg => pkg::freshness::check(project)?,
+            Step::Rebuild => pkg::freshness::check_rebuild(project)?,
             Step::Types => {
                 setup::npm_packages(project)?;
                 let tsc = project.npm_tool("typescript/bin/tsc");
@@ -148,10 +141,7 @@ impl<'a> Runner<'a> {
             }
             Step::Browser => self.browser()?,
             Step::Install => install::check(project)?,
-            Step::Generators => {
-                let home = project.target.join("docs");
-                cmd!(shell, "node xtask/examples.mjs {home}").run()?;
-            }
+            Step::Manual => self.manual()?,
             Step::Docs => self.docs()?,
         }
         Ok(())
@@ -188,15 +178,24 @@ impl<'a> Runner<'a> {
         Ok(command.env("PLAYGROUND_BINARY", binary).run()?)
     }
 
+    fn manual(&self) -> Result<()> {
+        let project = self.project;
+        setup::npm_packages(project)?;
+        let files = test_files(project, "tests/manual")?;
+        let command = cmd!(project.shell, "node --test --test-concurrency=3 {files...}")
+            .env("CHROMIUM_PATH", setup::chromium(project)?)
+            .env("PLAYGROUND_SHIPPED", "1")
+            .env("PLAYGROUND_DIST", self.site()?)
+            .env("PLAYGROUND_BINARY", self.binary()?);
+        Ok(command.run()?)
+    }
+
     fn docs(&self) -> Result<()> {
         let project = self.project;
         let shell = &project.shell;
         setup::npm_packages(project)?;
         let chromium = setup::chromium(project)?;
         let files = test_files(project, "tests/docs")?;
-        let binary = self.binary()?;
-        let documents = documents(&project.root.join("examples"))?;
-        cmd!(shell, "{binary} check {documents...}").run()?;
         let home = project.target.join("docs");
         let package = npm::folder(project, Some(dist::TEST_ADDRESS))?;
         cmd!(shell, "node xtask/examples.mjs {home} {package}").run()?;
@@ -234,21 +233,6 @@ fn once(cell: &OnceCell<PathBuf>, make: impl FnOnce() -> Result<PathBuf>) -> Res
     }
     let path = make()?;
     Ok(cell.get_or_init(|| path))
-}
-
-/// The documents of a folder and of those below it.
-fn documents(folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
-    for entry in std::fs::read_dir(folder)? {
-        let path = entry?.path();
-        if path.is_dir() {
-            found.extend(documents(&path)?);
-        } else if path.extension().is_some_and(|end| end == "md" || end == "html") {
-            found.push(path);
-        }
-    }
-    found.sort();
-    Ok(found)
 }
 
 /// The tests of a folder, listed here because Node's own search in a folder changed between its versions.
