@@ -97,7 +97,8 @@ impl Project {
     }
 }
 
-fn text<'a>(value: &'a Value, key: &str) -> Result<&'a str> {
+/// A text field of Cargo's metadata.
+pub fn text<'a>(value: &'a Value, key: &str) -> Result<&'a str> {
     value[key].as_str().with_context(|| format!("`{key}` is missing in Cargo.toml"))
 }
 

@@ -26,16 +26,21 @@ const CHROMIUM_NAMES: [&str; 6] = [
 
 /// Makes sure that Rust can compile for the browser.
 pub fn wasm_target(project: &Project) -> Result<()> {
+    rust_target(project, WASM)
+}
+
+/// Makes sure that Rust can compile for a target.
+pub fn rust_target(project: &Project, target: &str) -> Result<()> {
     let shell = &project.shell;
     // Looked up in the sysroot rather than asked of rustup, for toolchains that did not come from it.
     let sysroot = cmd!(shell, "rustc --print sysroot").quiet().read()?;
-    if Path::new(&sysroot).join("lib/rustlib").join(WASM).join("lib").exists() {
+    if Path::new(&sysroot).join("lib/rustlib").join(target).join("lib").exists() {
         return Ok(());
     }
-    println!("Rust cannot compile for {WASM} yet: adding that target.");
-    cmd!(shell, "rustup target add {WASM}").run().with_context(|| {
+    println!("Rust cannot compile for {target} yet: adding that target.");
+    cmd!(shell, "rustup target add {target}").run().with_context(|| {
         format!(
-            "could not add the Rust target {WASM}; install it the way Rust itself was installed"
+            "could not add the Rust target {target}; install it the way Rust itself was installed"
         )
     })
 }
@@ -137,8 +142,9 @@ fn install_with_apt(project: &Project) {
     }
 }
 
-fn runs(project: &Project, browser: &Path) -> bool {
-    cmd!(project.shell, "{browser} --version").quiet().ignore_stdout().ignore_stderr().run().is_ok()
+/// True if a program answers `--version`.
+pub fn runs(project: &Project, program: &Path) -> bool {
+    cmd!(project.shell, "{program} --version").quiet().ignore_stdout().ignore_stderr().run().is_ok()
 }
 
 fn modified(path: &Path) -> Option<std::time::SystemTime> {

@@ -1,0 +1,76 @@
+//! Checks what a release ships, as far as one machine can: the workflows, the other systems, the wheel and
+//! the crates. Nothing is optimised, since only the packaging is in question.
+
+mod crates;
+mod wheel;
+
+use anyhow::{Context, Result};
+use std::path::{Path, PathBuf};
+use xshell::cmd;
+
+use crate::project::Project;
+use crate::setup::{self, runs};
+
+const ACTIONLINT_VERSION: &str = "1.7.12";
+
+/// Fails if a release would. The cheapest check comes first.
+pub fn check(project: &Project) -> Result<()> {
+    workflows(project)?;
+    other_systems(project)?;
+    wheel::check(project)?;
+    crates::check(project)
+}
+
+fn workflows(project: &Project) -> Result<()> {
+    let actionlint = actionlint(project)?;
+    // Named, because actionlint finds them itself only in a git repository.
+    let files = project.shell.read_dir(".github/workflows")?;
+    Ok(cmd!(project.shell, "{actionlint} {files...}").run()?)
+}
+
+/// Finds actionlint, or installs it into the target folder.
+fn actionlint(project: &Project) -> Result<PathBuf> {
+    let shell = &project.shell;
+    if runs(project, Path::new("actionlint")) {
+        return Ok("actionlint".into());
+    }
+    let home = project.target.join(format!("xtask/actionlint-{ACTIONLINT_VERSION}"));
+    let installed = home.join("bin/actionlint");
+    if !runs(project, &installed) {
+        println!("No actionlint found: installing it.");
+        let install = if runs(project, Path::new("micromamba")) {
+            cmd!(
+                shell,
+                "micromamba create -qy -p {home} -c conda-forge actionlint={ACTIONLINT_VERSION}"
+            )
+        } else {
+            cmd!(
+                shell,
+                "go install github.com/rhysd/actionlint/cmd/actionlint@v{ACTIONLINT_VERSION}"
+            )
+            .env("GOBIN", home.join("bin"))
+        };
+        install
+            .run()
+            .context("could not install actionlint with micromamba or Go; put it on PATH")?;
+    }
+    Ok(installed)
+}
+
+/// Type-checks the command for Windows and macOS. Only the allocator needs a C compiler for the target.
+fn other_systems(project: &Project) -> Result<()> {
+    let targets = [
+        ("x86_64-pc-windows-gnu", runs(project, Path::new("x86_64-w64-mingw32-gcc"))),
+        ("aarch64-apple-darwin", cfg!(target_os = "macos")),
+    ];
+    for (target, has_c_compiler) in targets {
+        setup::rust_target(project, target)?;
+        let mut command = cmd!(project.shell, "cargo check --locked --target {target}");
+        if !has_c_compiler {
+            println!("No C compiler for {target}: checking without mimalloc.");
+            command = command.args(["--no-default-features", "--features", "parallel"]);
+        }
+        command.run()?;
+    }
+    Ok(())
+}

@@ -1,0 +1,82 @@
+//! Builds the wheel, installs it into a new Python environment outside the checkout, and uses it as an
+//! autograder does.
+
+use anyhow::{Context, Result, bail, ensure};
+use std::path::{Path, PathBuf};
+use xshell::{Shell, cmd};
+
+use crate::project::Project;
+
+const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
+const PROGRAMS: &str = if cfg!(windows) { "Scripts" } else { "bin" };
+
+const TASK: &str = "\
+#: task Count up to one, and no further.
+#: nodes 1
+#: budget commands=2
+#: reach n1 count 1
+memory(count = 0)
+def command_add(node):
+    #: solution
+    my.count = 1
+    #: end
+def always_at_most_one(nodes):
+    return all(a.count <= 1 for a in nodes)
+";
+
+/// Arguments, with the exit status and a part of the output that they must give.
+const USES: [(&str, i32, &str); 4] = [
+    ("explore spec_two_phase_commit --nodes 3", 0, "288 states"),
+    ("explore written/election --without one-vote-a-term --budget timers=2", 1, "#v1."),
+    ("check --task teacher.py right.py --csv", 0, ",passed,"),
+    ("check --task teacher.py wrong.py --csv", 1, ",failed,"),
+];
+
+/// Fails unless the installed command searches and grades.
+pub fn check(project: &Project) -> Result<()> {
+    let shell = &project.shell;
+    let home = shell.create_temp_dir()?;
+    let programs = home.path().join("python").join(PROGRAMS);
+    let _there = shell.push_dir(home.path());
+    cmd!(shell, "{PYTHON} -m venv python").run().context("the wheel needs Python 3 with venv")?;
+    let pip = programs.join("pip");
+    let wheel = build(project, &pip)?;
+    cmd!(shell, "{pip} install --no-index {wheel}").run()?;
+    try_out(shell, &programs.join("consensus-playground"))
+}
+
+/// pip fetches the maturin that pyproject.toml names, into an environment of its own.
+fn build(project: &Project, pip: &Path) -> Result<PathBuf> {
+    let Project { shell, root, .. } = project;
+    let out = project.target.join("xtask/wheel");
+    shell.remove_path(&out)?;
+    cmd!(shell, "{pip} wheel --no-deps --wheel-dir {out} {root}")
+        .env("MATURIN_PEP517_ARGS", "--profile dev")
+        .run()?;
+    match &shell.read_dir(&out)?[..] {
+        [wheel] => Ok(wheel.clone()),
+        files => bail!("expected one wheel in {}, found {files:?}", out.display()),
+    }
+}
+
+fn try_out(shell: &Shell, installed: &Path) -> Result<()> {
+    shell.write_file("teacher.py", TASK)?;
+    for (file, answer) in
+        [("right.py", "my.count = max(my.count, 1)"), ("wrong.py", "my.count += 1")]
+    {
+        shell.write_file(file, TASK.replace("my.count = 1", answer))?;
+    }
+    for (arguments, status, part) in USES {
+        // Without a PATH, it cannot lean on Rust or Node.
+        let command = cmd!(shell, "{installed}").args(arguments.split(' ')).env("PATH", "");
+        let output = command.ignore_status().output()?;
+        let printed = String::from_utf8([output.stdout, output.stderr].concat())?;
+        ensure!(
+            output.status.code() == Some(status) && printed.contains(part),
+            "`{arguments}` from the wheel: expected status {status} and “{part}”, found {}:\n{printed}",
+            output.status
+        );
+        println!("From the wheel, `{arguments}` exits with {status}, as expected.");
+    }
+    Ok(())
+}
