@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { lettersOf, packedFiles } from "./letters.mjs";
-import { LAZY_STYLES, glue, notice, replacing, root, shared } from "./replace.mjs";
+import { LAZY_STYLES, glue, linksTo, notice, replacing, root, shared } from "./replace.mjs";
 
 const [out, site = ""] = process.argv.slice(2);
 const GLUE = "pkg/consensus_playground.js";
@@ -43,16 +43,17 @@ const script = await whole("www/single-file/main.js", {
     Object.entries(texts)
       .map(([name, text]) => `export const ${name} = ${JSON.stringify(text)};`)
       .join("\n"),
-  "www/lib/root.js": () => `const site = ${JSON.stringify(site)}; export const SITE = site ? new URL(site) : null;
+  "www/lib/root.js": () => `${linksTo(site)}
     const view = new URLSearchParams(location.search).get("view");
     const file = ["compare", "consistency"].includes(view) ? view + ".html" : "./";
     export const pageAddress = () => (SITE ? new URL(file, SITE).href : "");`,
 });
 
-const page = read("www/index.html"),
-  comparison = read("www/compare.html"),
-  figure = read("www/consistency.html");
-const body = (html) => /<body[^>]*>([^]*?)\s*(?:<noscript|<script)/.exec(html)[1];
+const page = read("index.html"),
+  comparison = read("compare.html"),
+  figure = read("consistency.html");
+/** What follows the advice to start a server, which this file does not need. */
+const body = (html) => /<\/fieldset>([^]*?)\s*(?:<noscript|<script)/.exec(html)[1];
 const className = (html) => /<body class="([^"]*)"/.exec(html)?.[1] ?? "";
 const head = /<head>([^]*?)<\/head>/
   .exec(page)[1]

@@ -116,6 +116,11 @@ async function sheetOf(path, name) {
   return `export const ${name} = async () => ${JSON.stringify(text)};`;
 }
 
+/** The exports of www/lib/root.js for a bundle that lies on no site. @param {string} site an address, or empty */
+export const linksTo = (site) => `const site = ${JSON.stringify(site)};
+  export const SITE = site ? new URL(site) : null;
+  export const MANUAL = site ? site + "manual/" : null;`;
+
 /** The modules that an embedded run replaces. */
 export const EMBEDDED = {
   "www/embed/styles.js": () => sheetOf("www/embed/styles.css", "embedStyles"),

@@ -38,8 +38,10 @@ export function siteFolder() {
 async function bundledCheckout() {
   const mirror = mkdtempSync(join(tmpdir(), "playground-checkout-"));
   process.once("exit", () => rmSync(mirror, { recursive: true, force: true }));
-  for (const folder of ["www", "scenarios", "course", "words"])
+  for (const folder of ["www", "embed", "scenarios", "course", "words"])
     symlinkSync(join(ROOT, folder), join(mirror, folder), "junction");
+  for (const page of ["index.html", "compare.html", "consistency.html", "programs.html"])
+    cpSync(join(ROOT, page), join(mirror, page));
   cpSync(join(ROOT, "pkg"), join(mirror, "pkg"), { recursive: true });
   writeFileSync(join(mirror, "pkg/from-disk.js"), "");
   const bundle = async (name) => {

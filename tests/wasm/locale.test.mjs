@@ -40,9 +40,9 @@ test("no table changes a text of another one when it is loaded", () => {
 });
 
 test("every key in the HTML files has an English text", () => {
-  const keys = readdirSync(www, { recursive: true })
+  const keys = [...readdirSync(new URL("../", www)), "embed/index.html"]
     .filter((file) => file.endsWith(".html"))
-    .flatMap((file) => [...read(file).matchAll(/data-words(?:-label)?="([^"]*)"/g)].map(([, key]) => key));
+    .flatMap((file) => [...read(`../${file}`).matchAll(/data-words(?:-label)?="([^"]*)"/g)].map(([, key]) => key));
   assert.ok(keys.length > 10, `${keys.length} keys`);
   assert.deepEqual(
     keys.filter((key) => !tables.some(({ en }) => key in en)),

@@ -6,11 +6,12 @@ import { createBands, onPlaybackKey } from "../features/bands/bands.js";
 import { FigurePage, sentence } from "../features/bands/page.js";
 import { headline } from "../features/bands/words.js";
 import { fetchWords } from "../i18n/i18n.js";
-import { h } from "../lib/dom.js";
+import { fill, h } from "../lib/dom.js";
 import { prefersReducedMotion } from "../lib/theme.js";
 import { throttle } from "../lib/throttle.js";
 import { closePopover, standIn } from "../ui/popover.js";
 import { createToasts } from "../ui/toast.js";
+import { manualLink } from "../ui/manual.js";
 import { bandsStyles } from "./bands-styles.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
 import { fetchCore } from "./player.js";
@@ -172,7 +173,7 @@ export class BandsPlayer {
   /** @param {string[]} sentences */
   #complain(sentences) {
     const message = sentences.join(" ");
-    this.#alert.textContent = message;
+    fill(this.#alert, message && [message, " ", manualLink(this.#page, "embedding")]);
     this.#alert.hidden = message === "";
     if (message) this.#send("consensus-error", { message });
   }

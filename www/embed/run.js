@@ -12,6 +12,7 @@ import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
 import { SITE } from "../lib/root.js";
 import { Stage } from "../stage/stage.js";
 import { createProgress } from "../ui/progress.js";
+import { manualLink, topicOf } from "../ui/manual.js";
 import { createBar } from "./bar.js";
 import { Embedded } from "./embedded.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
@@ -363,7 +364,7 @@ export class Player {
     const complaints = complaintsOf(app, options);
     fill(
       this.diagnostics,
-      complaints.map((words) => h("li", null, words)),
+      complaints.map((words) => h("li", null, words, " ", manualLink(app, "embedding"))),
     );
     // If nothing can be shown, the notice says so once.
     this.diagnostics.hidden = complaints.length === 0;
@@ -465,7 +466,7 @@ export class Player {
         `${message.slice(0, 1).toUpperCase()}${message.slice(1)}${place}${/[.。?!]$/.test(message) ? "" : app.language === "zh" ? "。" : "."}`,
       ),
       isOurs
-        ? null
+        ? manualLink(app, error.code === "no-source" ? "embedding" : topicOf(error))
         : h(
             "button",
             { type: "button", onclick: () => void this.open() },

@@ -10,5 +10,8 @@ export const assetAddress = (path) => new URL(`../${path}`, import.meta.url);
 /** The playground that others can open. @type {URL | null} */
 export const SITE = ROOT;
 
+/** The folder of the manual. @type {string | null} */
+export const MANUAL = `${ROOT}pkg/manual/`;
+
 /** The beginning of links to this page; empty where nobody else can open it. */
 export const pageAddress = () => location.origin + location.pathname;

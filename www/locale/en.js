@@ -126,6 +126,8 @@ export default {
   "toast.ownWorkKept": "Your own work was kept.",
   "toast.notKept": "The browser does not keep your work: its storage is full or closed. A link or a file holds it.",
 
+  "manual.name": "Manual",
+  "manual.see": "See the manual",
   "error.link": "This link cannot be opened",
   "error.text": "This scenario cannot be read",
   "error.place": "line {line}, column {column}",

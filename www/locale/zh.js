@@ -123,6 +123,8 @@ export default {
   "toast.ownWorkKept": "你自己的内容已保留。",
   "toast.notKept": "浏览器没有保留你的内容：存储空间已满，或不允许使用。可以存成链接或文件。",
 
+  "manual.name": "手册",
+  "manual.see": "查看手册",
   "error.link": "无法打开这个链接",
   "error.text": "无法读取这个场景",
   "error.place": "第 {line} 行，第 {column} 列",

@@ -1,4 +1,4 @@
-// The addresses of modules and of tables of words by their paths, and of the scenarios by protocol. xtask/npm.mjs puts the package's
+// The addresses of modules and of tables of words by their paths, and of the scenarios by protocol. xtask/npm-assets.mjs puts the package's
 // in the place of this file.
 
 /** @type {Record<string, () => URL>} */

@@ -3,6 +3,7 @@
 
 import { isCoreError, isLost, retry } from "../core/errors.js";
 import { fill, h, icon } from "../lib/dom.js";
+import { manualLink, topicOf } from "./manual.js";
 
 /** @typedef {import("../lib/dom.js").Child} Child */
 /** @typedef {[words: string, run: () => unknown]} Choice */
@@ -32,7 +33,13 @@ export function createErrorDialog(host, page, notices) {
     if (!isCoreError(error)) return notices.panic(h("pre", { class: "panic", lang: "en" }, panicMessage(error)));
     const message = page.say(error.message);
     const { title, content, choices } = notices.refusal(error, message.slice(0, 1).toUpperCase() + message.slice(1));
-    const nothingOpened = h("p", { class: "soft" }, page.t("error.nothingOpened"));
+    const nothingOpened = h(
+      "p",
+      { class: "soft" },
+      page.t("error.nothingOpened"),
+      " ",
+      manualLink(page, topicOf(error)),
+    );
     return { title, content: [...content, nothingOpened], choices: [...choices, stay] };
   };
   /** @param {unknown} error */

@@ -9,6 +9,7 @@ import { yieldToBrowser } from "../../run/page.js";
 import { sourcesOf } from "../../run/saved-runs.js";
 import { button, buttons, icon, joined, link } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
+import { manualButton, seeManual } from "../../ui/manual-views.js";
 import { createCheck } from "./check.js";
 import { SourceEditor } from "./code.js";
 import { allExamples, exampleList, openDesignMenu } from "./examples.js";
@@ -232,6 +233,7 @@ export function create(host, app) {
       app.playback.seek(app.run.frame.cursor.branch, 0);
       if (app.run.frame.last.violated.length === 0) app.playback.play();
     };
+    const help = problems.length > 0 && [" ", seeManual(app, "writing-protocols")];
     const view = html`
       <div class="panel protocol">
         <div class="protocol-written${isHandout(running ?? "") ? " is-handout" : ""}" ?hidden=${examples !== null}>
@@ -240,13 +242,14 @@ export function create(host, app) {
             ${number && numberField(app, number, setNumber)}
             ${figureWarning()}
             ${isUnsaved() && html`<p class="bad warn">${app.t("protocol.unsaved")}</p>`}
-            <p role="status" class=${problems.length > 0 ? "bad" : (isStopped || (answer && !hasTyped)) && "notice"}>${status()}</p>
+            <p role="status" class=${problems.length > 0 ? "bad" : (isStopped || (answer && !hasTyped)) && "notice"}>${status()}${help}</p>
             ${buttons(
               action("run", "play", playFromStart),
               action(search, "search", startSearch),
               action("share", "share", () => app.panels.show("share")),
               action("designs", "down", offerDesigns),
               action("task", "steps", makeTask),
+              manualButton(app, "writing-protocols"),
             )}
           </div>
         </div>

@@ -7,6 +7,7 @@ import { h } from "../../lib/dom.js";
 import { fileName, saveFile } from "../../lib/save.js";
 import { button, details, fileButton, icon, quiet } from "../../ui/components.js";
 import { guard, html, render } from "../../ui/html.js";
+import { seeManual } from "../../ui/manual-views.js";
 import { FILE_BYTES_MAX, FileCheck } from "./file-check.js";
 import { fileEvidence } from "./file-evidence.js";
 import { ladder } from "./ladder.js";
@@ -147,7 +148,7 @@ export function createFilePage(app, openAnother) {
     if (text === null) return quiet(app.t("history.larger"));
     if (state === "wrong")
       return html`
-        <p class="reason" role="alert">${capital(app.say(why))}</p>${quiet(app.t("consistency.dropHint"))}
+        <p class="reason" role="alert">${capital(app.say(why))}</p>${quiet([app.t("consistency.dropHint"), " ", seeManual(app, "histories")])}
         ${text.trim() !== "" && guard([check, why], () => linesOf(text, wrongLine ? [wrongLine] : []))}`;
     if (!model) return null;
     const verdict = check.verdicts.get(model);

@@ -7,6 +7,7 @@ import { DROPPED, exchange, isTrace, textOf } from "../../lib/handover.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
 import { addStyles } from "../../lib/workers.js";
+import { manualOffer } from "../../ui/manual.js";
 import { FILE_BYTES_MAX } from "./file-check.js";
 import { createFilePage } from "./file-page.js";
 import { historyIn } from "./folder.js";
@@ -29,7 +30,7 @@ export async function openFile(app, dropped) {
   try {
     await Promise.all([addStyles("features/history/history.css"), fetchWords(app.language).catch(() => {})]);
     const file = dropped instanceof File ? dropped : await historyIn(dropped);
-    if (!file) return app.toast(app.t("consistency.noHistory", { name }), "bad");
+    if (!file) return app.toast(app.t("consistency.noHistory", { name }), "bad", manualOffer(app, "histories"));
     if (await isTrace(file)) return await showTrace(app, file);
     const text = file.size > FILE_BYTES_MAX ? null : await textOf(file);
     if (ticket !== opened) return;
@@ -48,7 +49,11 @@ async function openScenario(app, name, text) {
     if (!(await app.run.openText(text))) return;
   } catch (error) {
     if (!isCoreError(error) || !error.line) throw error;
-    return app.toast(app.t("history.badScenario", { name, line: error.line, why: app.say(error.message) }), "bad");
+    return app.toast(
+      app.t("history.badScenario", { name, line: error.line, why: app.say(error.message) }),
+      "bad",
+      manualOffer(app, "scenarios"),
+    );
   }
   page?.close();
   if (hadWork) app.savedRuns.offerLatest();

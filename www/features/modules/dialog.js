@@ -4,6 +4,7 @@ import { addStyles } from "../../lib/workers.js";
 import { button, buttons, fileButton } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, render } from "../../ui/html.js";
+import { seeManual } from "../../ui/manual-views.js";
 
 /** @type {HTMLDialogElement | null} */
 let openDialog = null;
@@ -34,7 +35,7 @@ export async function askForFile(page, reference, accept) {
   function show(problem) {
     const view = html`
       <h2 id="module-title">${page.t("module.title", { name })}</h2>
-      <p>${page.t("module.what")}</p>
+      <p>${page.t("module.what")} ${seeManual(page, "modules")}</p>
       ${hash && html`<p class="soft">SHA-256 <code>${hash}</code></p>`}
       <p class="soft">${page.t("module.private")}</p>
       <p role="alert">${problem}</p>

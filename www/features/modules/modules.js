@@ -5,6 +5,7 @@ import { termTable } from "../../core/search-terms.js";
 import { addModuleFile, nameOf, satisfies } from "../../core/user-modules.js";
 import { addWords, attachTranslator, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.modules.js";
+import { manualOffer } from "../../ui/manual.js";
 import { askForFile } from "./dialog.js";
 import { storeFile, storedFile } from "./store.js";
 
@@ -25,7 +26,7 @@ export async function openModule(app, file) {
     await storeFile(module);
     if ((await app.run.openText(module.text)) && hadWork) app.savedRuns.offerLatest();
   } catch (error) {
-    app.toast(await refusal(app, file, error), "bad");
+    app.toast(await refusal(app, file, error), "bad", manualOffer(app, "modules"));
   }
 }
 

@@ -15,6 +15,25 @@ const BANDS_HEIGHT = 740;
  * @typedef {{scenario?: string, at?: number | null, view?: string, consistency?: string, module?: string}} Source
  */
 
+/** What a frame is allowed. */
+let sandbox = "allow-scripts allow-popups allow-popups-to-escape-sandbox";
+/** @type {Promise<void> | undefined} */
+let learning;
+
+/**
+ * Adapts `frameMarkup` to this page's server. A sandboxed frame has no origin, so it gets its scripts only from a server
+ * that sends CORS headers. On any other it must keep its origin.
+ */
+export async function learnSandbox() {
+  if (SITE?.origin !== globalThis.origin) return;
+  await (learning ??= fetch(`${SITE}embed/`).then(
+    ({ ok, headers }) => {
+      if (ok && headers.get("access-control-allow-origin") !== "*") sandbox += " allow-same-origin";
+    },
+    () => (learning = undefined),
+  ));
+}
+
 /** The folder that others reach the playground in; documents cannot name one that nobody else can open. */
 function site() {
   return SITE?.href ?? "";
@@ -77,7 +96,7 @@ export function frameMarkup({ scenario = "", at = null, view, consistency, modul
   const place = (query && `?${query}`) + (isLink ? `#${scenario}` : "");
   return (
     `<iframe src="${escapeText(`${site()}embed/${place}`)}" title="${escapeText(title)}" width="100%" height="${consistency ? BANDS_HEIGHT : HEIGHT}"` +
-    ' loading="lazy" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>'
+    ` loading="lazy" sandbox="${sandbox}"></iframe>`
   );
 }
 

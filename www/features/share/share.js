@@ -11,7 +11,7 @@ import english from "../../locale/en.share.js";
 import { button, buttons, heading, icon, link as linkButton, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { makers } from "./exports.js";
-import { elementMarkup, frameMarkup, markdownLink, markdownPicture } from "./markup.js";
+import { elementMarkup, frameMarkup, learnSandbox, markdownLink, markdownPicture } from "./markup.js";
 import { EASY_SIDE, qrCode, qrSvg } from "./qr.js";
 
 /** @typedef {import("../../ui/html.js").Content} Content */
@@ -51,6 +51,7 @@ export function create(host, app) {
   const number = (/** @type {number} */ count) => count.toLocaleString(app.language);
   const reportNotMade = (/** @type {unknown} */ error) =>
     app.toast(app.t("share.notMade", { why: whyOf(app, error) }), "bad");
+  void learnSandbox().then(show);
 
   function show() {
     if (!app.run.frame) return;

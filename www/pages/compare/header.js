@@ -3,6 +3,7 @@
 import { icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { themeButton } from "../../ui/theme-button.js";
+import { manualButton } from "../../ui/manual-views.js";
 import { addressOf, pageQuery } from "./url.js";
 
 /** @param {HTMLElement} host @param {import("./comparison.js").Comparison} page */
@@ -37,6 +38,7 @@ export function createHeader(host, page) {
         <button type="button" class="primary with-icon" ?disabled=${titles.length === 0} @click=${copyLink}>
           ${icon("copy", 15)}<span>${page.t("compare.copy")}</span>
         </button>
+        ${manualButton(page, "page")}
         <button type="button" class="plain" lang=${isChinese ? "en" : "zh-Hans"} title=${page.t("header.language")}
           @click=${() => page.setLanguage(isChinese ? "en" : "zh")}>${isChinese ? "English" : "中文"}</button>
         ${themeButton(page, page.t("header.theme", { theme: page.t(`theme.${page.theme}`) }))}

@@ -1,12 +1,13 @@
 // The header: the ways to the playground and the course, sharing, language and theme.
 
-import { elementMarkup, frameMarkup } from "../../features/share/markup.js";
+import { elementMarkup, frameMarkup, learnSandbox } from "../../features/share/markup.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
 import { button, icon } from "../../ui/components.js";
 import { html, nodesOf, render } from "../../ui/html.js";
 import { anchorOf, openPanel, popTitle, standBelow } from "../../ui/popover.js";
 import { themeButton } from "../../ui/theme-button.js";
+import { manualButton } from "../../ui/manual-views.js";
 import { ownAddress } from "./address.js";
 
 /** @typedef {import("../../features/bands/page.js").FigurePage} FigurePage */
@@ -33,6 +34,7 @@ export function createHeader(host, page) {
           ${page.t("header.course")}${icon("chevron", 12)}
         </a>
         ${button([icon("share", 15), html`<span class="wide-only">${share}</span>`], (click) => openShare(page, click), { look: "plain with-icon", label: share, disabled: page.isEmpty })}
+        ${manualButton(page, isChinese ? "consistency.zh" : "consistency")}
         <button type="button" class="plain" lang=${isChinese ? "en" : "zh-Hans"} title=${page.t("header.language")}
           @click=${() => page.setLanguage(isChinese ? "en" : "zh")}>${isChinese ? "English" : "中文"}</button>
         <span class="roomy">${themeButton(page, page.t("header.theme", { theme: page.t(`theme.${page.theme}`) }))}</span>
@@ -44,7 +46,7 @@ export function createHeader(host, page) {
 }
 
 /** @param {FigurePage} page @param {MouseEvent} click */
-function openShare(page, click) {
+async function openShare(page, click) {
   const opener = /** @type {HTMLElement} */ (click.currentTarget);
   /** @type {(id: string, name: string, text: string) => unknown} */
   const field = (id, name, text) => {
@@ -64,6 +66,7 @@ function openShare(page, click) {
         ${button(page.t("bands.copy"), copy, { label: `${page.t("bands.copy")}${page.t("page.colon")}${name}` })}
       </div>`;
   };
+  await learnSandbox();
   const source = { consistency: page.figure.script };
   const fields = html`
     ${field("share-link", page.t("bands.link"), ownAddress(page))}

@@ -11,6 +11,7 @@ import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
 import { icon } from "../../ui/components.js";
 import { html, nodesOf } from "../../ui/html.js";
 import { comparisonAddress } from "../../ui/comparison-address.js";
+import { manualAddress } from "../../ui/manual.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
@@ -41,6 +42,7 @@ export function openOverflowMenu(app, button, onError) {
       hint: app.t(`view.${app.run.view}`),
       run: () => openViewMenu(app, button),
     },
+    ...manualRows(app),
     { heading: app.t("more.run") },
     { label: app.t("more.nodes"), icon: "search", run: () => app.panels.show("inspector") },
     {
@@ -125,4 +127,14 @@ function compareRow(app) {
       ${icon("columns")}
       <span class="menu-words">${app.t("header.compare")}<small>${app.t("header.compareHint")}</small></span>
     </a>`;
+}
+
+/** The link to the manual, if there is one. @param {App} app */
+function manualRows(app) {
+  const href = manualAddress("index");
+  const row = html`
+    <a class="menu-row" role="menuitem" tabindex="-1" href=${href} target="_blank" @click=${() => setTimeout(closePopover)}>
+      ${icon("book")}<span class="menu-words">${app.t("manual.name")}</span>
+    </a>`;
+  return href ? [{ content: nodesOf(row) }] : [];
 }

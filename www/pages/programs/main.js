@@ -15,6 +15,7 @@ import { Connection } from "./connection.js";
 import { createDetails } from "./details.js";
 import { diagramSource } from "./diagram-source.js";
 import { DROPPED, exchange } from "../../lib/handover.js";
+import { manualButton } from "../../ui/manual-views.js";
 import { chooseFile, openFile } from "./recorded-files.js";
 import { OwnRun } from "./run.js";
 import { createStatus } from "./status.js";
@@ -98,6 +99,7 @@ function showTexts() {
     <h1>${document.title}</h1>
     <nav class="header-end">
       ${open("edge with-icon")}
+      ${manualButton(run, "programs")}
       <button type="button" class="plain" lang=${other} @click=${() => run.setLanguage(other)}>${other === "en" ? "EN" : "中文"}</button>
       ${themeButton(run, run.t(`theme.${run.theme}`))}
     </nav>`;

@@ -7,6 +7,7 @@ import { DONE, inSlices } from "../../run/slices.js";
 import { button, onSubmit } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, render } from "../../ui/html.js";
+import { manualLink, manualOffer } from "../../ui/manual.js";
 import { stepsOf } from "./diagram-source.js";
 import { Recording, withWholeLines, WrongLine } from "./recording.js";
 import { traces } from "./traces.js";
@@ -59,7 +60,11 @@ export async function openFile(run, file, expression) {
   } catch (error) {
     if (typeof error === "string") return askForExpression(run, file, error, expression);
     if (!(error instanceof WrongLine)) return run.toast(`${run.t("programs.unread", { name })}: ${error}`, "bad");
-    return run.toast(run.t("programs.wrong", { name, line: error.line, found: error.found }), "bad");
+    return run.toast(
+      run.t("programs.wrong", { name, line: error.line, found: error.found }),
+      "bad",
+      manualOffer(run, "programs"),
+    );
   }
   run.open(recording);
 }
@@ -81,6 +86,7 @@ function askForExpression(run, file, why, expression = EXPRESSION) {
     <form class="asking" @submit=${onSubmit(read)}>
       <h2>${title}</h2>
       <pre class="bad" lang="en">${why}</pre>
+      ${manualLink(run, "programs")}
       <label>${run.t("programs.expression")}<input spellcheck="false" autocapitalize="off" value=${expression}></label>
       <div class="actions">
         <button type="submit" class="primary">${run.t("programs.read")}</button>

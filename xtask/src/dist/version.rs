@@ -12,9 +12,6 @@ const WORKER: &str = include_str!("sw.js");
 const OFFLINE: &str = include_str!("offline.js");
 const ENTRY: &str = include_str!("entry.js");
 
-/// The package's path in the pages' sources.
-const ABOVE: &str = "\"../pkg/";
-
 /// Scripts that others name in their pages, with what programs import from them.
 const ENTRIES: [(&str, &str); 2] = [
     ("auto.js", ""),
@@ -29,13 +26,14 @@ pub fn bind(parts: Files, pages: &[(&str, String)]) -> Result<Files> {
 
     let mut files = Files::new();
     for (path, text) in pages {
-        if !text.contains(ABOVE) {
-            bail!("www/{path} loads nothing from {ABOVE}");
-        }
         let up = "../".repeat(path.matches('/').count());
+        let package = format!("\"{up}pkg/");
+        if !text.contains(&package) {
+            bail!("{path} loads nothing from {up}pkg/");
+        }
         let script = format!("  <script type=\"module\" src=\"{up}offline.js\"></script>\n</head>");
         let text =
-            text.replace(ABOVE, &format!("\"{up}{version}/pkg/")).replace("</head>", &script);
+            text.replace(&package, &format!("\"{up}{version}/pkg/")).replace("</head>", &script);
         files.insert((*path).to_owned(), text.into_bytes());
     }
     for (name, exports) in ENTRIES {
@@ -66,8 +64,9 @@ mod tests {
 
     fn site(part: &str) -> Files {
         let parts = Files::from([("pkg/page/main.js".to_owned(), part.into())]);
-        let page = |path| (path, format!("<head></head><script src={ABOVE}page/main.js\">"));
-        bind(parts, &[page("index.html"), page("embed/index.html")]).unwrap()
+        let page =
+            |path, up: &str| (path, format!("<head></head><script src=\"{up}pkg/page/main.js\">"));
+        bind(parts, &[page("index.html", ""), page("embed/index.html", "../")]).unwrap()
     }
 
     fn text<'a>(files: &'a Files, path: &str) -> &'a str {
