@@ -2,18 +2,19 @@
 // load; with `embed` after it, what embed/index.html and the pages of others load to embed a run, and with
 // `programs` or `consistency` what the page of that name loads. GLUE is the JavaScript that wasm-bindgen has just
 // written, which pkg/ need not hold yet. The bundles share no file, so that none costs another anything.
+// With `npm [SITE]` it writes the element for bundlers; the core's modules must then lie beside GLUE.
 //
 // The same sources give the same bytes in every folder.
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, join, posix } from "node:path";
+import { basename, dirname, join, posix } from "node:path";
 import { build } from "esbuild";
+import { forBundlers } from "./npm-assets.mjs";
 import { EMBEDDED, LAZY_STYLES, glue, licensed, replacing, root, shared } from "./replace.mjs";
 
-const [gluePath, out, what = "page"] = process.argv.slice(2);
+const [gluePath, out, what = "page", site = ""] = process.argv.slice(2);
 const isEmbed = what === "embed";
-/** The page of people's own programs has no core: its runs come from elsewhere. */
-const isPrograms = what === "programs";
+const npm = what === "npm" ? forBundlers(dirname(gluePath), site) : null;
 const isPage = what === "page";
 /** The scripts of a frame, and the way to the root, as its first script has them. */
 const AHEAD = ["frame.js", "player.js", "../stage/parts.js"],
@@ -26,8 +27,10 @@ const replace = replacing({
     export const assetAddress = (path) => new URL(path.split("/").pop(), beside);
     export const ROOT = new URL("../../", beside);
     export const SITE = new URL(/\\/version-\\w+\\/$/.test(ROOT.pathname) ? "../" : "./", ROOT);
+    export const MANUAL = SITE + (SITE.href === ROOT.href ? "pkg/manual/" : "manual/");
     export const pageAddress = () => location.origin + location.pathname;`,
-  ...(isEmbed && EMBEDDED),
+  ...((isEmbed || npm) && EMBEDDED),
+  ...npm?.replacements,
 });
 
 /**
@@ -63,21 +66,27 @@ const beside = {
   },
 };
 
-const ENTRIES = isEmbed
-  ? {
-      scripts: ["element", "auto", "frame", "first", "loader"].map((name) => `www/embed/${name}.js`),
-      workers: [],
-      styles: ["www/embed/frame.css"],
-    }
-  : isPrograms
-    ? { scripts: ["www/programs.js"], workers: ["www/pages/programs/traces-worker.js"], styles: ["www/programs.css"] }
-    : !isPage
-      ? { scripts: ["www/pages/consistency/main.js"], workers: [], styles: ["www/pages/consistency/main.css"] }
-      : {
-          scripts: ["www/main.js", "www/compare.js"],
-          workers: ["www/features/history/history-worker.js", "www/core/search/search-worker.js"],
-          styles: ["www/main.css", "www/compare.css", ...LAZY_STYLES.map((path) => `www/${path}`)],
-        };
+const embedded = (...names) => names.map((name) => `www/embed/${name}.js`);
+const ENTRIES = {
+  page: {
+    scripts: ["www/main.js", "www/compare.js"],
+    workers: ["www/features/history/history-worker.js", "www/core/search/search-worker.js"],
+    styles: ["www/main.css", "www/compare.css", ...LAZY_STYLES.map((path) => `www/${path}`)],
+  },
+  embed: {
+    scripts: embedded("element", "auto", "frame", "first", "loader"),
+    workers: [],
+    styles: ["www/embed/frame.css"],
+  },
+  npm: { scripts: embedded("element", "auto", "loader"), workers: [], styles: [] },
+  // It has no core: its runs come from elsewhere.
+  programs: {
+    scripts: ["www/programs.js"],
+    workers: ["www/pages/programs/traces-worker.js"],
+    styles: ["www/programs.css"],
+  },
+  consistency: { scripts: ["www/pages/consistency/main.js"], workers: [], styles: ["www/pages/consistency/main.css"] },
+}[what];
 const bundle = (...more) =>
   build({
     ...shared,
@@ -108,7 +117,7 @@ const files = new Map([scripts, workers, libraries, styles].flatMap(licensed));
 const { outputs } = scripts.metafile;
 // A page's script whose code has gone into a chunk, since it is what others stand on, is but an import of
 // it: the chunk takes its place. Not so where others import it by the names that it exports.
-for (const [path, { entryPoint }] of isEmbed ? [] : Object.entries(outputs)) {
+for (const [path, { entryPoint }] of isEmbed || npm ? [] : Object.entries(outputs)) {
   const holder = Object.values(outputs).find((other) => !other.entryPoint && entryPoint in other.inputs);
   if (!ENTRIES.scripts.includes(entryPoint) || !holder) continue;
   holder.entryPoint = entryPoint;
@@ -123,6 +132,7 @@ for (const [name, text] of files) {
   const renamed = [...names].reduce((all, [from, to]) => all.replaceAll(from, to), text);
   writeFileSync(join(out, names.get(name) ?? name), renamed);
 }
+for (const [name, text] of npm?.files ?? []) writeFileSync(join(out, name), text);
 
 /**
  * Like `later`, for the stage's lazy drawing code: it is said to depend on all that comes with the stage on every

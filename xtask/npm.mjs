@@ -1,78 +1,39 @@
-// Fills a folder with the npm package: `node xtask/npm.mjs OUT [SITE]`, from pkg/, the sources and xtask/npm/.
-// What is embedded names every file it may fetch by an address that bundlers know how to follow; beside it
-// stands the same with everything inside. SITE is the address of a playground that others can open: without
-// it an embedded run has no link to one.
+// Fills a folder with the npm package as it is published: `node xtask/npm.mjs OUT [SITE [REPOSITORY]]`. That is what
+// npm installs from the repository, by the same package.json, and the script with everything inside, which is too
+// large to commit. SITE is the address of a playground that others can open: without it an embedded run has no link.
 
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { execFileSync, execSync } from "node:child_process";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { LICENCES, lettersOf, packedFiles, scenarioTexts, wordTables } from "./letters.mjs";
-import { EMBEDDED, glue, licensed, replacing, root, shared } from "./replace.mjs";
+import { LICENCES, lettersOf, packedFiles } from "./letters.mjs";
+import { isEmbedded } from "./npm-assets.mjs";
+import { EMBEDDED, glue, licensed, linksTo, replacing, root, shared } from "./replace.mjs";
 
-const [out, site = ""] = process.argv.slice(2);
-for (const folder of ["embed", "scenarios", "words/zh"]) mkdirSync(join(out, folder), { recursive: true });
+const [out, site = "", repository = ""] = process.argv.slice(2);
+const GLUE = join(root, "pkg/consensus_playground.js");
+/** @param {string} from */
+const copy = (from, to = from) => cpSync(join(root, from), join(out, to));
 
-const GLUE = "pkg/consensus_playground.js";
-const ROOT = `const site = ${JSON.stringify(site)}; export const SITE = site ? new URL(site) : null;`;
-const COMMON = { ...glue(join(root, GLUE)), ...EMBEDDED, "www/lib/root.js": () => ROOT };
+const [{ files }] = Object.values(JSON.parse(execSync("npm pack --dry-run --json", { cwd: root, encoding: "utf8" })));
+for (const { path } of files) copy(path);
+copy("xtask/npm/README.md", "README.md");
+copy(LICENCES, "LICENSE-THIRD-PARTY");
 
-const modules = readdirSync(join(root, "pkg"))
-  .filter((name) => name.endsWith(".wasm"))
-  .sort();
-/** @type {Map<string, Record<string, string>>} scenarios by protocol */
-const scenarios = new Map();
-for (const [path, text] of Object.entries(scenarioTexts())) {
-  const [, protocol] = path.split("/");
-  scenarios.set(protocol, { ...scenarios.get(protocol), [path]: text });
-}
+const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+delete manifest.private;
+delete manifest.devDependencies;
+if (site) manifest.homepage = site;
+if (repository) manifest.repository = { type: "git", url: `git+${repository.replace(/(\.git)?\/?$/, ".git")}` };
+// Only here: in the checkout it would also apply to www/, and esbuild would drop imports from the page.
+manifest.sideEffects = ["**/auto.js", "**/loader.js", "**/shared*.js"];
+writeFileSync(join(out, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 
-for (const name of ["consensus_playground.js", "consensus_playground_bg.wasm.d.ts", "scenarios.json", ...modules]) {
-  copyFileSync(join(root, "pkg", name), join(out, name));
-}
-// Not every TypeScript knows `Symbol.dispose`.
-const types = readFileSync(join(root, "pkg/consensus_playground.d.ts"), "utf8");
-writeFileSync(join(out, "consensus_playground.d.ts"), types.replace(/^\s*\[Symbol\.dispose\].*\n/gm, ""));
-for (const name of ["LICENSE-MIT", "LICENSE-APACHE"]) copyFileSync(join(root, name), join(out, name));
-copyFileSync(join(root, LICENCES), join(out, "LICENSE-THIRD-PARTY"));
-const own = (from, to = from) => copyFileSync(join(root, "xtask/npm", from), join(out, to));
-own("README.md");
-own("node.js");
-own("element.d.ts", "embed/element.d.ts");
-own("element.d.ts", "inline.d.ts");
-own("auto.d.ts", "embed/auto.d.ts");
-own("auto.d.ts", "embed/loader.d.ts");
-own("module.d.ts");
-for (const [protocol, texts] of scenarios)
-  writeFileSync(join(out, "scenarios", `${protocol}.json`), `${JSON.stringify(texts)}\n`);
-const tables = wordTables();
-for (const path of tables) copyFileSync(join(root, path), join(out, path));
-
-/** Searching and the course belong to the page. The checkers stay, for scenarios with `expect history`. */
-const isEmbedded = (path) => !/part_(explore|course)/.test(path);
-// Each address whole, as bundlers want them.
-const table = (entries) =>
-  entries
-    .map(([name, path]) => `${JSON.stringify(name)}: () => new URL(${JSON.stringify(path)}, import.meta.url)`)
-    .join(",\n");
-const ASSETS = `
-  export const MODULES = {${table(modules.filter(isEmbedded).map((name) => [`pkg/${name}`, `../${name}`]))}};
-  export const SCENARIOS = {${table([...scenarios.keys()].map((protocol) => [protocol, `../scenarios/${protocol}.json`]))}};
-  export const WORDS = {${table(tables.map((path) => [path, `../${path}`]))}};`;
-const scripts = await build({
-  ...shared,
-  format: "esm",
-  splitting: true,
-  chunkNames: "shared-[hash]",
-  entryPoints: ["element", "auto", "loader"].map((name) => `www/embed/${name}.js`),
-  plugins: [
-    replacing({
-      ...COMMON,
-      "www/lib/files.js": "www/single-file/asset-files.js",
-      "www/single-file/assets.js": () => ASSETS,
-    }),
-  ],
-});
-for (const [name, text] of licensed(scripts)) writeFileSync(join(out, "embed", name), text);
+execFileSync(process.execPath, [join(root, "xtask/bundle.mjs"), GLUE, join(out, "pkg/npm"), "npm", site]);
+// Pages without a bundler name these released paths.
+copy("pkg/embed/loader.js", "embed/loader.js");
+writeFileSync(join(out, "embed/auto.js"), 'import "../pkg/npm/auto.js";\n');
+writeFileSync(join(out, "embed/element.js"), 'export * from "../pkg/npm/element.js";\n');
 
 const packed = Object.fromEntries([...packedFiles()].filter(([path]) => isEmbedded(path)).map(lettersOf));
 const inline = await build({
@@ -81,11 +42,13 @@ const inline = await build({
   entryPoints: ["www/embed/element.js"],
   plugins: [
     replacing({
-      ...COMMON,
+      ...glue(GLUE),
+      ...EMBEDDED,
+      "www/lib/root.js": () => linksTo(site),
       "www/lib/files.js": "www/single-file/files.js",
       "www/single-file/packed.js": () =>
         `const FILES = ${JSON.stringify(packed)}; export const lettersOf = (path) => FILES[path] ?? null;`,
     }),
   ],
 });
-writeFileSync(join(out, "inline.js"), licensed(inline)[0][1]);
+writeFileSync(join(out, manifest.exports["./inline"].default), licensed(inline)[0][1]);

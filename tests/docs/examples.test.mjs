@@ -262,7 +262,6 @@ test("every door of the package opens where there is no document", async () => {
   const protocol = readFileSync(join(installed, exports["./protocols/*"].default.replace("*", "raft")));
   new WebAssembly.Instance(new WebAssembly.Module(protocol), { core: coreExports() });
   protocolLoaded("raft");
-  const texts = JSON.parse(readFileSync(join(installed, "scenarios/raft.json"), "utf8"));
-  const playground = Playground.fromText(texts["scenarios/raft/leader-election.txt"]);
+  const playground = Playground.fromText(readFileSync(join(installed, "scenarios/raft/leader-election.txt"), "utf8"));
   assert.ok(playground.cursor().length > 5);
 });

@@ -119,6 +119,8 @@ fn make(
             let is_for_others = below.ends_with(".d.ts")
                 || FOR_PROGRAMS.contains(&below.as_str())
                 || below.starts_with("pkg/manual/")
+                || below.starts_with("pkg/npm/")
+                || below == "pkg/index.html"
                 || below.starts_with("pkg/modules/") && below.ends_with(".wasm")
                 || below.starts_with("scenarios/") && !below.ends_with(".txt");
             if !is_for_others {

@@ -6,16 +6,29 @@ use std::path::{Path, PathBuf};
 use xshell::cmd;
 
 use crate::project::Project;
-use crate::setup::NPM;
+use crate::{npm, setup};
 
 const SCENARIO: &str = "raft/figure-8";
-const IN_NODE: &str = "import { transcriptOf } from 'consensus-playground'; \
-    console.log(transcriptOf('protocol raft\\nnodes 3\\nrun 400\\nexpect leader n2'));";
 
 /// Fails where what is installed does not run.
 pub fn check(project: &Project) -> Result<()> {
-    let shell = &project.shell;
     let url = snapshot(project)?;
+    by_npm(project, &url)?;
+    by_cargo(project, &url)
+}
+
+/// Tries the package from git beside the packed one: in Node, by npx and in Vite.
+fn by_npm(project: &Project, url: &str) -> Result<()> {
+    cmd!(project.shell, "node --test tests/packaging/npm.test.mjs")
+        .env("PLAYGROUND_REPOSITORY", url)
+        .env("PLAYGROUND_PACKAGE", npm::folder(project, None)?)
+        .env("CHROMIUM_PATH", setup::chromium(project)?)
+        .run()?;
+    Ok(())
+}
+
+fn by_cargo(project: &Project, url: &str) -> Result<()> {
+    let shell = &project.shell;
     let home = std::env::temp_dir().join(format!("consensus-playground-{}", std::process::id()));
     let _home = Folder(home.clone());
     shell.create_dir(&home)?;
@@ -29,11 +42,6 @@ pub fn check(project: &Project) -> Result<()> {
         home.join("bin").join(format!("consensus-playground{}", std::env::consts::EXE_SUFFIX));
     let run = cmd!(shell, "{installed} run {SCENARIO}").read()?;
     ensure!(run.contains("= all held: "), "the installed binary says of {SCENARIO}:\n{run}");
-
-    shell.write_file("package.json", "{}")?;
-    cmd!(shell, "{NPM} install git+{url} --no-audit --no-fund --silent").run()?;
-    let run = cmd!(shell, "node --input-type=module --eval {IN_NODE}").read()?;
-    ensure!(run.contains("fingerprint"), "the installed package says in Node:\n{run}");
     Ok(())
 }
 

@@ -14,8 +14,8 @@ pub fn folder(project: &Project, site: Option<&str>) -> Result<PathBuf> {
     let folder = project.target.join("xtask/npm");
     shell.remove_path(&folder)?;
     shell.create_dir(&folder)?;
-    cmd!(shell, "node xtask/npm.mjs {folder} {site...}").run()?;
-    shell.write_file(folder.join("package.json"), package_json(project))?;
+    let (site, repository) = (site.unwrap_or_default(), project.repository.as_deref());
+    cmd!(shell, "node xtask/npm.mjs {folder} {site} {repository...}").run()?;
     Ok(folder)
 }
 
@@ -34,80 +34,6 @@ pub fn pack(project: &Project, folder: &Path) -> Result<(String, Vec<u8>)> {
     Ok((name, content))
 }
 
-/// Written by hand, because the order of keys matters: a resolver takes the first condition that fits.
-fn package_json(project: &Project) -> String {
-    let Project { version, description, license, .. } = project;
-    format!(
-        r#"{{
-  "name": "consensus-playground",
-  "version": "{version}",
-  "description": "{description}",
-  "license": "{license}",
-  "keywords": ["consensus", "raft", "paxos", "distributed-systems", "simulation", "custom-element"],
-  "type": "module",
-  "exports": {{
-    ".": {{
-      "types": "./consensus_playground.d.ts",
-      "node": "./node.js",
-      "default": "./consensus_playground.js"
-    }},
-    "./element": {{
-      "types": "./embed/element.d.ts",
-      "default": "./embed/element.js"
-    }},
-    "./auto": {{
-      "types": "./embed/auto.d.ts",
-      "default": "./embed/auto.js"
-    }},
-    "./loader": {{
-      "types": "./embed/loader.d.ts",
-      "default": "./embed/loader.js"
-    }},
-    "./inline": {{
-      "types": "./inline.d.ts",
-      "default": "./inline.js"
-    }},
-    "./engine.wasm": {{
-      "types": "./consensus_playground_bg.wasm.d.ts",
-      "default": "./consensus_playground_bg.wasm"
-    }},
-    "./protocols/*": {{
-      "types": "./module.d.ts",
-      "default": "./protocol_*.wasm"
-    }},
-    "./parts/*": {{
-      "types": "./module.d.ts",
-      "default": "./part_*.wasm"
-    }},
-    "./scenarios.json": "./scenarios.json",
-    "./package.json": "./package.json"
-  }},
-  "types": "./consensus_playground.d.ts",
-  "unpkg": "./embed/loader.js",
-  "jsdelivr": "./embed/loader.js",
-  "sideEffects": [
-    "./embed/auto.js",
-    "./embed/loader.js",
-    "./embed/shared-*.js"
-  ],
-  "files": [
-    "LICENSE-*",
-    "*.d.ts",
-    "*.js",
-    "*.wasm",
-    "embed",
-    "scenarios",
-    "scenarios.json",
-    "words"
-  ],
-  "engines": {{
-    "node": ">=20"
-  }}
-}}
-"#
-    )
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::Value;
@@ -118,7 +44,7 @@ mod tests {
         fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(name)).unwrap()
     }
 
-    /// npm takes it from package.json, where it installs from the repository.
+    /// npm takes it from package.json.
     #[test]
     fn one_version_goes_for_cargo_and_npm() {
         let manifest = root("Cargo.toml");

@@ -30,8 +30,7 @@ const TRACES_GLUE: &str = "traces.js";
 const GLUE: [&str; 3] =
     ["consensus_playground.js", "consensus_playground.d.ts", "consensus_playground_bg.wasm.d.ts"];
 
-/// The manifest that Node needs to import the glue. The package that npm gets is made of this folder and more
-/// (`npm.rs`); whoever has npm install the repository gets this folder itself (package.json).
+/// The manifest that Node needs to import the glue. The npm package has the one at the root.
 const PACKAGE: &str = "{\n  \"private\": true,\n  \"type\": \"module\"\n}\n";
 /// The core as Node imports it, with all its modules.
 const NODE: &str = include_str!("../npm/node.js");
@@ -39,6 +38,8 @@ const NODE: &str = include_str!("../npm/node.js");
 /// The folders in the package with the bundled page, with what is embedded elsewhere, with the page of
 /// people's own programs, and with the figure of consistency. Nothing else may lie there.
 const BUNDLES: [&str; 4] = ["page", "embed", "programs", "consistency"];
+/// The folder with the element for bundlers, which the npm package exports. It names every module.
+const FOR_BUNDLERS: &str = "npm";
 
 /// The parts that a page does not need to show a scenario and play it. The core knows them by their places:
 /// `PARTS` in src/page/wasm.rs.
@@ -194,7 +195,7 @@ fn make_page(project: &Project) -> Result<Files> {
     let mut files = read(project)?;
     files.retain(|name, _| is_compiled(name) || name == CHECKSUM);
     files.extend(page(project, &project.root.join("pkg"))?);
-    files.extend(gallery(project, &files)?);
+    files.extend(derived(project, &files)?);
     Ok(files)
 }
 
@@ -218,7 +219,7 @@ fn read(project: &Project) -> Result<Files> {
 
 fn write(project: &Project, files: &Files, out: &Path) -> Result<()> {
     let shell = &project.shell;
-    for bundle in BUNDLES {
+    for bundle in BUNDLES.into_iter().chain([FOR_BUNDLERS]) {
         shell.create_dir(out.join(bundle))?;
         for name in names(project, &out.join(bundle), &format!("{bundle}/")) {
             // A file of another version of the page.
@@ -300,7 +301,7 @@ fn make(project: &Project) -> Result<Files> {
     }
     files.extend(modules::make(project, &remap)?);
     files.extend(page(project, &bound)?);
-    files.extend(gallery(project, &files)?);
+    files.extend(derived(project, &files)?);
     files.insert(CHECKSUM.to_owned(), freshness::checksum(&sources, &files));
     for (name, content) in &files {
         remap.check(Path::new(name), content)?;
@@ -319,11 +320,15 @@ fn page(project: &Project, bound: &Path) -> Result<Files> {
     files.insert("scenarios.json".to_owned(), scenarios::list(project)?.into_bytes());
     files.insert("package.json".to_owned(), PACKAGE.into());
     files.insert("node.js".to_owned(), NODE.into());
+    // For a file server that was started in the wrong folder.
+    let advice = project.shell.read_binary_file(project.root.join("www/index.html"))?;
+    files.insert("index.html".to_owned(), advice);
     Ok(files)
 }
 
-/// The gallery's thumbnails and lessons, made by the core in `package`, which pkg/ need not hold yet.
-fn gallery(project: &Project, package: &Files) -> Result<Files> {
+/// What is made from the modules in `package`, which pkg/ need not hold yet: the gallery's thumbnails and
+/// lessons, and the element for bundlers.
+fn derived(project: &Project, package: &Files) -> Result<Files> {
     let shell = &project.shell;
     let work = shell.create_temp_dir()?;
     let folder = work.path();
@@ -332,7 +337,12 @@ fn gallery(project: &Project, package: &Files) -> Result<Files> {
     }
     cmd!(shell, "node xtask/gallery.mjs {folder}").env("PLAYGROUND_PKG", folder).run()?;
     let read = |name: &str| Ok((name.to_owned(), shell.read_binary_file(folder.join(name))?));
-    ["thumbnails.json", "lessons.json"].into_iter().map(read).collect()
+    let element = bundle(project, folder, &folder.join(FOR_BUNDLERS), FOR_BUNDLERS)?;
+    ["thumbnails.json", "lessons.json"]
+        .into_iter()
+        .map(read)
+        .chain(element.into_iter().map(Ok))
+        .collect()
 }
 
 /// Reports the contents of the modules that were built last, or how a function got there.
@@ -444,7 +454,8 @@ fn optimised(project: &Project, folder: &Path) -> Result<Files> {
 fn bundle(project: &Project, bound: &Path, out: &Path, bundle: &str) -> Result<Files> {
     let shell = &project.shell;
     let glue = bound.join(GLUE[0]);
-    cmd!(shell, "node xtask/bundle.mjs {glue} {out} {bundle}").run()?;
+    let site = project.site.as_ref().map(|site| format!("{}/", site.trim_end_matches('/')));
+    cmd!(shell, "node xtask/bundle.mjs {glue} {out} {bundle} {site...}").run()?;
     let names = names(project, out, "").into_iter();
     names
         .map(|name| Ok((format!("{bundle}/{name}"), shell.read_binary_file(out.join(&name))?)))

@@ -24,10 +24,6 @@ pub struct Project {
     pub dependencies: BTreeMap<PathBuf, String>,
     /// `version` in Cargo.toml.
     pub version: String,
-    /// `description` in Cargo.toml.
-    pub description: String,
-    /// `license` in Cargo.toml.
-    pub license: String,
     /// `homepage` in Cargo.toml, unless it is empty: the address of the site.
     pub site: Option<String>,
     /// `repository` in Cargo.toml, unless it is empty.
@@ -75,8 +71,6 @@ impl Project {
         };
         Ok(Project {
             version: text(playground, "version")?.to_owned(),
-            description: text(playground, "description")?.to_owned(),
-            license: text(playground, "license")?.to_owned(),
             site: address(playground, "homepage"),
             repository: address(playground, "repository"),
             shell,

@@ -1,0 +1,71 @@
+// What docs/npm-api.md says of the package, tried in the checkout. tests/packaging/ tries the installed package.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { get } from "node:http";
+import { test } from "node:test";
+import { startServer } from "../browser/servers.mjs";
+
+const { bin, exports, name, version } = JSON.parse(readFileSync("package.json", "utf8"));
+const PAGE = readFileSync("docs/npm-api.md", "utf8");
+const node = (...values) => spawnSync(process.execPath, values, { encoding: "utf8" });
+
+test("the examples print what the page says", () => {
+  const examples = [...PAGE.matchAll(/```js\n((?:(?!```)[^])*)```\n\n```text\n([^]*?)```/g)];
+  assert.equal(examples.length, 2);
+  for (const [, code, printed] of examples) {
+    const { stdout, stderr } = node("--input-type=module", "--eval", code);
+    assert.equal(stdout + stderr, printed);
+  }
+});
+
+test("the page lists every entry point", () => {
+  for (const entry of Object.keys(exports))
+    assert.ok(PAGE.includes(`\`${name}${entry.slice(1).replace("*", "NAME")}\``), entry);
+});
+
+test("npx in a clone serves the site and nothing else, and names a busy port", async (context) => {
+  const { address, stop } = await startServer("npx", ["--offline", name, "--port", "0"]);
+  context.after(stop);
+  for (const [path, type] of [
+    ["?scenario=raft/figure-8", "text/html"],
+    ["embed/", "text/html"],
+    ["pkg/manual/", "text/html"],
+    ["pkg/page/main.js", "text/javascript"],
+    ["pkg/protocol_raft.wasm", "application/wasm"],
+  ]) {
+    const { status, headers } = await fetch(address + path, { method: "HEAD" });
+    assert.deepEqual([status, headers.get("content-type").split(";")[0]], [200, type], path);
+    assert.equal(headers.get("access-control-allow-origin"), "*");
+  }
+  for (const path of [
+    "/Cargo.toml",
+    "/.gitignore",
+    "/pkg/../Cargo.toml",
+    "/pkg/%2e%2e/Cargo.toml",
+    "/pkg/page",
+    "/%",
+  ]) {
+    // `fetch` would tidy the path.
+    const response = await new Promise((resolve) => get(address, { path }, resolve));
+    assert.equal(response.resume().statusCode, 404, path);
+  }
+  assert.equal((await fetch(address, { method: "POST" })).status, 405);
+  const second = node(bin[name], "--port", new URL(address).port);
+  assert.equal(second.status, 2);
+  assert.match(second.stderr, /port \d+ is in use.*--port 0/);
+});
+
+test("the command explains itself, and refuses what it cannot do", () => {
+  assert.match(node(bin[name], "--help").stdout, /--port PORT/);
+  assert.equal(node(bin[name], "--version").stdout, `${name} ${version}\n`);
+  for (const [values, message] of [
+    [["--port", "70000"], /expected a number from 0 to 65535/],
+    [["--prot"], /--prot[^]*Usage/],
+    [["explore", "raft"], /`explore raft` is not a command[^]*native program/],
+  ]) {
+    const { status, stderr } = node(bin[name], ...values);
+    assert.equal(status, 2);
+    assert.match(stderr, message);
+  }
+});

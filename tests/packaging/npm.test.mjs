@@ -1,0 +1,105 @@
+// The npm package as a user gets it, from git and packed, each in a copy of examples/vite outside the checkout.
+// `cargo xtask test --packaging` runs this (xtask/src/install.rs).
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { after, before, test } from "node:test";
+import { ELEMENT, opened } from "../browser/host.mjs";
+import { STILL, launch, open } from "../browser/lib.mjs";
+import { fileServer, startServer } from "../browser/servers.mjs";
+import { assertKept, exportsOf } from "../released/facts.mjs";
+
+const { PLAYGROUND_REPOSITORY, PLAYGROUND_PACKAGE } = process.env;
+const home = mkdtempSync(join(tmpdir(), "playground-npm-"));
+const VITE = join(home, "node_modules/vite/bin/vite.js");
+const INSTALLED = "node_modules/consensus-playground";
+const CORE = `import { transcriptOf } from "consensus-playground";
+console.log(transcriptOf("protocol raft\\nnodes 3\\nrun 400\\nexpect leader n2"));`;
+const run = (cwd, program, ...values) => execFileSync(program, values, { cwd, encoding: "utf8" });
+
+let browser;
+before(async () => {
+  for (const name of ["package.json", "package-lock.json"]) cpSync(join("examples", name), join(home, name));
+  run(home, "npm", "ci", "--no-audit", "--no-fund");
+  const packed = join(home, run(home, "npm", "pack", "--silent", PLAYGROUND_PACKAGE).trim());
+  for (const [kind, source] of Object.entries({ git: `git+${PLAYGROUND_REPOSITORY}`, packed })) {
+    const folder = join(home, kind);
+    cpSync("examples/vite", folder, { recursive: true });
+    writeFileSync(join(folder, "package.json"), '{"type": "module"}');
+    run(folder, "npm", "install", "--no-audit", "--no-fund", source);
+  }
+  browser = await launch();
+});
+after(async () => {
+  await browser?.close();
+  rmSync(home, { recursive: true, force: true });
+});
+
+/** Opens a page whose elements must all show their runs, the first one also in Chinese. */
+async function assertRuns(address, count) {
+  const page = await browser.newPage({ viewport: { width: 1000, height: 1000 } });
+  const complaints = [];
+  page.on("pageerror", (error) => complaints.push(String(error)));
+  page.on("response", (response) => response.status() >= 400 && complaints.push(response.url()));
+  await page.goto(address);
+  await opened(page, count);
+  const first = page.locator(ELEMENT).first();
+  await first.evaluate((element) => element.setAttribute("lang", "zh"));
+  await first.locator("[aria-label^='节点 n1，跟随者']").waitFor();
+  assert.deepEqual(complaints, []);
+  await page.close();
+}
+
+test("both packages export the same names, the released ones among them", async () => {
+  const fromGit = await exportsOf(join(home, "git", INSTALLED));
+  assert.deepEqual(fromGit, await exportsOf(join(home, "packed", INSTALLED)));
+  for (const facts of ["npm-repository", "npm-tarball"]) assertKept(facts, fromGit);
+});
+
+for (const [kind, loaders] of Object.entries({ git: ["pkg/npm", "pkg/embed"], packed: ["pkg/npm", "embed"] })) {
+  const folder = join(home, kind);
+
+  test(`${kind}: the core runs in Node, and the types fit an application`, () => {
+    assert.match(run(folder, process.execPath, "--input-type=module", "--eval", CORE), /fingerprint/);
+    writeFileSync(join(folder, "core.ts"), CORE);
+    run(folder, process.execPath, resolve("node_modules/typescript/bin/tsc"));
+  });
+
+  test(`${kind}: Vite builds an application, and serves it for development`, async (context) => {
+    run(folder, process.execPath, VITE, "build");
+    for (const command of ["preview", "dev"]) {
+      const { address, stop } = await startServer(process.execPath, [VITE, command, "--host", "127.0.0.1"], folder);
+      context.after(stop);
+      await assertRuns(address, 2);
+      await assertRuns(`${address}inline.html`, 1);
+    }
+  });
+
+  test(`${kind}: a page without a bundler loads the element, also by its released path`, async (context) => {
+    const { address, stop } = await fileServer(folder);
+    context.after(stop);
+    for (const path of loaders) {
+      writeFileSync(
+        join(folder, "plain.html"),
+        `<!doctype html><link rel="icon" href="data:,"><script src="${INSTALLED}/${path}/loader.js"></script>
+        <${ELEMENT} scenario="raft/leader-election"></${ELEMENT}>`,
+      );
+      await assertRuns(`${address}plain.html`, 1);
+    }
+  });
+
+  test(`${kind}: npx serves the pages and the manual`, async (context) => {
+    const { address, stop } = await startServer("npx", ["--offline", "consensus-playground", "--port", "0"], folder);
+    context.after(stop);
+    for (const path of ["?lesson=copies&lang=zh", "compare.html", "consistency.html"]) {
+      const { page, calm } = await open(browser, address, path, STILL);
+      assert.equal(await page.locator("#error").isVisible(), false, path);
+      calm();
+      await page.close();
+    }
+    await assertRuns(`${address}embed/?scenario=raft/leader-election`, 1);
+    for (const path of ["programs.html", "pkg/manual/"]) assert.equal((await fetch(address + path)).status, 200, path);
+  });
+}
