@@ -1,4 +1,4 @@
-// Writes tests/released/frozen/*.ts from the package's declarations. Run it once for each release (docs/stability.md):
+// Writes tests/released/frozen/*.ts from the package's declarations. Run it once for each release (docs/releasing.md):
 //
 //     node xtask/freeze/npm.mjs
 //

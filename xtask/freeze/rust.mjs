@@ -1,4 +1,4 @@
-// Writes tests/released/frozen/*.rs from the checked-out sources. Run it once for each release (docs/stability.md):
+// Writes tests/released/frozen/*.rs from the checked-out sources. Run it once for each release (docs/releasing.md):
 //
 //     node xtask/freeze/rust.mjs
 

@@ -15,6 +15,7 @@ mod npm;
 mod paths;
 mod pkg;
 mod project;
+mod release;
 mod scenarios;
 mod setup;
 mod split;

@@ -38,18 +38,15 @@ fn actionlint(project: &Project) -> Result<PathBuf> {
     let installed = home.join("bin/actionlint");
     if !runs(project, &installed) {
         println!("No actionlint found: installing it.");
-        let install = if runs(project, Path::new("micromamba")) {
-            cmd!(
-                shell,
-                "micromamba create -qy -p {home} -c conda-forge actionlint={ACTIONLINT_VERSION}"
-            )
-        } else {
-            cmd!(
-                shell,
-                "go install github.com/rhysd/actionlint/cmd/actionlint@v{ACTIONLINT_VERSION}"
-            )
-            .env("GOBIN", home.join("bin"))
-        };
+        let install =
+            if runs(project, Path::new("micromamba")) {
+                cmd!(shell, "micromamba create -qy -p {home} actionlint={ACTIONLINT_VERSION}")
+                    .args(["--override-channels", "--channel", "conda-forge"])
+            } else {
+                let package = "github.com/rhysd/actionlint/cmd/actionlint";
+                cmd!(shell, "go install {package}@v{ACTIONLINT_VERSION}")
+                    .env("GOBIN", home.join("bin"))
+            };
         install
             .run()
             .context("could not install actionlint with micromamba or Go; put it on PATH")?;

@@ -9,7 +9,7 @@ use xshell::cmd;
 use super::native::{self, Scope};
 use super::timing::Timing;
 use crate::project::Project;
-use crate::{dist, install, npm, pkg, setup};
+use crate::{dist, install, npm, pkg, release, setup};
 
 /// One check. They run, or are waited for, in this order: cheap ones first, and those whose failure explains
 /// others.
@@ -39,6 +39,8 @@ pub enum Step {
     Rebuild,
     /// Cargo and npm install from the repository, and both programs run a scenario elsewhere.
     Install,
+    /// The workflows are valid, Windows and macOS compile, the wheel runs, and the crates pack.
+    Release,
 }
 
 impl Step {
@@ -58,6 +60,7 @@ impl Step {
             Step::Wasm => "WebAssembly in Node",
             Step::Browser => "the page in Chromium",
             Step::Install => "installed from git",
+            Step::Release => "wheel, crates and workflows",
             Step::ClippyWasm => "clippy for WebAssembly",
             Step::Manual => "the manual",
             Step::Rebuild => "pkg/ is reproducible",
@@ -79,6 +82,7 @@ impl Step {
             Step::Browser => {
                 "Mend the test named above; `cargo xtask test --only browser NAME` runs its file alone."
             }
+            Step::Release => "Mend what is named above; docs/releasing.md says what is checked.",
             Step::Install => {
                 "Mend what the command above complains of: what is installed is what Cargo.toml and \
                  package.json say, from the files that git would add."
@@ -141,6 +145,7 @@ impl<'a> Runner<'a> {
             }
             Step::Browser => self.browser()?,
             Step::Install => install::check(project)?,
+            Step::Release => release::check(project)?,
             Step::Manual => self.manual()?,
             Step::Docs => self.docs()?,
         }
