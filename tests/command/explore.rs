@@ -145,7 +145,7 @@ fn explore_refuses_what_its_model_knows_nothing_of() {
 /// The JSON fields are in the manual, and the models have the sizes that others counted.
 #[test]
 fn each_field_that_explore_prints_is_in_the_manual() {
-    let manual = include_str!("../../docs/exploring.md");
+    let manual = include_str!("../../docs/search-reference.md");
     let (_, table) = manual.split_once("`--json` prints one object:").unwrap();
     let (table, _) = table.split_once("\n## ").unwrap();
     let outputs = [

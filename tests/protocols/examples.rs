@@ -83,11 +83,7 @@ fn a_scenario_is_listed_if_its_example_is_and_the_manual_has_every_example() {
         assert_eq!(preset.is_listed(), !UNLISTED.iter().any(is_its), "{}", preset.id);
     }
     for (name, _) in EXAMPLES.iter().chain(UNLISTED) {
-        for page in [
-            include_str!("../../docs/subjects.md"),
-            include_str!("../../docs/example-protocols.md"),
-        ] {
-            assert!(page.contains(&format!("`{name}`")), "{name}");
-        }
+        let page = include_str!("../../docs/example-protocols.md");
+        assert!(page.contains(&format!("`{name}`")), "{name}");
     }
 }

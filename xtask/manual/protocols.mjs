@@ -1,0 +1,83 @@
+// The generated part of each protocol's page: its guarantees, rules, settings and runs.
+import { posix } from "node:path";
+import { withGenerated } from "./generated.mjs";
+import { preventedRun, protocols } from "./protocol-runs.mjs";
+
+/** @typedef {import("./protocol-runs.mjs").Protocol} Protocol */
+
+/** Invariants that say nothing about one example. Their overview names them. */
+const OF_ALL_SOURCE_CODE = ["assertions", "no-failure"];
+
+/** Plain text as Markdown. @param {string} text */
+const escaped = (text) => text.replace(/[\\|*<[\]]/g, "\\$&");
+
+/** @param {string[]} head @param {string[][]} rows */
+const table = (head, rows) => [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`).join("\n");
+
+/** A rule or an invariant. @param {{id: string, text: string, source: string}} statement */
+const stated = ({ id, text, source }) => `\`${id}\`: ${escaped(text)}${source && ` (${escaped(source)})`}`;
+
+/** A link from a protocol's page. @param {Protocol} protocol @param {string} text @param {string} target from the root */
+const link = ({ page }, text, target) => `[${escaped(text)}](${posix.relative(posix.dirname(page), target)})`;
+
+/** @param {Protocol} protocol @param {import("./protocol-runs.mjs").Scenario} scenario */
+const runLink = (protocol, { id, title }) => link(protocol, title, `index.html?scenario=${id}`);
+
+/** @param {Protocol} protocol */
+function guarantees({ descriptor: { guarantee, invariants }, source }) {
+  // The descriptor's sentences for source code and modules are worded for the Rules panel, which shows anybody's code.
+  const sentence = guarantee
+    .replace(/, (says its source code|claims the module)\.$/, ".")
+    .replace(/^It guarantees nothing to clients.*/, "It declares no consistency model for clients.");
+  const own = invariants.filter(({ id }) => !OF_ALL_SOURCE_CODE.includes(id));
+  const list = own.map((invariant) => `- ${stated(invariant)}`).join("\n");
+  const blocks = ["## Guarantees", escaped(sentence), "The playground checks after every step:", list];
+  // A descriptor lacks the liveness properties.
+  const liveness = [...source.matchAll(/^def eventually_.*\n +"""(.*)"""/gm)].map(([, text]) => `- ${escaped(text)}`);
+  if (liveness.length > 0) blocks.push("Once the faults end, this must become true:", liveness.join("\n"));
+  return blocks;
+}
+
+/** @param {Protocol} protocol */
+function rules(protocol) {
+  const rows = protocol.descriptor.rules.map((rule) => {
+    const { scenario } = preventedRun(protocol, rule);
+    const run = scenario ? runLink(protocol, scenario) : `[the figure below](#without-${rule.id})`;
+    return [stated(rule), `${escaped(rule.without)} Run: ${run}`];
+  });
+  return [
+    "## Rules",
+    table(["rule", "without it"], rows),
+    `To find such a run by a search: \`consensus-playground explore ${protocol.id} --counterexample RULE\`.`,
+  ];
+}
+
+/** @param {Protocol} protocol */
+function settings({ descriptor }) {
+  const rows = descriptor.settings.map(({ id, text, range, default: initial }) => {
+    if (!("choice" in range)) return [`\`${id}\``, String(initial), escaped(text)];
+    const names = range.choice.map((name) => `\`${name}\``);
+    return [`\`${id}\``, names[initial], `${escaped(text)} Values: ${names.join(", ")}.`];
+  });
+  return rows.length > 0 ? ["## Settings", table(["setting", "default", "meaning"], rows)] : [];
+}
+
+/** The scenarios that the page names nowhere else. @param {Protocol} protocol @param {string} text the rest of the page */
+function moreRuns(protocol, text) {
+  const named = new Set(text.match(/(?<=scenario="?)[\w/-]+/g));
+  const items = protocol.scenarios.filter(({ id }) => !named.has(id)).map((one) => `- ${runLink(protocol, one)}`);
+  return items.length > 0 ? ["## More runs", items.join("\n")] : [];
+}
+
+/** @param {Protocol} protocol */
+function pageOf(protocol) {
+  const handwritten = withGenerated(protocol.page, "protocols", "");
+  const blocks = [...guarantees(protocol), ...rules(protocol), ...settings(protocol)];
+  blocks.push(...moreRuns(protocol, handwritten + blocks.join()));
+  return withGenerated(protocol.page, "protocols", blocks.join("\n\n"));
+}
+
+/** @returns {Promise<Map<string, string>>} the text of each page, by its path from the root */
+export async function pages() {
+  return new Map(protocols().map((protocol) => [protocol.page, pageOf(protocol)]));
+}
