@@ -38,6 +38,16 @@ for (const file of [...filesOf("course/", /\.txt$/), ...filesOf("scenarios/", /\
   }
 }
 
+/** The paragraphs of a page of the manual as they are read: without figures, emphasis and the targets of links. */
+const paragraphs = (file) =>
+  read(file)
+    .replace(/<.*>|\]\(.*?\)|[[*`]/g, "")
+    .split("\n\n")
+    .map((paragraph) => paragraph.replaceAll("\n", " "));
+const chapter = paragraphs("docs/consistency.md");
+for (const [at, chinese] of paragraphs("docs/consistency.zh.md").entries())
+  sentences.push({ where: "docs/consistency.zh.md", english: chapter[at] ?? "", chinese });
+
 /** The rows of a table of the glossary: what is written for which words, and what is not. */
 function rows(heading) {
   const [, part] = read("docs/chinese.md").split(`\n## ${heading}\n`);
