@@ -218,16 +218,29 @@ fn every_block_that_looks_like_a_scenario_is_checked() {
     assert!(ends(0, &["check", "-"], Some(others)).starts_with("= 0 "));
 }
 
-/// Whoever tries the README's commands gets an answer while looking.
+/// Whoever tries the example commands gets an answer while looking.
 #[cfg(unix)]
 #[test]
-fn the_commands_of_the_readme_end_soon() {
-    let readme = std::fs::read_to_string(root("README.md")).unwrap();
-    let commands = readme.lines().filter_map(|line| line.strip_prefix("cargo run -- "));
+fn the_example_commands_end_soon() {
+    let texts = ["README.md", "docs/command-line.md"]
+        .map(|path| std::fs::read_to_string(root(path)).unwrap());
+    let blocks = texts
+        .iter()
+        .flat_map(|text| text.split("```"))
+        .filter_map(|part| part.strip_prefix("sh\n"));
+    let commands: std::collections::BTreeSet<&str> = blocks
+        .flat_map(str::lines)
+        .filter_map(|line| {
+            line.strip_prefix("cargo run -- ").or(line.strip_prefix("consensus-playground "))
+        })
+        .map(|line| line.split("  #").next().unwrap().trim())
+        .collect();
     // A server goes on, and some need a link or a file of yours.
-    let is_whole = |line: &&str| !line.starts_with("serve") && !line.contains(['…', 'L']);
+    let is_whole = |line: &&str| {
+        !line.starts_with("serve") && !line.starts_with("manual") && !line.contains(['…', 'L'])
+    };
     let mut tried = 0;
-    for line in commands.map(|line| line.split("  #").next().unwrap()).filter(is_whole) {
+    for line in commands.into_iter().filter(is_whole) {
         let begun = Instant::now();
         let mut child = Command::new("sh")
             .args(["-c", &format!("exec {BINARY} {line}")])
@@ -254,8 +267,14 @@ fn the_commands_of_the_readme_end_soon() {
 #[test]
 fn the_documents_of_the_repository_hold() {
     let mut files = vec![root("README.md"), root("ARCHITECTURE.md"), root("benches/README.md")];
-    let docs = std::fs::read_dir(root("docs")).unwrap().map(|entry| entry.unwrap().path());
-    files.extend(docs.filter(|path| path.extension().is_some_and(|end| end == "md")));
+    let mut pending = vec![root("docs")];
+    while let Some(path) = pending.pop() {
+        if path.is_dir() {
+            pending.extend(std::fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path()));
+        } else if path.extension().is_some_and(|end| end == "md") {
+            files.push(path);
+        }
+    }
     let mut arguments = vec!["check"];
     arguments.extend(files.iter().map(|path| path.to_str().unwrap()));
     let output = ends(0, &arguments, None);
