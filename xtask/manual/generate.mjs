@@ -2,10 +2,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../replace.mjs";
+import * as benchmarks from "./benchmarks.mjs";
 import * as commandLine from "./command-line.mjs";
 import * as protocols from "./protocols.mjs";
 
-for (const generator of [commandLine, protocols]) {
+for (const generator of [benchmarks, commandLine, protocols]) {
   for (const [page, text] of await generator.pages()) {
     if (readFileSync(join(root, page), "utf8") === text) continue;
     if (process.argv.includes("--check")) {

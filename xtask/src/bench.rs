@@ -13,11 +13,11 @@ use crate::project::Project;
 use crate::setup;
 
 /// The file whose tables `--write` replaces, and between which lines.
-const README: &str = "benches/README.md";
+const RESULTS: &str = "benches/results.md";
 const MARKER: &str = "<!-- figures -->";
 /// The mark for the cost of an action as clusters grow.
 const GROWTH_MARKER: &str = "<!-- growth -->";
-/// The mark for the cost of judging a history.
+/// The mark for the cost of checking a history.
 const HISTORIES_MARKER: &str = "<!-- histories -->";
 
 /// The mark for exploring.
@@ -26,13 +26,13 @@ const EXPLORE_MARKER: &str = "<!-- explore -->";
 /// The options of `cargo xtask bench`.
 #[derive(Args)]
 pub struct Options {
-    /// Replace the table in benches/README.md.
+    /// Replace the tables in benches/results.md.
     #[arg(long)]
     write: bool,
     /// Measure only what an action costs as clusters grow, and the modules' bytes.
     #[arg(long)]
     growth: bool,
-    /// Measure only what judging histories costs.
+    /// Measure only what checking histories costs.
     #[arg(long)]
     histories: bool,
     /// Measure only exploring.
@@ -93,7 +93,7 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     let table = format!("{machine}\n\n{}", table(&figures));
     println!("\n{table}");
     if options.write {
-        write(&project.root.join(README), MARKER, &table)?;
+        write(&project.root.join(RESULTS), MARKER, &table)?;
     }
     growth(project, options.write)?;
     histories(project, options.write)?;
@@ -115,7 +115,7 @@ fn growth(project: &Project, is_written: bool) -> Result<()> {
     own_table(project, "actions", script, is_written.then_some(GROWTH_MARKER))
 }
 
-/// The cost of judging a history, natively and in Node: a table of its own.
+/// The cost of checking a history, natively and in Node: a table of its own.
 fn histories(project: &Project, is_written: bool) -> Result<()> {
     println!("\n== histories, natively and in Node ==");
     let script = "benches/histories.mjs";
@@ -159,7 +159,7 @@ fn script_table(
     let table = format!("{machine}\n\n{}", table(&figures));
     println!("\n{table}");
     match marker {
-        Some(marker) => write(&project.root.join(README), marker, &table),
+        Some(marker) => write(&project.root.join(RESULTS), marker, &table),
         None => Ok(()),
     }
 }
