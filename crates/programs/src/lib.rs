@@ -1,5 +1,7 @@
 //! Runs people's own programs as the nodes of a distributed system, and judges what they do.
 #![doc = include_str!("../README.md")]
+// Without `host`, nothing calls the code that prepares and checks its runs.
+#![cfg_attr(not(unix), allow(dead_code, unused_imports))]
 
 pub mod command;
 mod faults;
