@@ -38,7 +38,7 @@ test("every page opens, and so does a lesson in Chinese", async () => {
 });
 
 test("a worker checks the history, and all that Share offers works on that server", async () => {
-  const { page, calm } = await open(browser, site, "", STILL);
+  const { page, calm } = await open(browser, site, "?scenario=abd/write-then-read&at=5", STILL);
   await showPanel(page, "consistency");
   await page.locator('#panel-consistency [aria-label*="does not apply"]').first().waitFor();
   assert.ok(page.workers()[0].url().startsWith(site));

@@ -36,10 +36,15 @@ test("the menu leads to the manual, whose search works under the server's policy
 test("the editors and their errors, a bad module and a bad history lead to their pages", async () => {
   const { page } = await open(browser, server.address, "?protocol=written", STILL);
   const mistype = async (panel, topic) => {
-    await assertLeadsTo(linkIn(panel, "Manual"), topic);
+    await assertLeadsTo(linkIn(panel), topic);
     await panel.locator(".cm-line").first().click();
+    await page.keyboard.press("ControlOrMeta+Home");
     await page.keyboard.insertText("\n)(\n");
     if (topic === "scenarios") await page.keyboard.press("ControlOrMeta+Enter");
+    await panel
+      .getByRole("button", { name: /line \d/i })
+      .first()
+      .waitFor();
     await assertLeadsTo(linkIn(panel), topic);
   };
   await mistype(await showPanel(page, "scenario"), "scenarios");

@@ -135,7 +135,7 @@ function loop(layout, a) {
     return { ...bowed(end(-0.8), end(0.8), 0), qx, qy };
   });
   const hasRoom = (/** @type {Path} */ path) => {
-    const label = { ...pointAt(path, 0.5), halfW, halfH: halfH / 2 };
+    const label = boxAt(path, 0.5, halfW, halfH / 2);
     return isInside(layout, label) && !outlines(layout).some((other) => overlap(label, other, 0));
   };
   return paths.find(hasRoom) ?? paths[Number(a.y < layout.height / 2)];
@@ -171,10 +171,9 @@ function freePath(layout, a, b, from, to) {
   let gap = MARGIN - 1;
   const isFree = (/** @type {Path} */ path) =>
     !others.some((other) => crosses(path, other, gap)) &&
-    [0.3, 0.5, 0.7].every((part) => isInside(layout, { ...pointAt(path, part), halfW: 0, halfH: 0 }));
+    [0.3, 0.5, 0.7].every((part) => isInside(layout, boxAt(path, part, 0, 0)));
   const isRoomy = (/** @type {Path} */ path) => {
-    const middle = pointAt(path, 0.5);
-    const label = { ...middle, halfW: LABEL.w * layout.em, halfH: LABEL.h * layout.em };
+    const label = boxAt(path, 0.5, LABEL.w * layout.em, LABEL.h * layout.em);
     return isInside(layout, label) && ![a, b, ...others].some((other) => overlap(label, other, AIR));
   };
   // The two directions begin side by side, so that it is plain which label is whose. That to the right is on top.
@@ -319,6 +318,19 @@ export function pointAt(path, t) {
 }
 
 /**
+ * A box around a point of a path. Spreading the point into it would be slow, and a layout tries thousands.
+ * @param {Path} path
+ * @param {number} t
+ * @param {number} halfW
+ * @param {number} halfH
+ * @returns {Outline}
+ */
+function boxAt(path, t, halfW, halfH) {
+  const { x, y } = pointAt(path, t);
+  return { x, y, halfW, halfH };
+}
+
+/**
  * The part of the curve that a message has come to after a part of its way between the two outlines.
  * @param {Path} path
  * @param {number} progress from 0 to 1
@@ -336,7 +348,7 @@ export function spanFor(path, w, h) {
   if (known !== undefined) return known;
   const [a, b] = path.ends ?? [];
   const [marginX, marginY] = [w / 2 + AIR, h / 2 + AIR];
-  const label = { ...pointAt(path, 0.5), halfW: w / 2, halfH: h / 2 };
+  const label = boxAt(path, 0.5, w / 2, h / 2);
   const span = [a, b].some((box) => overlap(label, box, AIR - 1))
     ? null
     : {

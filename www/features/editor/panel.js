@@ -233,7 +233,6 @@ export function create(host, app) {
       app.playback.seek(app.run.frame.cursor.branch, 0);
       if (app.run.frame.last.violated.length === 0) app.playback.play();
     };
-    const help = problems.length > 0 && [" ", seeManual(app, "writing-protocols")];
     const view = html`
       <div class="panel protocol">
         <div class="protocol-written${isHandout(running ?? "") ? " is-handout" : ""}" ?hidden=${examples !== null}>
@@ -242,14 +241,17 @@ export function create(host, app) {
             ${number && numberField(app, number, setNumber)}
             ${figureWarning()}
             ${isUnsaved() && html`<p class="bad warn">${app.t("protocol.unsaved")}</p>`}
-            <p role="status" class=${problems.length > 0 ? "bad" : (isStopped || (answer && !hasTyped)) && "notice"}>${status()}${help}</p>
+            <p class=${problems.length > 0 ? "bad" : (isStopped || (answer && !hasTyped)) && "notice"}>
+              <span role="status">${status()}</span> ${seeManual(app, "writing-protocols")}
+            </p>
             ${buttons(
               action("run", "play", playFromStart),
               action(search, "search", startSearch),
               action("share", "share", () => app.panels.show("share")),
               action("designs", "down", offerDesigns),
               action("task", "steps", makeTask),
-              manualButton(app, "writing-protocols"),
+              // A task hides the status line, and the link in it.
+              isTask(running ?? "") && manualButton(app, "writing-protocols"),
             )}
           </div>
         </div>

@@ -5,7 +5,7 @@ import { CodeEditor } from "../../ui/code-editor.js";
 import { button, buttons, link } from "../../ui/components.js";
 import { guard, html, render } from "../../ui/html.js";
 import { keymap } from "../../vendor/codemirror.js";
-import { manualButton, seeManual } from "../../ui/manual-views.js";
+import { seeManual } from "../../ui/manual-views.js";
 import { reference } from "./reference.js";
 
 /** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
@@ -85,12 +85,14 @@ export function create(host, app) {
           button(app.t("scenario.apply"), apply, { look: "strong", title: app.t("scenario.applyHint") }),
           html`<button type="button" class="edge" ?disabled=${!isChanged} @click=${revert}>${app.t("scenario.revert")}</button>`,
           button(app.t("scenario.load"), load, { title: app.t("scenario.loadHint") }),
-          manualButton(app, "scenarios"),
         )}
-        <p class="quiet" role="status">${app.t(isChanged ? "scenario.changed" : "scenario.unchanged")}</p>
+        <p class="quiet">
+          <span role="status">${app.t(isChanged ? "scenario.changed" : "scenario.unchanged")}</span>
+          ${seeManual(app, "scenarios")}
+        </p>
         <div class="editor-message" role="alert">
           ${at && [link(app.t("scenario.place", { line: at.line, column: at.column }), () => editor.goTo(at)), app.t("page.colon")]}
-          ${error && [app.say(error.message), " ", seeManual(app, "scenarios")]}
+          ${error && app.say(error.message)}
         </div>
         ${editorHost}
         <div>${guard([app.language, app.run.sheet], () => reference(app))}</div>
