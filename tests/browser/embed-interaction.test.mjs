@@ -382,3 +382,17 @@ test("menus that cannot be fetched are told of, and the run goes on", async () =
   await row(run, "Crash").waitFor();
   await page.close();
 });
+
+test("the caption gives the reason of a violation, unless a note of that step does", async () => {
+  const text = "protocol raft\npace manual\nwithout election-needs-majority pre-vote\nnote Earlier.\n";
+  const figure = (end) =>
+    `<${ELEMENT} scenario="${text}timeout n1 election\ntimeout n2 election\n${end}" at="2" loading="eager"></${ELEMENT}>`;
+  const { page, calm } = await visit("reason", figure("") + figure("note Two leaders."));
+  await opened(page, 2);
+  await idle(page);
+  const [reason, note] = await page.locator(".sentence.bad").allInnerTexts();
+  assert.match(reason, /^Invariant violated: .*n1.*n2.*term 1/);
+  assert.equal(note, "Two leaders.");
+  calm();
+  await page.close();
+});

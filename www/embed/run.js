@@ -3,6 +3,7 @@
 
 import { prefersReducedMotion } from "../lib/theme.js";
 import { nodeName } from "../run/names.js";
+import { reasonOf } from "../run/reason.js";
 import { isCoreError, isLost } from "../core/errors.js";
 import { noteWords } from "../core/frame.js";
 import { calloutWords } from "../stage/annotations.js";
@@ -419,13 +420,17 @@ export class Player {
   /** @returns {{text: string, bad: boolean, outcome?: string}} */
   #words() {
     const app = this.#app;
-    const { note, last, cursor, figure } = app.run.frame;
+    const { note, last, cursor, figure, checks } = app.run.frame;
     if (app.said) return app.said;
     const about = cursor.index <= app.run.about.openAt ? app.words(app.run.about.about) : "";
     const told = app.isOwn ? "" : noteWords(note, app, calloutWords(app.run)) || about;
     const bad = last.violated.length > 0;
+    const text = told || last.text;
     // The action's notation is for programs. A reader gets the outcome.
-    return { text: told || last.text, bad, outcome: told || bad ? "" : figure?.summary };
+    if (!bad) return { text, bad, outcome: told ? "" : figure?.summary };
+    const isExplained = told && note?.isPast === false;
+    const { why } = reasonOf(app, checks.find(({ id }) => last.violated.includes(id))?.violated);
+    return { text, bad, outcome: isExplained ? "" : app.t("embed.violated", { why }) };
   }
 
   #showMoment() {

@@ -6,7 +6,8 @@ import { addStyles } from "../../lib/workers.js";
 import { button, details, heading, icon, joined, link, quiet } from "../../ui/components.js";
 import { html, live, noChange, render, repeat } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
-import { invariantsOf, reasonOf, runsModule } from "./violation.js";
+import { reasonOf } from "../../run/reason.js";
+import { invariantsOf, runsModule } from "./violation.js";
 
 /** @typedef {import("../../core/types.js").Sheet["rules"][number]} Rule */
 /** @typedef {{rule: string, count: number, at: number[]}} Missed the steps at which a rule would have applied */

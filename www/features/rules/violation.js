@@ -2,10 +2,10 @@
 // have prevented it.
 
 import { isMoreThere } from "../../core/engine.js";
+import { reasonOf } from "../../run/reason.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Sheet} Sheet */
-/** @typedef {import("../../../src/page/types.js").Phrase} Phrase */
 /** @typedef {import("../../core/types.js").Formula} Formula */
 /** @typedef {Sheet["invariants"][number] & {violated: import("../../core/types.js").Check["violated"]}} Invariant */
 /**
@@ -17,26 +17,6 @@ import { isMoreThere } from "../../core/engine.js";
  * @typedef {{id: string, invariant: string, why: string, state: string, rule: Sheet["rules"][number] | undefined,
  *   prevention: Prevention | undefined, formulas: Formula[]}} Violation `formulas` are those that fail, if no rule was off
  */
-
-/** The template of a reason that is a sentence followed by the values of variables. */
-const WITH_STATE = "{0} State: {1}.";
-
-/** @param {Phrase} phrase @returns {string} */
-const english = (phrase) =>
-  typeof phrase === "string" ? phrase : phrase.template.replace(/\{(\d)\}/g, (_, hole) => english(phrase.values[hole]));
-
-/**
- * Why an invariant is false: the sentence, and apart from it the state that it is about, if the reason has any.
- * @param {Pick<App, "say">} app
- * @param {Invariant["violated"] | undefined} violated
- */
-export function reasonOf(app, violated) {
-  const said = violated?.said;
-  if (typeof said !== "object" || said.template !== WITH_STATE) return { why: violated?.why ?? "", state: "" };
-  // Variables keep the names and the notation of their source.
-  const [why, state] = said.values.map(english);
-  return { why: app.say(why), state };
-}
 
 /** True if the nodes are a module: the protocol is followed by a name, and has no source code. @param {App} app */
 export const runsModule = ({ run }) => /^protocol \w+ [\w-]/m.test(run.recoveryText) && !run.hasSource;

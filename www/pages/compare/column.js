@@ -1,6 +1,6 @@
 // One of the two runs, with its metrics. It has no clock of its own.
 
-import { reasonOf } from "../../features/rules/violation.js";
+import { reasonOf } from "../../run/reason.js";
 import { Simulation } from "../../run/simulation.js";
 
 /** @typedef {import("../../core/types.js").Metrics} Metrics */
