@@ -7,7 +7,7 @@ use serde::Serialize;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Caveat {
-    /// A stable word for programs; `docs/exploring.md` lists them.
+    /// A stable word for programs; `docs/search-reference.md` lists them.
     pub kind: &'static str,
     /// A sentence.
     pub text: String,

@@ -358,7 +358,7 @@ skipped: number,
  */
 export type Caveat = {
 /**
- * A stable word for programs; `docs/exploring.md` lists them.
+ * A stable word for programs; `docs/search-reference.md` lists them.
  */
 kind: string,
 /**

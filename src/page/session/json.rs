@@ -1,5 +1,5 @@
 //! A run as JSON for other programs: what it was made from, what happened, what clients saw, and where it
-//! stands. docs/sharing.md describes the format; a change that breaks a reader needs another version.
+//! stands. docs/file-formats.md describes it; a change that breaks a reader needs another version.
 
 use serde::Serialize;
 
