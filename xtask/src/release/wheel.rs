@@ -27,7 +27,11 @@ def always_at_most_one(nodes):
 /// Arguments, with the exit status and a part of the output that they must give.
 const USES: [(&str, i32, &str); 4] = [
     ("explore spec_two_phase_commit --nodes 3", 0, "288 distinct states"),
-    ("explore written/election --without one-vote-a-term --budget timers=2", 1, "#v1."),
+    (
+        "explore written/election --without one-vote-a-term --budget timers=2",
+        1,
+        "violated one-leader-a-term",
+    ),
     ("check --task teacher.py right.py --csv", 0, ",passed,"),
     ("check --task teacher.py wrong.py --csv", 1, ",failed,"),
 ];
