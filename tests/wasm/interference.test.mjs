@@ -6,6 +6,7 @@ import { frameOf } from "../../www/core/frame.js";
 import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../../www/core/types.js";
 import { crosses, endpointBox, pathBetween } from "../../www/stage/paths.js";
 import { openText } from "../../xtask/picture.mjs";
+import { keepPrevious } from "./keep-previous.mjs";
 import { sample, scaled } from "./sample.mjs";
 import { LAPTOP, PHONE, folder, faults, draw } from "./drawn.mjs";
 
@@ -42,7 +43,9 @@ test("every subject stays legible with one to nine nodes while the user interfer
       const known = { about: playground.about(), sheet: playground.sheet() };
       for (let round = 0; round < 8; round++) {
         for (let step = below(3 * nodes); step >= 0; step--) playground.forward();
-        const { messages } = frameOf(playground);
+        keepPrevious(playground);
+        known.frame = frameOf(playground);
+        const { messages } = known.frame;
         const message = messages[below(messages.length / MESSAGE_STRIDE || 1) * MESSAGE_STRIDE + MESSAGE.id] ?? 0;
         const node = below(nodes);
         const actions = [
@@ -54,8 +57,8 @@ test("every subject stays legible with one to nine nodes while the user interfer
         if (playground.can(action) === null) {
           playground.act(action);
           faultsDone++;
+          known.frame = frameOf(playground);
         }
-        known.frame = frameOf(playground);
         for (const size of [LAPTOP, PHONE]) {
           const { pen, scene } = draw(playground, size, known);
           pictures++;
@@ -82,8 +85,9 @@ test("every subject keeps its own figure with two to nine nodes and up to three 
         const playground = begun(picture.scenario, nodes, clients);
         if (!playground) continue;
         for (let step = 0; step < 3 * nodes; step++) playground.forward();
+        const known = { about: playground.about(), sheet: playground.sheet(), frame: frameOf(playground) };
         for (const size of [LAPTOP, PHONE]) {
-          const { pen, scene } = draw(playground, size);
+          const { pen, scene } = draw(playground, size, known);
           const { drawBehind, drawNodes, seatsEnd, isDots } = scene.layout;
           const isOwn = !isDots && (scene.figure.arrangement === "circle" || drawBehind || drawNodes || seatsEnd);
           for (const fault of isOwn ? faults(pen, scene) : ["it has fallen back"])

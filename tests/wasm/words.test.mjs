@@ -14,6 +14,7 @@ import {
   protocolLoaded,
   wordingOf,
 } from "../../pkg/consensus_playground.js";
+import { keepPrevious } from "./keep-previous.mjs";
 import { IS_QUICK, sample, scaled } from "./sample.mjs";
 
 const root = new URL("../../", import.meta.url);
@@ -61,26 +62,32 @@ function answers(playground) {
   const ids = [];
   for (let at = 0; at < Math.min(messages.length, MESSAGES * NUMBERS_OF_A_MESSAGE); at += NUMBERS_OF_A_MESSAGE)
     ids.push(messages[at]);
+  keepPrevious(playground);
+  const last = playground.last();
   return [
-    ...["nodes", "last", "checks", "meters", "figure"].map((method) => [method, playground[method]()]),
-    ["inspect", playground.inspect(playground.last().touched ?? nodes - 1)],
+    ["last", last],
+    ...["nodes", "checks", "meters", "figure"].map((method) => [method, playground[method]()]),
+    ["inspect", playground.inspect(last.touched ?? nodes - 1)],
     ...ids.map((id) => ["label", playground.label(id)]),
   ];
 }
 
+/** `FOR_PEOPLE`, with each path as a list of keys. */
+const PATHS = new Map(
+  Object.entries(FOR_PEOPLE).map(([method, paths]) => [method, paths.map((path) => (path ? path.split(".") : []))]),
+);
+
 /** The strings in an answer that are for people. */
-function* wordsIn(method, answer) {
-  if (method === "last" && answer.refused) yield answer.refused;
-  if (method === "checks") {
-    for (const { violated } of answer) if (violated) yield violated.why;
-    return;
-  }
-  const along = function* (value, path) {
-    if (Array.isArray(value)) for (const item of value) yield* along(item, path);
-    else if (typeof value === "string") yield value;
-    else if (value && path.length > 0) yield* along(value[path[0]], path.slice(1));
+function wordsIn(method, answer) {
+  if (method === "checks") return answer.flatMap(({ violated }) => (violated ? [violated.why] : []));
+  const found = method === "last" && answer.refused ? [answer.refused] : [];
+  const along = (value, path, depth) => {
+    if (Array.isArray(value)) for (const item of value) along(item, path, depth);
+    else if (typeof value === "string") found.push(value);
+    else if (value && depth < path.length) along(value[path[depth]], path, depth + 1);
   };
-  for (const path of FOR_PEOPLE[method]) yield* along(answer, path === "" ? [] : path.split("."));
+  for (const path of PATHS.get(method)) along(answer, path, 0);
+  return found;
 }
 
 /** The reasons that the page has words for itself. */
@@ -283,7 +290,14 @@ test("templates have the same holes on both sides, and nothing stands in a table
       .split(/\{\d+\}/)
       .map((piece) => piece.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"))
       .join(".+");
-    return [...heard].some((words) => new RegExp(pattern).test(words));
+    const expression = new RegExp(pattern);
+    return [...heard].some((words) => expression.test(words));
+  };
+  // Each word of a source once: far less to search.
+  const vocabularies = sources.map((source) => [...new Set(source.match(/[A-Za-z]+/g))].join(" "));
+  const isWritten = (piece) => {
+    const longestFirst = piece.match(/[A-Za-z]+/g).sort((one, other) => other.length - one.length);
+    return vocabularies.some((vocabulary) => longestFirst.every((word) => vocabulary.includes(word)));
   };
   const wrong = new Set();
   for (const name of tables.keys()) {
@@ -298,13 +312,7 @@ test("templates have the same holes on both sides, and nothing stands in a table
         .split(/\{\d+\}/)
         .map((piece) => piece.trim())
         .filter((piece) => /[A-Za-z]{2}/.test(piece));
-      const unwritten = pieces.filter(
-        (piece) =>
-          !sources.some(
-            (source) =>
-              source.includes(piece) || (piece.match(/[A-Za-z]+/g) ?? []).every((word) => source.includes(word)),
-          ),
-      );
+      const unwritten = pieces.filter((piece) => !isWritten(piece));
       // A quick run has heard only some scenarios.
       if (!IS_QUICK && unwritten.length > 0 && !isHeard(english))
         wrong.add(`${name}: nothing says “${unwritten.join("”, “")}”`);

@@ -141,7 +141,11 @@ impl<'a> Runner<'a> {
                 setup::npm_packages(project)?;
                 let files = test_files(project, "tests/wasm")?;
                 let variables = if self.scope == Scope::Quick { &native::QUICK[..] } else { &[] };
-                cmd!(shell, "node --test {files...}").envs(variables.iter().copied()).run()?;
+                // Drawing makes much short-lived garbage. These sizes cannot be set after the start.
+                let heap = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
+                cmd!(shell, "node {heap...} --import ./tests/v8-flags.mjs --test {files...}")
+                    .envs(variables.iter().copied())
+                    .run()?;
             }
             Step::Browser => self.browser()?,
             Step::Install => install::check(project)?,
