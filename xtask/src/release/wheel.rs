@@ -32,8 +32,8 @@ const USES: [(&str, i32, &str); 4] = [
         1,
         "violated one-leader-a-term",
     ),
-    ("check --task teacher.py right.py --csv", 0, ",passed,"),
-    ("check --task teacher.py wrong.py --csv", 1, ",failed,"),
+    ("check --task teacher.py right.py --csv", 0, r#""always invariants","passed""#),
+    ("check --task teacher.py wrong.py --csv", 1, r#""always invariants","failed""#),
 ];
 
 /// Fails unless the installed command searches and grades.
