@@ -42,7 +42,8 @@ def run_client(client: int, url: str, level: str) -> None:
             except (psycopg.errors.SerializationFailure, psycopg.errors.DeadlockDetected):
                 line |= {"return": time.perf_counter_ns() // 1000, "result": "aborted"}
             finally:
-                # After any other error the transaction may have committed or not: its line has no "return".
+                if "return" not in line:  # after any other error, all we know is that its write may have happened
+                    line["steps"] = [step for step in line["steps"] if step[0] == "write"]
                 with printing:
                     print(json.dumps(line), flush=True)
 

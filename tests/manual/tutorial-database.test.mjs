@@ -77,6 +77,15 @@ test("check your own database", { skip }, async (context) => {
 
   assert.equal(reader.run(markdown.match(/^pg_ctl start.*/m)[0]).status, 0);
 
+  await context.test("a recording that loses its connections can still be checked", () => {
+    const impatient = "PGOPTIONS='-c idle_in_transaction_session_timeout=2'";
+    assert.equal(reader.run(`${impatient} venv/bin/python record.py "$DB" serializable > lost.jsonl`).status, 1);
+    assert.match(reader.read("lost.jsonl"), /"call": \d+}/);
+    const { status, output } = reader.run("consensus-playground history lost.jsonl --guarantee serializable");
+    assert.match(output, /operations by 4 clients/);
+    assert.notEqual(status, 1, output);
+  });
+
   await context.test("the recorder leaves no table behind", () => {
     const { output } = reader.run(`psql "$DB" -XAtc "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"`);
     assert.equal(output, "0\n");
