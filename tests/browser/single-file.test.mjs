@@ -95,6 +95,8 @@ test("links lead to a playground that others can open; they are opened here, too
   await showPanel(page, "share");
   const link = await page.locator(SHARED).inputValue();
   assert.ok(link.startsWith(`${LINKS}#v1.`), link);
+  const manual = (await showPanel(page, "scenario")).locator("a.manual");
+  assert.equal(await manual.getAttribute("href"), `${LINKS}manual/scenarios.html`);
   await page.goto(`${ADDRESS}${link.slice(link.indexOf("#"))}`);
   await page.reload();
   await ready(page);
