@@ -3,13 +3,17 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
+import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
 import { after, before } from "node:test";
-import { chromium } from "playwright-core";
 import { BINARY, binaryEnvironment, checkServer } from "./files.mjs";
 import { idle, trackWork, until } from "./idle.mjs";
 import { installProbe } from "./internals.mjs";
 import { addLag, laggingServer } from "./lag.mjs";
+
+// An `import` would first scan megabytes of Playwright for the names of its exports, in every test file.
+/** @type {typeof import("playwright-core")} */
+const { chromium } = createRequire(import.meta.url)("playwright-core");
 
 /** Where Debian has it; the headless shell is the faster one. */
 const CHROMIUM = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"];
@@ -42,6 +46,8 @@ export async function launch() {
       // Fewer processes cost less. A list of features replaces Playwright's, so its one is named again.
       "--in-process-gpu",
       "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
+      // Most pages are closed before optimising the core pays off. Code that runs for long is still optimised.
+      "--js-flags=--wasm-tiering-budget=200000000",
     ],
   });
   const newContext = chromiumBrowser.newContext.bind(chromiumBrowser);
