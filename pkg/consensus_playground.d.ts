@@ -360,7 +360,7 @@ export type Card = {
  */
 export type Caveat = {
     /**
-     * A stable word for programs; `docs/exploring.md` lists them.
+     * A stable word for programs; `docs/search-reference.md` lists them.
      */
     kind: string,
     /**

@@ -1,0 +1,1 @@
+import{ea as c,fa as d}from"./shared-arrangement-bands-player-code-inbox-buttons-line-panel-parts-player-rows-tiers-versions.js";import{d as a,e as b}from"./shared-arrangement-bands-player-code-inbox-buttons-line-menus-and-forms-panel-parts-player-rows-tiers-versions.js";export{d as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose};
