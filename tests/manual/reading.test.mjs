@@ -30,12 +30,14 @@ test("every figure opens without a complaint", async (t) => {
   const figures = new Set(chapters().flatMap((chapter) => built(chapter).match(FIGURE) ?? []));
   assert.ok(figures.size > 40);
   // All in one page, which loads the core once.
-  for (const figure of figures) {
+  const complaintsOf = async (figure) => {
     await page.locator("main").evaluate((main, html) => (main.innerHTML = html), figure);
     await opened(page).catch(() => errors.push("it did not open"));
-    const complaints = await page.locator("[part~=complaints]:visible, [part~=trouble]:visible").allInnerTexts();
-    assert.deepEqual([...errors, ...complaints], [], figure);
-  }
+    const shown = await page.locator("[part~=complaints]:visible, [part~=trouble]:visible").allInnerTexts();
+    return [...shown, ...errors].join("\n");
+  };
+  for (const figure of figures) assert.equal(await complaintsOf(figure), "", figure);
+  assert.match(await complaintsOf(`<${ELEMENT} protocol="raft" height="tall"></${ELEMENT}>`), /height: found “tall”/);
 });
 
 test("the search leads to a protocol's page, and the top bar to the playground", async (t) => {

@@ -39,7 +39,7 @@ const SLOW: &[&str] = &[
     "a_long_history_keeps_within_the_memory",
     "a_raft_survives_crashes",
     "every_workload_tells_shared_state",
-    "the_commands_of_the_readme_end_soon",
+    "the_example_commands_end_soon",
     "the_examples_in_",
     "too_little_memory_leaves_a_partial_result",
     "workers_count_what_one_thread_counts",
