@@ -19,7 +19,7 @@ export default {
 
   "header.about": "Watch computers agree. Break it. See which rule was missing.",
   "header.new": "New run",
-  "header.more": "More: compare, this run's text, colours, language, keys",
+  "header.more": "More: manual, compare, this run's text, colours, language, keys",
   "header.share": "Share",
   "header.gallery": "Gallery",
   "header.course": "Course",

@@ -17,7 +17,7 @@ export default {
 
   "header.about": "看多台计算机达成一致，弄坏它，再看少了哪条规则。",
   "header.new": "新建运行",
-  "header.more": "更多：对比、本次运行的文本、配色、语言、快捷键",
+  "header.more": "更多：手册、对比、本次运行的文本、配色、语言、快捷键",
   "header.share": "分享",
   "header.gallery": "总览",
   "header.course": "课程",

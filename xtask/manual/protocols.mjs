@@ -28,14 +28,14 @@ function guarantees({ descriptor: { guarantee, invariants }, source }) {
   // The descriptor's sentences for source code and modules are worded for the Rules panel, which shows anybody's code.
   const sentence = guarantee
     .replace(/, (says its source code|claims the module)\.$/, ".")
-    .replace(/^It guarantees nothing to clients.*/, "It declares no consistency model for clients.");
+    .replace(/^It guarantees nothing to clients.*/, "");
   const own = invariants.filter(({ id }) => !OF_ALL_SOURCE_CODE.includes(id));
   const list = own.map((invariant) => `- ${stated(invariant)}`).join("\n");
   const blocks = ["## Guarantees", escaped(sentence), "The playground checks after every step:", list];
   // A descriptor lacks the liveness properties.
   const liveness = [...source.matchAll(/^def eventually_.*\n +"""(.*)"""/gm)].map(([, text]) => `- ${escaped(text)}`);
   if (liveness.length > 0) blocks.push("Once the faults end, this must become true:", liveness.join("\n"));
-  return blocks;
+  return blocks.filter(Boolean);
 }
 
 /** @param {Protocol} protocol */

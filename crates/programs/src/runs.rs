@@ -330,7 +330,7 @@ fn tell_steps(
     say(&match (count, all - count) {
         (0, _) => "  It takes no fault.".to_owned(),
         (_, 0) => "  The steps:".to_owned(),
-        (_, left_out) => format!("  The steps, without {left_out} that it does not take:"),
+        (_, left_out) => format!("  The steps, without {left_out} that the failure does not need:"),
     });
     settings.steps.iter().for_each(|line| say(&format!("    {}", line.text)));
     let seconds = settings.duration_ms as f64 / 1000.0;
@@ -338,10 +338,10 @@ fn tell_steps(
     let seeds = arguments.seeds.as_deref().unwrap_or_default();
     let seed = settings.seed;
     say(&match count {
-        0 => format!("  Again: --seed {seed} in place of --seeds {seeds}"),
+        0 => format!("  To replay: --seed {seed} in place of --seeds {seeds}"),
         _ => format!(
-            "  Again: write them to a file; --seed {seed} --rate {rate} --time-limit {seconds} --play FILE \
-             in place of --seeds {seeds}"
+            "  To replay, save them to a file: --seed {seed} --rate {rate} --time-limit {seconds} \
+             --play FILE in place of --seeds {seeds}"
         ),
     });
     if !is_repeatable {
