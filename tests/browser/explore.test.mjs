@@ -322,7 +322,7 @@ test("what is found in one scenario stays its own when another is opened meanwhi
   await result(page, /^Found/);
   const words = await panel(page).locator(".explore-progress").innerText();
   assert.match(words, /Raft · Counted alone · after step 0 · looking for: a violation of an invariant/);
-  assert.match(words, /Violated: durable committed\. What is committed is on the disks of a majority\./);
+  assert.match(words, /Violated: durable committed\. Every committed entry is on the disks of a majority\./);
   // It does not take the place of what was opened, until it is asked to.
   await page.clock.runFor(300);
   assert.equal(await runTitle(page).textContent(), "Other");
@@ -350,7 +350,7 @@ test("a found run can be had with all that changes in it, and what was counted s
     timeout: 60_000,
   });
   assert.equal(await runTitle(reader.page).textContent(), "A run that violates “durable committed”");
-  assert.match(await reasonShown(reader.page), /^“T1 blank” is committed at index 1, but only 1 of 3 disks hold it\./);
+  assert.match(await reasonShown(reader.page), /^“T1 no-op” is committed at index 1, but only 1 of 3 disks hold it\./);
   reader.calm();
   await reader.page.close();
   const counted = await panel(page).locator(".explore-facts").innerText();

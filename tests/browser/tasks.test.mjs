@@ -73,10 +73,10 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     const broken = await card(page);
     assert.match(
       await broken.innerText(),
-      /What is committed in one term is in the logs of the leaders of all later terms/,
+      /An entry committed in one term is in the logs of the leaders of all later terms/,
     );
     assert.match(await broken.innerText(), /n5 leads term 5 without “T2 put x 2”/);
-    assert.match(await broken.innerText(), /A leader commits by counting only entries of its own term.*step 61/s);
+    assert.match(await broken.innerText(), /A leader counts replicas only for entries of its own term.*step 61/s);
     await screenshot(page, `broken-${screen}`);
     await broken.getByRole("button", { name: "Replay with the rule on" }).click();
     const kept = page.locator("#card.kept");

@@ -28,18 +28,18 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "atomicity",
         source: "Attiya, Bar-Noy & Dolev 1995; Lynch & Shvartsman 1997",
-        text: "An operation that begins after another was answered never sees a lower tag, and a \
-               write gives a higher one.",
+        text: "An operation that begins after another was answered never has a lower tag; if it is \
+               a write, it has a higher one.",
     },
     Invariant {
         id: "tags-monotone",
         source: "Attiya, Bar-Noy & Dolev 1995",
-        text: "The tag that a replica holds for a register never falls, not even by a crash.",
+        text: "A replica's tag for a register never decreases, even across a crash.",
     },
     Invariant {
         id: "one-value-per-tag",
         source: "Lynch & Shvartsman 1997",
-        text: "A tag stands for one value, whichever replica holds it.",
+        text: "Replicas that hold the same tag hold the same value.",
     },
     Invariant {
         id: "durable-acknowledged",
@@ -49,7 +49,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "one-tag-per-put",
         source: "this playground; compare Raft §8",
-        text: "A put has one tag, however often its client repeats it, and wherever.",
+        text: "A put has one tag, however often and at whichever nodes its client retries it.",
     },
 ];
 

@@ -84,15 +84,16 @@ static SHEET: Sheet = Sheet {
     id: "abd",
     title: "ABD register",
     source: "Attiya, Bar-Noy & Dolev 1995; many writers: Lynch & Shvartsman 1997",
-    guarantee: "Linearizable reads and writes of a register; a client is answered as long as the node \
-                that gets its request first reaches a majority.",
+    guarantee: "Linearizable reads and writes of a register; a client is answered as long as the \
+                first node to get its request can reach a majority.",
     period: "counter",
     nodes_default: 3,
     nodes_range: (1, 9),
     messages: message::KINDS,
     timers: &[TimerKind {
         name: "retransmit",
-        text: "A coordinator sends the message of each open phase again to all that have not answered.",
+        text: "A coordinator resends the message of each unfinished phase to the replicas that \
+               have not answered.",
     }],
     commands: &[],
     rules: rules::RULES,

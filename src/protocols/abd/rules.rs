@@ -10,42 +10,43 @@ use stdx::worded;
 
 rules! {
     0 READ_WRITE_BACK "read-write-back" "Attiya, Bar-Noy & Dolev 1995; Lynch & Shvartsman 1997"
-        "A read stores the tag and value that it is about to answer before it answers."
-        without "A read answers a write that is still on its way, and a later read misses it."
+        "A read writes back the tag and value that it found before it answers."
+        without "A read returns the value of an unfinished write, and a later read returns the \
+                 older one."
         protects ["atomicity"];
     1 MAJORITY_QUORUMS "majority-quorums" "Attiya, Bar-Noy & Dolev 1995; Lynch & Shvartsman 1997"
-        "A query and a store wait for so many nodes that two of them always share one: R + W > n."
+        "Every query quorum intersects every store quorum: R + W > n."
         without "A query asks only nodes that the last store did not reach, and the read is stale."
         protects ["atomicity"];
     2 WRITE_QUERIES_FIRST "write-queries-first" "Lynch & Shvartsman 1997"
-        "Where there are many writers, a write first queries for the highest tag, to go above it."
-        without "A writer that missed the newest write stores a lower tag, and its own is lost."
+        "With several writers, a write first queries for the highest tag, then picks a higher one."
+        without "A writer that missed the newest write picks a lower tag, and its own write is lost."
         protects ["atomicity"];
     3 TIE_BROKEN_BY_WRITER_ID "tie-broken-by-writer-id" "Lynch & Shvartsman 1997"
-        "Of two tags with the same counter the one with the higher writer's id is higher."
-        without "Two writes at once get the same tag, and replicas differ for good."
+        "Of two tags with the same counter, the one with the higher writer id is higher."
+        without "Two concurrent writes get the same tag, and replicas diverge permanently."
         protects ["one-value-per-tag"];
     4 KEEP_THE_HIGHER_TAG "keep-the-higher-tag" "Attiya, Bar-Noy & Dolev 1995"
-        "A replica takes over a tag and value only if the tag is higher than its own."
-        without "A late store brings an old value back over a new one."
+        "A replica adopts a tag and value only if the tag is higher than its own."
+        without "A late store overwrites a new value with an old one."
         protects ["tags-monotone", "durable-acknowledged", "atomicity", "one-value-per-tag"];
     5 DURABLE_TAG_AND_VALUE "durable-tag-and-value"
         "after Attiya, Bar-Noy & Dolev 1995, where a crashed node stays so"
-        "Tag and value are on the disk before a replica tells anyone of them."
-        without "A crash takes acknowledged values with it, and a majority no longer knows them."
+        "A replica writes a tag and value to its disk before it acknowledges or reports them."
+        without "A crash loses acknowledged values, so that they are no longer on a majority."
         protects ["tags-monotone", "durable-acknowledged", "atomicity", "one-value-per-tag"];
     6 ANSWER_AFTER_MAJORITY "answer-after-majority" "Attiya, Bar-Noy & Dolev 1995"
         "A coordinator answers the client only when the store phase has reached its quorum."
         without "A write is acknowledged that only its coordinator has; another read misses it."
         protects ["durable-acknowledged", "atomicity"];
     7 REPEATED_PUT_KEEPS_ITS_TAG "repeated-put-keeps-its-tag" "this playground; compare Raft §8"
-        "A coordinator that finds a repeated put among the replicas' memories takes its tag again."
+        "If a replica reports that a retried put already has a tag, the coordinator reuses that tag."
         without "A put that was answered long ago is stored again, over newer writes."
         protects ["one-tag-per-put"];
     8 FIRST_ASKED_GIVES_THE_TAG "first-asked-gives-the-tag"
         "this playground; in Attiya, Bar-Noy & Dolev 1995 a writer is its own coordinator"
-        "A put has its tag from the node that got its client's request first; others only finish it \
-         with that tag."
+        "Only the first node to get a put assigns its tag; other nodes can only finish it with \
+         that tag."
         without "Two coordinators give one put two tags, and its value comes back after a newer one."
         protects ["one-tag-per-put"];
 }
@@ -61,7 +62,7 @@ settings! {
     2 WRITE_QUORUM "write-quorum" 0 SettingRange::Number(0, 9),
         "W, the nodes a store waits for, the coordinator included; 0 is a majority.";
     3 RETRANSMIT_MS "retransmit" 100 SettingRange::Number(1, 100_000),
-        "Time after which a coordinator asks again, in milliseconds.";
+        "Time after which a coordinator retransmits, in milliseconds.";
 }
 
 /// The number of nodes that a phase must hear from, the coordinator included.

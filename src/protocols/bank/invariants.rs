@@ -24,27 +24,27 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "decisions-stable",
         source: "Bernstein, Hadzilacos & Goodman 1987, §7.3, AC2",
-        text: "A decision is never reversed and a yes vote never forgotten, not even by a crash.",
+        text: "A decision is never reversed and a yes vote never forgotten, even across a crash.",
     },
     Invariant {
         id: "money-conserved",
         source: "this playground: atomicity as a bank sees it",
-        text: "All accounts together hold what was paid in, neither more nor less.",
+        text: "The balances of all accounts add up to exactly what was paid in.",
     },
     Invariant {
         id: "no-dirty-read",
         source: "Gray 1978",
-        text: "No read is answered with the effect of a transaction that is not decided.",
+        text: "No read sees the effect of an undecided transaction.",
     },
     Invariant {
         id: "no-half-read",
         source: "Gray 1978",
-        text: "A read counts every transaction on its account that is committed anywhere.",
+        text: "A read reflects every transaction on its account that any node has committed.",
     },
     Invariant {
         id: "ids-unique",
         source: "Gray 1978",
-        text: "A transaction's number stands for one request of one client.",
+        text: "A transaction id identifies one request of one client.",
     },
     Invariant {
         id: "exactly-once",

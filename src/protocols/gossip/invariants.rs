@@ -36,30 +36,29 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "deletes-stay",
         source: "Demers §2",
-        text: "Where an item was deleted, or its death certificate has been, no older version of it \
-               comes back.",
+        text: "Once a node has deleted an item or held its death certificate, no older version of \
+               it returns there.",
     },
     Invariant {
         id: "one-value-per-version",
         source: "Demers §1.1",
-        text: "A version stands for one value, whichever node holds it: nodes with the same versions \
-               are equal.",
+        text: "Nodes that hold the same version of a key hold the same value.",
     },
     Invariant {
         id: "only-written",
         source: "Demers §1.1",
-        text: "Every version was made by the node that it names, and was there before it was anywhere \
-               else.",
+        text: "A node holds a version only if the node named in that version has written it.",
     },
     Invariant {
         id: "later-write-wins",
         source: "Lamport 1978, IR2",
-        text: "A write is newer than what its node knew when it was written.",
+        text: "A write's version is newer than the one that its node knew at the time.",
     },
     Invariant {
         id: "equal-hashes-equal-states",
         source: "Dynamo §4.7",
-        text: "Hash trees with the same root stand for the same items, death certificates included.",
+        text: "Nodes whose hash trees have the same root hold the same items, death certificates \
+               included.",
     },
 ];
 

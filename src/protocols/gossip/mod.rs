@@ -82,8 +82,8 @@ static SHEET: Sheet = Sheet {
     id: "gossip",
     title: "Gossip",
     source: "Demers et al. 1987; hash trees: DeCandia et al. (Dynamo) 2007, §4.7",
-    guarantee: "Eventual consistency: every node answers at once, and when writing stops all \
-                copies become equal; an answer may be stale.",
+    guarantee: "Eventual consistency: every node answers at once, and when writes stop all \
+                replicas converge; an answer may be stale.",
     period: "clock",
     nodes_default: 5,
     nodes_range: (2, 1000),
@@ -91,13 +91,16 @@ static SHEET: Sheet = Sheet {
     timers: &[
         TimerKind {
             name: "round",
-            text: "The node chooses partners and resolves the differences with them.",
+            text: "The node chooses partners and runs anti-entropy with them.",
         },
-        TimerKind { name: "rumor", text: "The node tells partners of its choice what is hot." },
+        TimerKind {
+            name: "rumor",
+            text: "The node chooses partners and sends them its hot rumors.",
+        },
     ],
     commands: &[CommandKind {
         name: "gossip",
-        text: "The node resolves the differences with that node, out of turn.",
+        text: "The node runs an extra anti-entropy exchange with that node.",
     }],
     rules: rules::RULES,
     invariants: invariants::INVARIANTS,

@@ -6,27 +6,30 @@ use crate::protocol::sheet_macros::{rules, settings};
 
 rules! {
     0 NEWER_VERSION_WINS "newer-version-wins" "Demers §1.3"
-        "A node takes over a version only if it is newer than its own, whatever comes last or twice."
+        "A node adopts a version only if it is newer than its own, however late or often it arrives."
         without "A late or repeated message brings an old value back, and the order of arrival matters."
         protects ["versions-monotone", "deletes-stay"];
     1 TIE_BROKEN_BY_NODE "tie-broken-by-node" "Lamport 1978; Demers §1.1"
-        "Of two versions with the same timestamp the one of the higher node is newer."
-        without "Two writes at once look equally new, and the nodes differ for good."
+        "Of two versions with the same timestamp, the one with the higher node id is newer."
+        without "Two concurrent writes look equally new, and the nodes diverge permanently."
         protects ["one-value-per-version"];
     2 DEATH_CERTIFICATES "death-certificates" "Demers §2"
         "A delete leaves a death certificate with a version of its own, and that spreads like a value."
-        without "A node that still has the item gives it back, and it rises from the dead."
+        without "A node that still has the deleted item spreads it again, and it is resurrected."
         protects ["deletes-stay"];
     3 CERTIFICATES_OUTLIVE_THE_SPREAD "certificates-outlive-the-spread" "after Demers §2"
         "A death certificate is kept for at least twice as long as it takes to reach all nodes."
-        without "It is dropped while a node still has the item, and nothing is left to cancel that."
+        without "The certificate is dropped while a node still has the item, which is then \
+                 resurrected."
         protects ["deletes-stay"];
     4 EVERY_NODE_IS_CHOSEN "every-node-is-chosen" "Demers §1.3"
         "A partner is chosen among all other nodes, so that every pair meets again and again."
-        without "Nodes that choose only among their own half leave the other half an island."
+        without "Nodes choose partners only in their own half of the cluster, and the halves never \
+                 converge."
         protects [];
     5 CLOCK_ABOVE_ALL_SEEN "clock-above-all-seen" "Lamport 1978, IR2"
-        "A node's clock is moved past every timestamp that it receives, and a write is stamped above."
+        "A node advances its clock to every higher timestamp that it receives, and gives a write a \
+         still higher one."
         without "A node whose clock is behind overwrites a value with an older version: its write is lost."
         protects ["later-write-wins"];
     6 HASHES_COVER_CERTIFICATES "hashes-cover-certificates" "Dynamo §4.7; Demers §2"
@@ -35,14 +38,14 @@ rules! {
         protects ["equal-hashes-equal-states"];
     7 HASHES_FOLLOW_WRITES "hashes-follow-writes" "Dynamo §4.7"
         "The hash tree is brought up to date with every change of an item."
-        without "The hashes of yesterday are compared, and what is new is not found."
+        without "Outdated hashes are compared, and new writes are not found."
         protects ["equal-hashes-equal-states"];
     8 DURABLE_ITEMS_AND_CLOCK "durable-items-and-clock" "after Demers §1.1, where databases are durable"
-        "Items and clock are on the disk before anybody is told of them."
-        without "A crash forgets acknowledged writes, and the same version is given to another value."
+        "A node writes its items and clock to its disk before it acknowledges or sends them."
+        without "A crash loses acknowledged writes, and a version is reused for another value."
         protects ["versions-monotone", "deletes-stay", "one-value-per-version", "later-write-wins"];
     9 ANTI_ENTROPY_BACKS_UP "anti-entropy-backs-up" "Demers §1.5"
-        "Where rumors spread, anti-entropy goes on behind them."
+        "With rumor mongering, anti-entropy still runs, for the nodes that a rumor misses."
         without "A rumor dies out while some have not heard it, and they never will."
         protects [];
 }
@@ -68,9 +71,9 @@ settings! {
     4 CERTIFICATES_MS "certificates" 0 SettingRange::Number(0, 10_000_000),
         "How long death certificates are kept after the delete, in milliseconds; 0 is for ever.";
     5 RUMORS "rumors" 0 SettingRange::Choice(&["off", "1", "2", "3", "4", "5"]),
-        "Rumor mongering: a node spreads news until so many partners had heard it before.";
+        "Rumor mongering: a node stops spreading a rumor after this many partners already knew it.";
     6 BACK_UP "anti-entropy-every" 1 SettingRange::Number(1, 10_000),
-        "Anti-entropy runs once in so many rounds.";
+        "The interval of anti-entropy, in rounds.";
     7 CLOCK "clock" 0 SettingRange::Choice(&["lamport", "wall"]),
         "What timestamps are: a counter, or the local time, in milliseconds.";
 }

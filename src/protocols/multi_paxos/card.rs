@@ -17,7 +17,7 @@ pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
         let own = accepted.filter(|own| command.is_none_or(|command| *own.command == *command));
         let text = match command.or(own.map(|own| &*own.command)) {
             Some(Command::Request(request)) => request.operation.brief(),
-            Some(Command::NoOp) => "blank".to_owned(),
+            Some(Command::NoOp) => "no-op".to_owned(),
             None => String::new(),
         };
         let period = own.map_or(0, |own| own.ballot.number());

@@ -35,7 +35,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "decided-by-a-quorum",
         source: "Paxos Made Simple §2.1",
-        text: "What is decided was accepted by a phase-2 quorum, all in one ballot.",
+        text: "Every decided value was accepted by a phase-2 quorum in a single ballot.",
     },
     Invariant {
         id: "one-value-per-ballot",
@@ -45,7 +45,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "ballots-are-monotone",
         source: "Paxos Made Moderately Complex",
-        text: "An acceptor's promised ballot never falls, not even by a crash, and it accepts \
+        text: "An acceptor's promised ballot never decreases, even across a crash, and it accepts \
                nothing below it.",
     },
     Invariant {
@@ -56,7 +56,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "durable-decided",
         source: "Paxos Made Simple §2.5",
-        text: "What is decided is on the disks of a phase-2 quorum: a majority, unless set.",
+        text: "Every decided value is on the disks of a phase-2 quorum, by default a majority.",
     },
     Invariant {
         id: "reads-are-current",
@@ -71,7 +71,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "promised-covers-accepted",
         source: "Lamport's TLA+ specification of Paxos: maxBal ≥ maxVBal",
-        text: "An acceptor has promised a ballot at least as high as any that it accepted in.",
+        text: "An acceptor's promised ballot is at least as high as each of its accepted ballots.",
     },
     Invariant {
         id: "validity",

@@ -84,8 +84,8 @@ static SHEET: Sheet = Sheet {
     id: "multi_paxos",
     title: "Multi-Paxos",
     source: "Lamport, Paxos Made Simple, 2001; van Renesse & Altinbuken, Paxos Made Moderately Complex, 2015",
-    guarantee: "Linearizable: every answer reflects all answers before it; it comes as long as a leader \
-                reaches a quorum of acceptors.",
+    guarantee: "Linearizable: every answer reflects all earlier ones; requests are answered as \
+                long as a leader reaches a quorum of acceptors.",
     period: "ballot",
     nodes_default: 5,
     nodes_range: (2, 9),
@@ -93,12 +93,12 @@ static SHEET: Sheet = Sheet {
     timers: &[
         TimerKind {
             name: "election",
-            text: "A replica gives up waiting for a leader, or a candidate for promises, and \
-                   tries to lead in a higher ballot.",
+            text: "A replica stops waiting for a leader, or a candidate for promises, and starts \
+                   phase 1 in a higher ballot.",
         },
         TimerKind {
             name: "heartbeat",
-            text: "A leader says that it is alive, and asks again where answers are missing.",
+            text: "A leader sends heartbeats, and resends the proposals that lack answers.",
         },
     ],
     commands: &[],

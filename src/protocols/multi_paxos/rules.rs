@@ -17,24 +17,24 @@ rules! {
         without "A late message of an old leader overwrites what a new one has decided."
         protects ["ballots-are-monotone", "agreement", "durable-decided"];
     2 ADOPT_HIGHEST_ACCEPTED_VALUE "adopt-highest-accepted-value" "Paxos Made Simple §2.2, P2c"
-        "A new leader proposes again, in each slot, the value of the highest ballot it was told of."
+        "In each slot, a new leader proposes the value of the highest ballot reported in phase 1."
         without "A new leader proposes its own value where another may have been decided already."
         protects ["agreement", "durable-decided"];
     3 PHASE_1_NEEDS_MAJORITY "phase-1-needs-majority" "Paxos Made Simple §2.2, phase 2 (a)"
-        "A candidate leads only with the promises of a phase-1 quorum, which is a majority."
-        without "A leader has not asked the nodes that know what was decided."
+        "A candidate leads only with the promises of a phase-1 quorum, by default a majority."
+        without "A new leader misses the acceptors that accepted a decided value."
         protects ["agreement", "durable-decided", "one-value-per-ballot"];
     4 PHASE_2_NEEDS_MAJORITY "phase-2-needs-majority" "Paxos Made Simple §2.2, §2.3"
-        "A value is decided only when a phase-2 quorum, which is a majority, has accepted it."
+        "A value is decided only when a phase-2 quorum, by default a majority, has accepted it."
         without "A leader decides what only it has accepted, and the next leader decides otherwise."
         protects ["decided-by-a-quorum", "durable-decided", "agreement"];
     5 DURABLE_PROMISE "durable-promise" "Paxos Made Simple §2.5"
-        "A promise is on the disk before it is given."
+        "A promise is on the disk before it is sent."
         without "After a restart an acceptor accepts what it promised not to."
         protects ["ballots-are-monotone", "promised-covers-accepted", "agreement", "one-value-per-ballot"];
     6 DURABLE_ACCEPTED_VALUE "durable-accepted-value" "Paxos Made Simple §2.5"
-        "An accepted value is on the disk before the acceptance is told."
-        without "A crash takes accepted values with it: what was decided is forgotten."
+        "An accepted value is on the disk before the acceptor replies."
+        without "A crash loses accepted values, and a decided value is forgotten."
         protects ["durable-decided", "agreement"];
     7 ONE_VALUE_PER_BALLOT_AND_SLOT "one-value-per-ballot-and-slot" "Paxos Made Moderately Complex"
         "A leader never proposes two values for one slot of its ballot."
@@ -45,11 +45,12 @@ rules! {
         without "Replicas execute the same commands in different orders."
         protects ["same-prefix"];
     9 SESSION_DEDUP "session-dedup" "Paxos Made Moderately Complex"
-        "A request that a client repeats takes effect once; the repetition gets the same result."
+        "A request that a client retries takes effect once; the retry gets the same result."
         without "A retry after a lost answer is executed twice."
         protects ["exactly-once"];
     10 FILL_HOLES "fill-holes" "Paxos Made Simple §3"
-        "A new leader proposes a no-op in each slot below the last of which nobody told it anything."
+        "A new leader proposes a no-op for each hole: a slot below the last for which phase 1 \
+         found no value."
         without "A slot stays empty for ever, and nothing after it is executed."
         protects [];
     11 BACK_OFF "back-off" "Paxos Made Simple §2.4; Paxos Made Moderately Complex"
@@ -57,17 +58,18 @@ rules! {
         without "Two leaders preempt each other for ever, and nothing is decided."
         protects [];
     12 QUORUMS_INTERSECT "quorums-intersect" "Howard, Malkhi & Spiegelman, Flexible Paxos, 2016"
-        "Every phase-1 quorum shares a node with every phase-2 quorum: where they are set too small, \
-         a candidate waits for more promises."
-        without "A new leader hears from nobody who knows what was decided."
+        "Every phase-1 quorum intersects every phase-2 quorum: if they are set too small, a \
+         candidate waits for more promises."
+        without "A new leader hears from no acceptor that accepted a decided value."
         protects ["agreement", "durable-decided"];
     13 COUNT_PRESENT_BALLOT "count-present-ballot" "Paxos Made Simple §2.2, phase 2 (a)"
-        "A node counts only promises and acceptances of the ballot that it leads, or tries to."
-        without "A late promise says nothing of what was accepted since: it is decided otherwise."
+        "A leader or candidate counts only promises and acceptances for its current ballot."
+        without "A promise for an old ballot omits what was accepted since, and a slot gets a \
+                 second decision."
         protects ["agreement", "durable-decided", "decided-by-a-quorum"];
     14 ACCEPTING_PROMISES "accepting-promises" "Lamport's TLA+ specification of Paxos, Phase2b"
-        "An acceptor that accepts in a ballot has promised that ballot, too, asked or not."
-        without "It accepts in a lower ballot afterwards, over a value that is decided."
+        "Accepting a proposal also raises the acceptor's promised ballot to that proposal's ballot."
+        without "The acceptor later accepts in a lower ballot, and overwrites a decided value."
         protects ["promised-covers-accepted", "agreement", "durable-decided"];
 }
 
@@ -83,7 +85,7 @@ settings! {
     4 PHASE_1_QUORUM "phase-1-quorum" 0 SettingRange::Number(0, 9),
         "How many promises a leader needs, itself included; 0 for a majority, at least 2.";
     5 PHASE_2_QUORUM "phase-2-quorum" 0 SettingRange::Number(0, 9),
-        "How many acceptances decide, the leader's included; 0 for a majority, at least 2.";
+        "How many acceptances decide a value, the leader's included; 0 for a majority, at least 2.";
 }
 
 /// A quorum that no cluster of this size has.

@@ -51,12 +51,12 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "promised-covers-accepted",
         source: "Lamport's TLA+ specification of Paxos: maxBal ≥ maxVBal",
-        text: "An acceptor has promised a ballot at least as high as the one it accepted in.",
+        text: "An acceptor's promised ballot is at least as high as its accepted ballot.",
     },
     Invariant {
         id: "promises-are-kept",
         source: "Paxos Made Simple §2.2, P1a",
-        text: "An acceptor's promised ballot never falls, not even by a crash, and it accepts \
+        text: "An acceptor's promised ballot never decreases, even across a crash, and it accepts \
                nothing below it.",
     },
     Invariant {

@@ -80,16 +80,16 @@ static SHEET: Sheet = Sheet {
     id: "paxos",
     title: "Paxos",
     source: "Lamport, Paxos Made Simple, 2001; Howard, Malkhi & Spiegelman, Flexible Paxos, 2016",
-    guarantee: "Linearizable: one value is chosen and never another; a proposal is answered as long as \
-                a quorum of acceptors answers and proposers do not duel for ever.",
+    guarantee: "Linearizable: one value is chosen and never another; a proposal is answered as \
+                long as a quorum of acceptors is reachable and proposers do not duel for ever.",
     period: "ballot",
     nodes_default: 5,
     nodes_range: (1, 9),
     messages: message::KINDS,
     timers: &[TimerKind {
         name: "retry",
-        text: "A proposer asks again whoever has not answered; one that was refused tries a \
-               higher ballot.",
+        text: "A proposer resends to the acceptors that have not answered; if it was refused, it \
+               tries a higher ballot.",
     }],
     commands: &[CommandKind {
         name: "find-out",

@@ -76,16 +76,15 @@ static SHEET: Sheet = Sheet {
     id: "paxos_commit",
     title: "Paxos Commit",
     source: "Gray & Lamport, Consensus on Transaction Commit, 2006",
-    guarantee: "Strict serializable: all shards commit or all abort, and the decision comes with up to F of \
-                2F + 1 acceptors down, the coordinator among the dead or not.",
+    guarantee: "Strict serializable: all shards commit or all abort; a decision is reached with up \
+                to F of 2F + 1 acceptors down, even if the coordinator is one of them.",
     period: "transaction",
     nodes_default: 3,
     nodes_range: bank::NODES_RANGE,
     messages: message::KINDS,
     timers: &[TimerKind {
         name: "in-doubt",
-        text: "A node leads each transaction that it knows of and that is not decided, in a new \
-               ballot.",
+        text: "A node starts a new ballot as leader for each undecided transaction that it knows of.",
     }],
     commands: &[],
     rules: rules::RULES,

@@ -31,29 +31,29 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "one-primary-per-view",
         source: "after BMST, property Pb1",
-        text: "A view's number stands for one primary and one set of backups.",
+        text: "A view number identifies one primary and one set of backups.",
     },
     Invariant {
         id: "view-monotone",
         source: "the view service",
-        text: "The number of the view that a server is in never falls, not even by a crash.",
+        text: "A server's view number never decreases, even across a crash.",
     },
     Invariant {
         id: "promoted-is-initialised",
         source: "after GS",
-        text: "Whoever becomes primary was a backup of the view before, and was initialised in it.",
+        text: "A new primary was an initialised backup in the previous view.",
     },
     Invariant {
         id: "acknowledged-survives",
         source: "AD; GS",
-        text: "What a client was told is in the history of every later primary, as far as the synchrony \
-               guarantees.",
+        text: "An acknowledged write is in the history of every later primary, as far as the \
+               synchrony setting guarantees it.",
     },
     Invariant {
         id: "acknowledged-is-on-backups",
         source: "AD; GS",
-        text: "A change is answered only when it is on the disks of as many backups as the \
-               synchrony says.",
+        text: "A write is answered only when it is on the disks of as many backups as the \
+               synchrony setting requires.",
     },
     Invariant {
         id: "backup-is-a-prefix",
@@ -63,19 +63,19 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "exactly-once",
         source: "after AD",
-        text: "A client's request is at most once in a primary's history.",
+        text: "A client's request appears at most once in a primary's history.",
     },
     Invariant {
         id: "reads-are-current",
         source: "this playground",
-        text: "In synchronous mode a primary's answer lacks nothing that anyone was told before the \
+        text: "In synchronous mode, a primary's answer reflects everything acknowledged before the \
                request was sent.",
     },
     Invariant {
         id: "backup-reads-are-bounded",
         source: "this playground",
-        text: "In synchronous mode a backup's read lacks nothing that was answered in its own view \
-               or before it.",
+        text: "In synchronous mode, a backup's read reflects every write acknowledged in its view \
+               or an earlier one.",
     },
 ];
 

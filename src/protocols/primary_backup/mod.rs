@@ -85,7 +85,7 @@ use stdx::added::Added;
 
 /// A server pings.
 pub const PING: TimerId = TimerId(0);
-/// The view service looks who is alive.
+/// The view service checks which servers are alive.
 pub const CHECK: TimerId = TimerId(1);
 /// A primary sends again what was not acknowledged.
 pub const RESEND: TimerId = TimerId(2);
@@ -110,18 +110,19 @@ static SHEET: Sheet = Sheet {
     id: "primary_backup",
     title: "Primary-backup",
     source: "Alsberg & Day 1976; Budhiraja, Marzullo, Schneider & Toueg 1993; Guerraoui & Schiper 1997",
-    guarantee: "Linearizable when synchronous and requests go to the primary: an answered write is on every \
-                server of the view, be it down to one; a backup's answer may be stale.",
+    guarantee: "Linearizable in synchronous mode, for requests to the primary: an answered write \
+                is on every server of the view, which may be just one; reads from a backup may be \
+                stale.",
     period: "view",
     nodes_default: 4,
     nodes_range: (2, 100),
     messages: message::KINDS,
     timers: &[
         TimerKind { name: "ping", text: "A server tells the view service that it is alive." },
-        TimerKind { name: "check", text: "The view service looks who is alive." },
+        TimerKind { name: "check", text: "The view service checks which servers are alive." },
         TimerKind {
             name: "resend",
-            text: "A primary sends again what its backups have not acknowledged.",
+            text: "A primary resends what its backups have not acknowledged.",
         },
         TimerKind {
             name: "fall-back",
@@ -131,12 +132,11 @@ static SHEET: Sheet = Sheet {
     commands: &[
         CommandKind {
             name: "suspect",
-            text: "Tells the view service to take another node for dead until it is heard again.",
+            text: "Makes the view service treat another node as dead until it hears from it again.",
         },
         CommandKind {
             name: "stop-waiting",
-            text: "Lets a primary answer the changes that wait now, although another node has not \
-                   acknowledged them.",
+            text: "Lets a primary answer its pending writes without another node's acknowledgement.",
         },
     ],
     rules: rules::RULES,

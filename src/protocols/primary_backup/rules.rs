@@ -7,69 +7,70 @@ use crate::protocol::{Context, SettingRange};
 
 rules! {
     0 WAIT_FOR_ACKNOWLEDGED_VIEW "wait-for-acknowledged-view" "the view service; after BMST"
-        "The view service leaves a view only when its primary has acknowledged it; until then only \
-         dead backups may leave."
-        without "A primary that has not yet handed on its state is replaced by an empty backup."
+        "Until the primary has acknowledged its view, the view service only removes dead backups, \
+         unless the primary lost its disk."
+        without "A primary that has not yet transferred its state is replaced by an empty backup."
         protects ["promoted-is-initialised", "acknowledged-survives", "reads-are-current"];
     1 ACKNOWLEDGE_AFTER_INITIALISATION "acknowledge-after-initialisation" "GS"
         "A primary acknowledges its view only when every backup in it holds the whole state."
-        without "The view service takes an uninitialised backup for a good one and promotes it."
+        without "The view service promotes a backup that is not initialised."
         protects ["promoted-is-initialised", "acknowledged-survives", "reads-are-current"];
     2 PROMOTE_ONLY_A_BACKUP "promote-only-a-backup" "after GS"
         "Only a backup of the acknowledged view becomes primary, never an idle server."
-        without "An idle server that knows nothing takes over, and all data are gone."
+        without "An idle server without any state takes over, and all data is lost."
         protects ["promoted-is-initialised", "acknowledged-survives", "reads-are-current"];
     3 AWAIT_ACKNOWLEDGEMENTS "await-acknowledgements" "AD; GS"
-        "A primary answers a change only when as many backups of its view have acknowledged it as the \
-         synchrony says."
+        "A primary answers a write only when as many backups as the synchrony setting requires \
+         have acknowledged it."
         without "A write is answered that no backup has; the next primary knows nothing of it."
         protects ["acknowledged-is-on-backups", "acknowledged-survives", "reads-are-current",
                   "backup-reads-are-bounded"];
     4 CONFIRM_READS "confirm-reads" "this playground; compare Raft §8"
         "A primary answers a read only when its backups have confirmed that they are in its view."
-        without "A deposed primary that has not noticed answers reads from the past."
+        without "A primary that does not know it is deposed answers with stale data."
         protects ["reads-are-current"];
     5 REFUSE_OLDER_VIEW "refuse-older-view" "after BMST, property Pb1"
         "A server neither applies nor acknowledges what a primary of an older view sends."
-        without "A deposed primary is acknowledged by its successor, and both answer clients."
+        without "The new primary acknowledges a deposed primary's updates, and both answer clients."
         protects ["acknowledged-survives", "acknowledged-is-on-backups", "backup-is-a-prefix",
                   "reads-are-current", "exactly-once"];
     6 HIGHER_VIEW_ONLY "higher-view-only" "the view service; after BMST"
-        "A server takes over a view only if its number is higher than that of its own."
-        without "A late message puts a server back into a view that is over."
+        "A server adopts a view only if its number is higher than that of its current view."
+        without "A late message puts a server back into an old view."
         protects ["view-monotone"];
     7 IN_ORDER "in-order" "AD; GS"
         "A backup applies an update only when it has applied all earlier ones."
-        without "An update overtakes another, and the backup's state is one that never was."
+        without "One update overtakes another, and the backup reaches a state that the primary \
+                 never had."
         protects ["backup-is-a-prefix", "acknowledged-survives", "acknowledged-is-on-backups",
             "backup-reads-are-bounded"];
     8 APPLY_THE_RESULT "apply-the-result" "GS"
-        "A backup takes over what the primary's execution changed; it does not execute the request."
-        without "An operation that is not a function of the state gives each server another result."
+        "A backup applies the state update that the primary computed; it does not execute the request."
+        without "A non-deterministic operation gives each server a different result."
         protects ["backup-is-a-prefix", "acknowledged-is-on-backups", "acknowledged-survives",
             "backup-reads-are-bounded"];
     9 SESSION_DEDUP "session-dedup" "after AD"
-        "A request that a client repeats takes effect once, whichever primary it reaches."
-        without "A retry after a takeover is executed a second time."
+        "A request that a client retries takes effect once, whichever primary it reaches."
+        without "A retry after a failover is executed a second time."
         protects ["exactly-once", "acknowledged-is-on-backups"];
     10 DURABLE_STATE "durable-state" "this playground; in BMST a crashed server stays so"
-        "View and state are on a server's disk before it tells anyone of them."
+        "A server writes its view and state to its disk before it sends anything that depends on them."
         without "A server that restarts has forgotten what it acknowledged."
         protects ["acknowledged-survives", "acknowledged-is-on-backups", "view-monotone",
             "backup-is-a-prefix", "reads-are-current", "promoted-is-initialised",
             "backup-reads-are-bounded"];
     11 DURABLE_VIEW "durable-view" "the view service is assumed not to fail"
-        "The present view is on the view service's disk before anyone is told of it."
-        without "The view service counts views from one again and names two primaries in one view."
+        "The view service writes a view to its disk before it announces it."
+        without "After a restart the view service reuses view numbers, and one view has two primaries."
         protects ["one-primary-per-view", "view-monotone"];
     12 REMOVE_DEAD_BACKUPS "remove-dead-backups" "AD; GS"
-        "The view service takes a backup that it no longer hears out of the view."
-        without "One dead backup that is awaited keeps every client waiting for ever."
+        "The view service removes a backup from the view when its pings stop."
+        without "The primary waits for ever for a dead backup, and so do its clients."
         protects [];
     13 STEP_ASIDE_WHEN_EMPTY "step-aside-when-empty" "this playground; in BMST a crashed server stays so"
-        "A server whose disk was lost says so, and leaves its view; nobody counts on it until it has \
-         been initialised again."
-        without "A primary that knows nothing stays, and throws away the good copies of its backups."
+        "A server that lost its disk reports this and leaves its view; it counts again only once \
+         it is initialised."
+        without "A primary that lost its disk stays primary, and overwrites its backups' good copies."
         protects ["acknowledged-survives", "reads-are-current", "view-monotone",
             "backup-is-a-prefix", "one-primary-per-view"];
 }
@@ -88,7 +89,8 @@ pub const LOCAL: u32 = 1;
 settings! {
     0 SYNCHRONY "synchrony" 0
         SettingRange::Choice(&["synchronous", "semi-synchronous", "asynchronous"]),
-        "How many acknowledgements an answer waits for: of all backups of the view, of one, of none.";
+        "Whose acknowledgements a primary waits for before it answers: all backups of the view, \
+         one, or none.";
     1 BACKUP_READS "backup-reads" 0 SettingRange::Choice(&["no", "yes"]),
         "Whether backups answer reads, from the updates that they have applied.";
     2 BACKUPS "backups" 0 SettingRange::Number(0, 98),
@@ -96,19 +98,20 @@ settings! {
     3 PING_MS "ping" 50 SettingRange::Number(1, 100_000),
         "Time between a server's pings, and between the view service's checks, in milliseconds.";
     4 DEAD_MS "dead-after" 250 SettingRange::Number(1, 100_000),
-        "After how long without a ping the view service takes a server for dead, in milliseconds.";
+        "Time without a ping after which the view service declares a server dead, in milliseconds.";
     5 RESEND_MS "resend" 60 SettingRange::Number(1, 100_000),
-        "After how long a primary sends again what a backup has not acknowledged, in milliseconds.";
+        "Time after which a primary resends what a backup has not acknowledged, in milliseconds.";
     6 HEIR "heir" 0 SettingRange::Choice(&["first", "most-advanced"]),
-        "Which backup takes over from a dead primary: the first by name, or the one that holds most.";
+        "Which backup takes over from a dead primary: the first by name, or the most up-to-date one.";
     7 LEAST_BACKUPS "least-backups" 0 SettingRange::Number(0, 98),
-        "How many backups at least must acknowledge before a primary answers, however few are in its view.";
+        "The minimum number of backups that must acknowledge before a primary answers, however few \
+         are in its view.";
     8 FALL_BACK_MS "fall-back" 0 SettingRange::Number(0, 100_000),
-        "After how long a primary no longer waits for backups that do not acknowledge, in milliseconds; 0 is \
-         never.";
+        "Time after which a primary stops waiting for backups that do not acknowledge, in \
+         milliseconds; 0 is never.";
     9 PRIMARY_READS "primary-reads" 0 SettingRange::Choice(&["confirmed", "local"]),
-        "Whether a primary's backups confirm a read, or it answers at once from the changes that it no \
-         longer waits with.";
+        "Whether a primary has its backups confirm a read, or answers at once, leaving out the \
+         writes that still await acknowledgement.";
 }
 
 /// The number of a view's backups that an answer waits for.

@@ -31,35 +31,34 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "reads-see-completed-puts",
         source: "Gifford 1979",
-        text: "A read, a put's own included, that begins after a put was answered finds that put's \
-               version or one that supersedes it. This needs R + W > N. Sloppy quorums do not guarantee \
-               it, and are not checked.",
+        text: "A read that begins after a put was answered finds that put's version or one that \
+               supersedes it; so does the read phase of a put. This needs R + W > N. Sloppy \
+               quorums do not guarantee it, and are not checked.",
     },
     Invariant {
         id: "durable-acknowledged",
         source: "Dynamo §4.5, §4.6",
         text: "An acknowledged put, or one that supersedes it, is on the disks of W nodes, as a \
-               replica or as a hint. With timestamps a greater one supersedes, even if it was \
-               made earlier: the clocks decide, and such a put is lost by intent.",
+               replica or as a hint. With last-writer-wins the greater timestamp supersedes, even \
+               if its put came earlier: the other put is lost by design.",
     },
     Invariant {
         id: "siblings-preserved",
         source: "Dynamo §4.4",
-        text: "With version vectors, a replica gives a version up only for one whose coordinator \
-               knew of it: no put is overwritten by a concurrent one. Timestamps guarantee no such \
-               thing.",
+        text: "With version vectors, a replica replaces a version only with one that descends from \
+               it: no put is overwritten by a concurrent one. Timestamps do not guarantee this.",
     },
     Invariant {
         id: "replica-monotone",
         source: "Gifford 1979; Dynamo §4.4",
-        text: "What a replica holds of a key is never older, by its stamp, than what it held before. \
-               A tombstone whose time is over may be given up.",
+        text: "A replica's version of a key never goes back, by its vector or timestamp. An \
+               expired tombstone may be dropped.",
     },
     Invariant {
         id: "versions-grow",
         source: "Dynamo §4.4; Parker et al. 1983",
-        text: "The vector of a new version covers all versions that the put follows, and its \
-               coordinator's own entry is greater than in any of them.",
+        text: "A new version's vector dominates those of all versions that it descends from, and \
+               its coordinator's entry is greater than in any of them.",
     },
     Invariant {
         id: "one-value-per-version",
@@ -69,7 +68,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "hint-never-lost",
         source: "Dynamo §4.6",
-        text: "A hint stays with its stand-in until its home has the version, or a newer one.",
+        text: "A stand-in keeps a hint until the intended replica has that version, or a newer one.",
     },
 ];
 

@@ -93,8 +93,9 @@ static SHEET: Sheet = Sheet {
     id: "quorum",
     title: "Quorums (Dynamo)",
     source: "DeCandia et al. 2007; quorums: Gifford 1979",
-    guarantee: "Eventual consistency: with R + W > N, strict quorums and version vectors a read sees every \
-                write completed before it, or what superseded that; with less it may be stale.",
+    guarantee: "Eventual consistency: with R + W > N, strict quorums and version vectors, a read \
+                sees every write completed before it, or a version that supersedes it; otherwise \
+                it may be stale.",
     period: "version",
     nodes_default: 5,
     nodes_range: (1, 100),
@@ -102,17 +103,14 @@ static SHEET: Sheet = Sheet {
     timers: &[
         TimerKind {
             name: "retransmit",
-            text: "A coordinator asks again all that have not answered, and stand-ins where they \
-                   count; what is answered already it lets go.",
+            text: "A coordinator resends to the nodes that have not answered, and to stand-ins if \
+                   they count; it drops the requests that it has already answered.",
         },
         TimerKind {
             name: "hand-off",
-            text: "A stand-in sends what it keeps for others to their homes.",
+            text: "A stand-in sends its hints to the intended replicas.",
         },
-        TimerKind {
-            name: "reap",
-            text: "A replica gives up the tombstones that it has kept for as long as the setting says.",
-        },
+        TimerKind { name: "reap", text: "A replica drops its expired tombstones." },
     ],
     commands: &[],
     rules: rules::RULES,

@@ -48,7 +48,7 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "leader-completeness",
         source: "Raft figure 3",
-        text: "What is committed in one term is in the logs of the leaders of all later terms.",
+        text: "An entry committed in one term is in the logs of the leaders of all later terms.",
     },
     Invariant {
         id: "state-machine-safety",
@@ -58,23 +58,22 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "term-monotone",
         source: "Raft §5.1",
-        text: "A node's term never falls, not even by a crash.",
+        text: "A node's term never decreases, even across a crash.",
     },
     Invariant {
         id: "commit-monotone",
         source: "Raft figure 2",
-        text: "While a node runs, its commit index never falls.",
+        text: "While a node runs, its commit index never decreases.",
     },
     Invariant {
         id: "durable-committed",
         source: "Raft §5.3",
-        text: "What is committed is on the disks of a majority.",
+        text: "Every committed entry is on the disks of a majority.",
     },
     Invariant {
         id: "reads-are-current",
         source: "Raft §8",
-        text: "An answer comes from no earlier index in the log than was acknowledged before the \
-               request was sent.",
+        text: "An answer reflects every entry that was acknowledged before the request was sent.",
     },
     Invariant {
         id: "exactly-once",

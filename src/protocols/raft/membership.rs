@@ -33,8 +33,8 @@ pub const COMMANDS: &[CommandKind] = &[
     },
     CommandKind {
         name: "add-learner",
-        text: "Makes a node a non-voting member, which gets entries and counts for nothing; with \
-               joint consensus only when `change` is given.",
+        text: "Makes a node a non-voting member, which gets entries but counts in no majority; \
+               with joint consensus only when `change` is given.",
     },
     CommandKind {
         name: "promote",

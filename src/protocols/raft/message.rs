@@ -299,7 +299,7 @@ impl std::fmt::Display for Entry {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let term = self.term;
         match &self.command {
-            super::log::Command::Blank => f.write_str(&worded!("T{0} blank", term)),
+            super::log::Command::Blank => f.write_str(&worded!("T{0} no-op", term)),
             super::log::Command::Request(request) => write!(f, "T{term} {}", request.operation),
             super::log::Command::Configuration(configuration) => {
                 f.write_str(&worded!("T{0} configuration {1}", term, configuration))

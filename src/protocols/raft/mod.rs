@@ -90,8 +90,8 @@ static SHEET: Sheet = Sheet {
     id: "raft",
     title: "Raft",
     source: "Ongaro & Ousterhout 2014 (extended version); Ongaro, dissertation, 2014",
-    guarantee: "Linearizable: every answer reflects all answers before it, under a lease only while clocks \
-                run alike; it comes as long as a leader reaches a majority.",
+    guarantee: "Linearizable: every answer reflects all earlier ones (lease reads need bounded \
+                clock drift); requests are answered as long as a leader reaches a majority.",
     period: "term",
     nodes_default: 5,
     nodes_range: (1, 101),

@@ -13,7 +13,7 @@ use stdx::added::Added;
 
 type Ctx<'a> = Context<'a, Raft>;
 
-/// The first acts of a new leader: a blank entry of its own term, and a message to everyone.
+/// The first acts of a new leader: a no-op entry of its own term, and a message to everyone.
 pub fn begin_term(context: &mut Ctx<'_>, node: &mut Node) {
     // Until an entry of its own term is committed a leader knows neither what is (§8) nor may it
     // commit anything older (§5.4.2).

@@ -15,7 +15,7 @@ rules! {
         protects ["leader-completeness", "state-machine-safety"];
     2 ELECTION_NEEDS_MAJORITY "election-needs-majority" "Raft §5.2"
         "A candidate leads only with the votes of a majority of the voting members."
-        without "Any candidate leads on its own vote, and one term has two leaders."
+        without "Any candidate becomes leader on its own vote, and one term has two leaders."
         protects ["election-safety"];
     3 DURABLE_TERM_AND_VOTE "durable-term-and-vote" "Raft figure 2; dissertation §3.8"
         "Term and vote are on the disk before a node answers."
@@ -23,10 +23,11 @@ rules! {
         protects ["election-safety", "term-monotone"];
     4 DURABLE_LOG "durable-log" "Raft figure 2; dissertation §3.8"
         "Entries are on the disk before a node acknowledges them."
-        without "A crash takes acknowledged entries with it: what was committed is lost."
+        without "A crash loses acknowledged entries, even committed ones."
         protects ["durable-committed", "leader-completeness"];
     5 LOG_MATCHING_CHECK "log-matching-check" "Raft §5.3"
-        "A follower takes new entries only if it has the entry just before them, of the same term."
+        "A follower appends entries only if its log matches the index and term of the entry before \
+         them."
         without "Logs get holes and diverge: one index holds different commands."
         protects ["log-matching", "state-machine-safety"];
     6 TRUNCATE_ONLY_ON_CONFLICT "truncate-only-on-conflict" "Raft figure 2, §5.3"
@@ -34,108 +35,118 @@ rules! {
         without "A late message with few entries makes a follower forget later ones it acknowledged."
         protects ["durable-committed"];
     7 COMMIT_ONLY_OWN_TERM "commit-only-own-term" "Raft §5.4.2"
-        "A leader commits by counting only entries of its own term; older ones follow with them."
-        without "An entry on a majority is called committed and erased all the same (figure 8)."
+        "A leader counts replicas only for entries of its own term; older ones are committed with \
+         them."
+        without "An old entry on a majority is committed, and later overwritten (figure 8)."
         protects ["leader-completeness", "state-machine-safety"];
     8 COMMIT_NEEDS_MAJORITY "commit-needs-majority" "Raft §5.3"
         "An entry is committed only when a majority of the voting members has stored it."
         without "A leader acknowledges what only it has; when it crashes the write is lost."
         protects ["durable-committed", "leader-completeness"];
     9 STEP_DOWN_ON_HIGHER_TERM "step-down-on-higher-term" "Raft §5.1"
-        "A leader or candidate that sees a higher term takes it over and becomes a follower."
-        without "A leader carries its crown into a term that elects another."
+        "A leader or candidate that sees a higher term adopts it and becomes a follower."
+        without "An old leader stays leader in the new term, which then has two leaders."
         protects ["election-safety"];
     10 REFUSE_STALE_TERM "refuse-stale-term" "Raft §5.1"
         "A message of an older term is refused."
         without "A deposed leader goes on writing, and votes of a past election count in the next."
         protects ["election-safety", "state-machine-safety", "durable-committed"];
     11 NO_OP_ON_ELECTION "no-op-on-election" "Raft §8"
-        "A new leader begins with a blank entry, and reads wait until it is committed."
+        "A new leader first appends a no-op entry, and reads wait until it is committed."
         without "A new leader does not know yet what is committed, and its reads are stale."
         protects ["reads-are-current"];
     12 NO_STALE_LEADER_READS "no-stale-leader-reads" "Raft §8; dissertation §6.4"
         "A leader answers a read only when it is sure that it still leads."
-        without "A deposed leader that has not noticed answers from the past."
+        without "A leader that does not know it is deposed answers with stale data."
         protects ["reads-are-current"];
     13 SESSION_DEDUP "session-dedup" "Raft §8; dissertation §6.3"
-        "A request that a client repeats takes effect once; the repetition gets the same result."
+        "A request that a client retries takes effect once; the retry gets the same result."
         without "A retry after a lost answer is executed twice."
         protects ["exactly-once"];
     14 PRE_VOTE "pre-vote" "dissertation §9.6"
-        "A node asks whether it could win before it raises its term; who hears a leader says no."
+        "A node asks whether it could win before it raises its term; nodes that still hear from a \
+         leader refuse."
         without "A node that was cut off comes back with a high term and deposes a good leader."
         protects [];
     15 CHECK_QUORUM "check-quorum" "dissertation §6.2"
         "A leader that has not heard from a majority for an election timeout steps down."
-        without "A leader that is cut off leads on for ever and keeps its clients waiting."
+        without "A leader that is cut off never steps down, and keeps its clients waiting."
         protects [];
     16 LEADER_STICKINESS "leader-stickiness" "dissertation §4.2.3, §6.4.1"
-        "A node that has just heard from a leader ignores requests for votes, unless that leader hands over."
-        without "Elections come before the leader's lease has ended, and its reads are stale."
+        "A node that has just heard from a leader ignores vote requests, except in a leadership \
+         transfer."
+        without "A new leader is elected during the old one's lease, and the old one's reads are \
+                 stale."
         protects ["reads-are-current"];
     17 SNAPSHOT_KEEPS_NEWER "snapshot-keeps-newer-entries" "Raft §7, figure 13"
-        "A node that has a snapshot's last entry keeps its log, and the entries that follow."
+        "A node whose log has a received snapshot's last entry keeps the entries after it."
         without "A late snapshot makes a follower forget later entries that it acknowledged."
         protects ["commit-monotone", "durable-committed"];
     18 DURABLE_SNAPSHOT "durable-snapshot" "Raft §7; dissertation §5.1"
-        "A snapshot is on the disk before the entries it stands for are let go."
-        without "A crash takes with it all that only the snapshot still held."
+        "A snapshot is on the disk before the entries it covers are discarded."
+        without "A crash loses both the snapshot and the entries it replaced."
         protects ["durable-committed", "leader-completeness"];
     19 SNAPSHOT_HAS_SESSIONS "snapshot-has-sessions" "dissertation §5.1"
-        "A snapshot holds what the state machine remembers of clients."
-        without "After a snapshot a repeated request is taken for a new one."
+        "A snapshot includes the client sessions."
+        without "After a snapshot, a retry is executed as a new request."
         protects ["exactly-once"];
     20 SNAPSHOT_HAS_CONFIGURATION "snapshot-has-configuration" "Raft §7; dissertation §5.1"
         "A snapshot holds the latest configuration it covers."
-        without "A node falls back to an older configuration, and counts other majorities than the rest."
+        without "A node falls back to an older configuration, and counts the wrong majorities."
         protects ["election-safety", "durable-committed"];
     21 OLD_AND_NEW_TOGETHER "old-and-new-together" "Raft §6; dissertation §4.3"
-        "A change of several servers goes through a configuration in which old and new decide together."
-        without "Old and new configuration each elect a leader of the same term."
+        "A change of several servers goes through a joint configuration of the old and the new one."
+        without "The old and the new configuration each elect a leader in the same term."
         protects ["election-safety", "leader-completeness"];
     22 JOINT_NEEDS_BOTH "joint-needs-both-majorities" "Raft §6; dissertation §4.3"
-        "While two configurations decide together, a decision needs a majority of each."
-        without "A majority of the new decides alone, unseen by a majority of the old."
+        "In a joint configuration, elections and commits need majorities of both the old and the \
+         new one."
+        without "A majority of the new configuration decides without a majority of the old one."
         protects ["election-safety", "leader-completeness", "durable-committed"];
     23 LATEST_CONFIGURATION_COUNTS "latest-configuration-counts" "Raft §6; dissertation §4.1"
         "A node uses the latest configuration in its log, whether it is committed or not."
-        without "Nodes that have not heard of a commit go on deciding by a configuration that is over."
+        without "Nodes that have not heard of the commit keep using an outdated configuration."
         protects ["election-safety", "durable-committed"];
     24 ONE_CHANGE_AT_A_TIME "one-change-at-a-time" "dissertation §4.1"
-        "A leader begins a change only when the change before it is committed."
-        without "Two steps at once reach a configuration whose majorities do not meet those of the first."
+        "A leader begins a membership change only when the previous one is committed."
+        without "After two changes at once, majorities of the old and new configuration need not \
+                 overlap."
         protects ["election-safety", "leader-completeness"];
     25 OWN_TERM_BEFORE_CHANGE "own-term-before-change" "Ongaro, raft-dev, 10 July 2015"
-        "A leader begins a change only when it has committed an entry of its own term."
-        without "Two leaders, each with a change unknown to the other, decide by majorities that do not meet."
+        "A leader begins a membership change only when it has committed an entry of its own term."
+        without "Two leaders, each unaware of the other's change, commit with disjoint majorities."
         protects ["leader-completeness", "state-machine-safety", "durable-committed"];
     26 ONLY_MEMBERS_COUNT "only-members-count" "Raft §6; dissertation §4.2.1"
-        "Only voting members' votes and acknowledgements count, and who is none does not campaign."
-        without "Learners and strangers make up a majority beside the true one."
+        "Only voting members count in a majority, and a node that knows it is not one does not \
+         campaign."
+        without "Learners and non-members form a second majority beside the real one."
         protects ["election-safety", "durable-committed"];
     27 CATCH_UP_BEFORE_VOTING "catch-up-before-voting" "dissertation §4.2.1"
         "A new server gets the log before it becomes a voting member."
-        without "A server with an empty log is needed for a majority, and nothing is committed for long."
+        without "A majority needs a server with an empty log, and commits stall until it catches up."
         protects [];
     28 REMOVED_LEADER_STEPS_DOWN "removed-leader-steps-down" "Raft §6; dissertation §4.2.2"
         "A leader that is not in the new configuration steps down once that is committed."
         without "A server that was removed goes on leading a cluster to which it does not belong."
         protects [];
     29 COMMIT_ONLY_WHAT_AGREES "commit-only-what-agrees" "Raft figure 2, §5.3"
-        "A follower commits no further than the last entry that a message proves to agree with the leader's."
-        without "A follower commits an old entry of its own, where something else is committed."
+        "A follower commits only up to the last entry that the message shows to match the leader's \
+         log."
+        without "A follower commits an old entry of its own at an index where another is committed."
         protects ["state-machine-safety"];
     30 HANDING_OVER_ENDS_LEASE "handing-over-ends-lease" "dissertation §6.4.1"
-        "A leader that told another node to campaign answers no more reads under its lease."
-        without "The other node leads before the lease has ended, and the old leader answers from the past."
+        "A leader that told another node to campaign (leadership transfer) stops serving lease reads."
+        without "The other node is elected before the lease ends, and the old leader's reads are \
+                 stale."
         protects ["reads-are-current"];
     31 FOLLOWERS_ASK_FIRST "followers-ask-first" "dissertation §6.4"
-        "A follower or learner asks the leader how far the log is committed before it answers a read."
-        without "It answers from whatever it has, and a client reads what was overwritten long ago."
+        "A follower or learner asks the leader for its commit index before it answers a read."
+        without "A follower answers from its own state, and a client reads a value overwritten \
+                 long ago."
         protects ["reads-are-current"];
     32 EXECUTE_BEFORE_READING "execute-before-reading" "dissertation §6.4"
-        "A node answers a read only when it has executed all that was committed when the read was sent."
-        without "A follower knows how far the log is committed, and answers from before."
+        "A node answers a read only after executing every entry committed before the read was sent."
+        without "A follower knows the commit index, but answers from an older state."
         protects ["reads-are-current"];
 }
 
@@ -160,8 +171,8 @@ settings! {
     3 READS "reads" 0 SettingRange::Choice(&["log", "read-index", "lease"]),
         "How reads are served: as log entries, after a round of heartbeats, or under a lease.";
     4 LEASE_MS "lease" 120 SettingRange::Number(1, 100_000),
-        "How long a lease lasts after a round was sent, in milliseconds of the leader's clock; safe only \
-         below the shortest election timeout.";
+        "How long a lease lasts after heartbeats were sent, in milliseconds of the leader's clock; \
+         safe only below the shortest election timeout.";
     5 ENTRIES_PER_MESSAGE "entries-per-message" 64 SettingRange::Number(1, 1000),
         "The most entries one AppendEntries carries.";
     6 COMPACT_AFTER "compact-after" 0 SettingRange::Number(0, 10_000),

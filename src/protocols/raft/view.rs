@@ -124,7 +124,7 @@ fn log_view(log: &Log, commit: u64) -> LogView {
         index,
         period: entry.term,
         text: match &entry.command {
-            Command::Blank => "blank".to_owned(),
+            Command::Blank => "no-op".to_owned(),
             Command::Request(request) => request.operation.to_string(),
             Command::Configuration(configuration) => configuration.to_string(),
         },

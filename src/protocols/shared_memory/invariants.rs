@@ -26,17 +26,17 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "no-torn-read",
         source: "Lamport 1977; Lamport 1986",
-        text: "Every read is answered with the value of one write, or with none.",
+        text: "Every read returns the value of a single write, or no value.",
     },
     Invariant {
         id: "no-stale-read",
         source: "Lamport 1986, regular registers",
-        text: "No read is older than the last write that was done before the read began.",
+        text: "No read returns a value older than the last write completed before the read began.",
     },
     Invariant {
         id: "no-new-old-inversion",
         source: "Lamport 1986, atomic registers",
-        text: "No read is older than what a read saw that was answered before it began.",
+        text: "No read returns an older value than a read that was answered before it began.",
     },
     Invariant {
         id: "mutual-exclusion",

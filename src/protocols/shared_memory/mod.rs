@@ -95,8 +95,8 @@ static SHEET: Sheet = Sheet {
     id: "shared_memory",
     title: "Shared memory: locks and sequence locks",
     source: "Dijkstra 1965; Lamport 1977 and 1986; Linux seqlock; Boehm 2012",
-    guarantee: "Linearizable: no read is torn or stale; a writer paused in the middle holds \
-                everybody up, and with the lock a reader does, too.",
+    guarantee: "Linearizable: no read is torn or stale; a writer paused mid-write blocks all other \
+                threads, and with the lock so does a paused reader.",
     period: "write",
     nodes_default: 4,
     nodes_range: (NODES_MIN, 9),
@@ -104,11 +104,11 @@ static SHEET: Sheet = Sheet {
     timers: &[
         TimerKind {
             name: "reissue",
-            text: "A thread issues an access again that is not answered, under the same number.",
+            text: "A thread reissues an unanswered memory access, with the same number.",
         },
         TimerKind {
             name: "spin",
-            text: "A thread looks again at a lock that was taken or a counter that was odd.",
+            text: "A thread checks again a lock that was held or a counter that was odd.",
         },
     ],
     commands: &[],

@@ -82,8 +82,9 @@ static SHEET: Sheet = Sheet {
     id: "three_phase_commit",
     title: "Three-phase commit",
     source: "Skeen, Nonblocking Commit Protocols, 1981; with quorums: Skeen 1982",
-    guarantee: "Strict serializable: all shards commit or all abort; a quorum of sites goes on without the \
-                coordinator, unless some have pre-committed and others pre-aborted: then it may wait.",
+    guarantee: "Strict serializable: all shards commit or all abort; a quorum of sites decides \
+                without the coordinator, but may block if some have pre-committed and others \
+                pre-aborted.",
     period: "transaction",
     nodes_default: 3,
     nodes_range: bank::NODES_RANGE,
@@ -95,8 +96,8 @@ static SHEET: Sheet = Sheet {
         },
         TimerKind {
             name: "in-doubt",
-            text: "A site takes over what it hears nothing of: it asks how far the others are, \
-                   and the next time concludes from what it heard.",
+            text: "A site starts the termination protocol: it asks the others for their states, \
+                   and at the next timeout acts on the replies it has.",
         },
     ],
     commands: &[],

@@ -30,8 +30,8 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "integrity",
         source: "Défago et al., uniform integrity",
-        text: "Between two starts a replica delivers a message at most once, and only one that \
-               some replica has broadcast.",
+        text: "Between restarts, a replica delivers a message at most once, and only if some \
+               replica has broadcast it.",
     },
     Invariant {
         id: "total-order",
@@ -41,8 +41,8 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "uniform-agreement",
         source: "Défago et al., uniform agreement",
-        text: "What anyone has delivered, be it crashed since, is in the history of every later \
-               epoch, at the same number.",
+        text: "A message delivered by any replica, even one that then crashed, has the same \
+               sequence number in the history of every later epoch.",
     },
     Invariant {
         id: "replicas-agree",
@@ -52,17 +52,17 @@ pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "one-sequencer-per-epoch",
         source: "Viewstamped Replication 1988",
-        text: "An epoch is begun once, by one node in one of its lives.",
+        text: "An epoch has at most one sequencer, which does not resume it after a restart.",
     },
     Invariant {
         id: "epochs-monotone",
         source: "Viewstamped Replication 1988",
-        text: "A node's epoch never falls, not even by a crash.",
+        text: "A node's epoch never decreases, even across a crash.",
     },
     Invariant {
         id: "durable-delivered",
         source: "Défago et al., uniform agreement",
-        text: "What is delivered is on the disks of a quorum of stability: a majority, unless set.",
+        text: "Every delivered message is on the disks of S nodes, by default a majority.",
     },
     Invariant {
         id: "reads-are-current",

@@ -33,7 +33,7 @@ pub enum Message {
         /// The number.
         received: u64,
     },
-    /// The sequencer says that it is alive, and how far all is stable.
+    /// The sequencer's heartbeat, with the highest stable sequence number.
     Stable {
         /// The sequencer's epoch.
         epoch: u64,

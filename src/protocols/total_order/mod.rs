@@ -98,8 +98,8 @@ static SHEET: Sheet = Sheet {
     id: "total_order",
     title: "Active replication",
     source: "Schneider 1990; Chandra & Toueg 1996; Défago, Schiper & Urbán 2004",
-    guarantee: "Linearizable: every replica executes every command in the same order; it answers \
-                as long as a majority can talk to the sequencer.",
+    guarantee: "Linearizable: every replica executes every command in the same order; requests are \
+                answered as long as a majority can reach the sequencer.",
     period: "epoch",
     nodes_default: 3,
     nodes_range: (2, 9),
@@ -107,16 +107,16 @@ static SHEET: Sheet = Sheet {
     timers: &[
         TimerKind {
             name: "suspect",
-            text: "A replica suspects the sequencer and collects for an epoch of its own; a \
-                   collector asks again.",
+            text: "A replica suspects the sequencer and collects histories to start a new epoch; \
+                   if it is already collecting, it asks again.",
         },
         TimerKind {
             name: "heartbeat",
-            text: "The sequencer says that it is alive, and how far all is stable.",
+            text: "The sequencer sends a heartbeat with the highest stable sequence number.",
         },
         TimerKind {
             name: "retransmit",
-            text: "A replica sends the messages that it has broadcast and not delivered again.",
+            text: "A replica resends the messages that it has broadcast but not yet delivered.",
         },
     ],
     commands: &[],

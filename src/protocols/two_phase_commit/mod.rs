@@ -82,8 +82,8 @@ static SHEET: Sheet = Sheet {
     id: "two_phase_commit",
     title: "Two-phase commit",
     source: "Gray 1978; Bernstein, Hadzilacos & Goodman 1987, chapter 7",
-    guarantee: "Strict serializable: all shards commit or all abort; shards that voted yes wait, locks \
-                held, until the coordinator is back.",
+    guarantee: "Strict serializable: all shards commit or all abort; if the coordinator crashes, \
+                shards that voted yes may block, holding their locks, until it is back.",
     period: "transaction",
     nodes_default: 3,
     nodes_range: bank::NODES_RANGE,
@@ -95,7 +95,8 @@ static SHEET: Sheet = Sheet {
         },
         TimerKind {
             name: "repeat",
-            text: "The coordinator tells commits again to all that have not acknowledged them.",
+            text: "The coordinator resends each commit to the participants that have not \
+                   acknowledged it.",
         },
         TimerKind {
             name: "in-doubt",
