@@ -18,8 +18,9 @@ use super::{BadInput, Ending, input, say};
 
 /// The end of `sweep --help`.
 pub(super) const ENDS: &str = "Each seed gives two runs. The first has random faults; after they are \
-    repaired, every client must get an answer. The second has no faults, but a slow network and clients \
-    that retry early. An even seed adds a third, with the lost disks and clock skew that the protocol \
+    repaired, every client must get an answer. In the second no node or link fails, but the network is \
+    slow and unreliable, and clients retry early. \
+    An even seed adds a third, with the lost disks and clock skew that the protocol \
     tolerates. All histories must satisfy the protocol's consistency model. The protocol's \
     settings vary with the seed.\n\n\
     A rule may be necessary even if no seed fails without it, because a sweep tries only random runs. \

@@ -61,7 +61,7 @@ impl Sizes {
         (0..nodes).map(move |step| NodeId(((start + step) % nodes) as u16))
     }
 
-    /// A key's preference list: its homes.
+    /// A key's preference list: its intended replicas.
     pub fn homes(&self, key: &str) -> Vec<NodeId> {
         self.ring(key).take(self.n as usize).collect()
     }
