@@ -6,14 +6,15 @@ use anyhow::{Context, Result};
 use xshell::cmd;
 
 use crate::paths::Remap;
-use crate::pkg::{Files, cargo};
+use crate::pkg::{Files, cargo_build};
 use crate::project::{Project, WASM};
 
 const NAMES: [&str; 3] = ["raft-rs", "omnipaxos", "election"];
 
 /// The modules, by their names in the package.
 pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
-    run(project, remap, "build", &[])?;
+    // A search restores the whole memory for most steps, and the usual stack takes 1 MiB of it.
+    cargo_build(project, remap, "module", &packages(), &["-Clink-arg=-zstack-size=32768"])?;
     let folder = project.target.join(WASM).join("module");
     let mut files = Files::new();
     for name in NAMES {
@@ -58,15 +59,7 @@ fn licences(project: &Project) -> Result<String> {
     Ok(list + &texts)
 }
 
-fn packages() -> [String; 3] {
+/// Their packages, as arguments of Cargo.
+pub fn packages() -> [String; 3] {
     NAMES.map(|name| format!("--package=module-{name}"))
-}
-
-/// Runs a command of Cargo on them.
-pub fn run(project: &Project, remap: &Remap, verb: &str, rest: &[&str]) -> Result<()> {
-    let packages = packages();
-    let arguments =
-        [&[verb, "--profile=module"], &packages.each_ref().map(String::as_str)[..]].concat();
-    // A search restores the whole memory for most steps, and the usual stack takes 1 MiB of it.
-    cargo(project, remap, &arguments, &["-Clink-arg=-zstack-size=32768"], rest)
 }

@@ -264,7 +264,7 @@ fn make(project: &Project) -> Result<Files> {
     let remap = Remap::new(project)?;
     // Read first, so that an edit during the build does not pass for compiled.
     let sources = freshness::sources(project)?;
-    run(project, &remap, "build", &[])?;
+    compile(project, &remap)?;
 
     let shell = &project.shell;
     let work = project.target.join("xtask");
@@ -357,16 +357,21 @@ fn linked(project: &Project) -> Result<Vec<u8>> {
     Ok(project.shell.read_binary_file(path)?)
 }
 
-/// Runs Clippy on the code for the browser. With the options of the build, the two share their macros.
+/// The libraries for the browser, as arguments of Cargo.
+const LIBRARIES: [&str; 2] =
+    ["--package=consensus-playground", "--package=consensus-playground-traces"];
+
+/// Runs Clippy on the libraries and on modules/. One command builds their macros once, and this profile does
+/// not optimise raft-rs's code generator.
 pub fn lint(project: &Project) -> Result<()> {
     setup::wasm_target(project)?;
-    let (remap, strict) = (Remap::new(project)?, ["--", "-D", "warnings"]);
-    run(project, &remap, "clippy", &strict)?;
-    modules::run(project, &remap, "clippy", &strict)
+    let modules = modules::packages();
+    let clippy = cmd!(project.shell, "cargo clippy --profile=wasm {LIBRARIES...} {modules...}");
+    Ok(clippy.args(["--lib", "--target", WASM, "--locked", "--", "-D", "warnings"]).run()?)
 }
 
-/// Runs a command of Cargo on the libraries for the browser.
-fn run(project: &Project, remap: &Remap, verb: &str, rest: &[&str]) -> Result<()> {
+/// Compiles the libraries for the browser.
+fn compile(project: &Project, remap: &Remap) -> Result<()> {
     // Only the newer form of symbols says which types a generic function is for. Relocations tell which
     // number is an address: the module is taken apart by them.
     let flags = [
@@ -377,23 +382,21 @@ fn run(project: &Project, remap: &Remap, verb: &str, rest: &[&str]) -> Result<()
         "-Cllvm-args=--inlinehint-threshold=200",
         "-Cllvm-args=--unroll-runtime=false",
     ];
-    let arguments =
-        [verb, "--profile=wasm", "-p", "consensus-playground", "-p", "consensus-playground-traces"];
-    cargo(project, remap, &arguments, &flags, rest)
+    cargo_build(project, remap, "wasm", &LIBRARIES, &flags)
 }
 
-/// Runs Cargo for WebAssembly, with these flags for the compiler.
-pub fn cargo(
+/// Compiles packages to WebAssembly, with these flags for the compiler.
+pub fn cargo_build(
     project: &Project,
     remap: &Remap,
-    arguments: &[&str],
+    profile: &str,
+    packages: &[impl AsRef<std::ffi::OsStr>],
     flags: &[&str],
-    rest: &[&str],
 ) -> Result<()> {
     // Set here, flags from the user's environment or configuration cannot change the bytes.
     let flags = format!("{}\x1f{}", remap.encoded_rustflags()?, flags.join("\x1f"));
-    cmd!(project.shell, "cargo {arguments...} --lib --target {WASM} --locked")
-        .args(rest)
+    cmd!(project.shell, "cargo build --profile={profile} --lib --target {WASM} --locked")
+        .args(packages)
         .env("CARGO_ENCODED_RUSTFLAGS", flags)
         .env("CARGO_INCREMENTAL", "0")
         .run()?;
