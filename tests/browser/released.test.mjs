@@ -27,6 +27,7 @@ const VALUES = {
   lang: ["en", "zh", "zh-Hans", "tlh"],
   height: ["200", "2000", "300px", "tall"],
   loading: ["lazy", "eager", "click", "never"],
+  view: ["figure", "circle", "lanes", "sideways"],
   poster: ["data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg'/>", "other:picture"],
 };
 
@@ -39,7 +40,15 @@ test("the element keeps its attributes' values, events, parts and colours", asyn
   );
   cases.push(["protocol, nodes and seed", { protocol: "raft", nodes: "3", seed: "7" }]);
   cases.push(["a text with an error", { scenario: "protocol raft\ncrash n9" }]);
+  for (const script of ["", "s1.A-write-140.B-read-300.end", "s1.A-write"])
+    cases.push([`consistency=${script}`, { consistency: script }]);
+  // The missing file comes first, since a page keeps a module that it has loaded.
+  for (const module of ["missing.wasm", "node.wasm"])
+    cases.push([`module=${module}`, { scenario: input("module.txt"), module }]);
+  for (const name of ["program", "code"])
+    cases.push([`${name} with source code`, { scenario: "written/election", [name]: "" }]);
   const { page } = await visit("released", "");
+  await page.route("**/node.wasm", (route) => route.fulfill({ path: "tests/links/election-v1.wasm" }));
   const seen = await page.evaluate(
     async ([tag, all]) => {
       await customElements.whenDefined(tag);

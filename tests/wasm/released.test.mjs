@@ -26,7 +26,8 @@ test("answers keep their fields", () => {
   };
   const plain = `about atEnd bounds branches checks clients cursor cuts divergence expectations fingerprint formulas
     hunts last messages meters metrics missed next nextMs nodes note notes program query quiz rules searchOptions
-    searchText sheet snapshotCut text`;
+    searchText sheet snapshotCut text caveats checkPlan doubt knownCounterexamples limit mermaid mermaidNotes
+    notableRulesOff setup upcoming`;
   for (const text of [
     input("actions.txt"),
     "protocol quorum\nworkload register\nrun 600",
@@ -47,6 +48,12 @@ test("answers keep their fields", () => {
       ask(run, [
         ["can", { type: "restart", node: 0 }],
         ["after", "crash", 0, 0],
+        ["code", ""],
+        ["lanes", 64, 0, 0],
+        ["leaderSpans", index],
+        ["searchForm", true],
+        ["json", null],
+        ["jsonActions", 0],
       ]);
     }
   }
@@ -60,10 +67,23 @@ test("answers keep their fields", () => {
     "budget operations=1,crashes=1,timers=1",
   );
   while (search.advance(1000) === "running");
-  ask(search, [["view"], ["story"], ["isRandomised"]]);
+  ask(search, [["view"], ["story"], ["isRandomised"], ["caveats"], ["report"], ["grade", false]]);
+
+  const design = `protocol written\npace manual\nprogram\n${input("design.py")}`;
+  ask(core.Playground.fromText(design), [["design"]]);
+  const liveness = core.Explorer.fromText(design, "");
+  while (liveness.advance(1000) === "running");
+  ask(liveness, [["view"], ["report"], ["caveats"]]);
+  ask(core.Playground.fromText(liveness.story().text), [["lasso"], ["design"]]);
+  ask(core.Playground.fromText(input("narrated.txt")), [["about"], ["notes"]]);
+  note("assignmentOf()", core.assignmentOf(input("task.py")));
+  note("protocolProblems()", core.protocolProblems("def ("));
+  note("bandsOf()", core.bandsOf("s1.cut-n3-100-500.A-write-140.B-read-300.B-read-800.end", ""));
+  note("addModule()", core.addModule(readFileSync("tests/links/election-v1.wasm")));
 
   const history = core.Judging.fromText(input("stale.jsonl"), null, null, "linearizable sequential", 1e6, 1e8);
   ask(history, [["facts"], ["advance", 1e6], ["advance", 1e6], ["picture", "linearizable"]]);
+  ask(history, [["levels"], ["overview", "linearizable"]]);
 
   note("judgeHistory()", core.judgeHistory(input("stale.jsonl")));
   note("consistencyModels()", core.consistencyModels());
@@ -75,4 +95,45 @@ test("answers keep their fields", () => {
     (error) => facts.push(...fieldsOf("an error", error, ["kind", "code"])) > 0,
   );
   assertKept("npm-answers", facts);
+});
+
+test("figure() keeps its fields, and each subject its arrangement and kinds of part", () => {
+  const texts = readFileSync("tests/released/scenarios.txt", "utf8").split("\n== ");
+  const facts = input("figures.txt")
+    .trim()
+    .split("\n")
+    .flatMap((line) => {
+      const [id, step] = line.split(" ");
+      const run = core.Playground.fromText(texts.findLast((text) => text.startsWith(`${id}\n`)).slice(id.length));
+      run.seek(0, Number(step));
+      const [figure, versions] = [run.figure(), run.versions()];
+      run.free();
+      return [
+        ...fieldsOf("figure()", figure, ["state"]),
+        ...fieldsOf("versions()", versions),
+        ...fieldsOf(`${id} figure()`, figure, ["arrangement", "kind"]).filter((fact) => fact.includes(" = ")),
+      ];
+    });
+  assertKept("npm-figures", facts);
+});
+
+test("links #s1. keep their scripts, and the answers that the clients get", () => {
+  const links = readFileSync("tests/links/s1.txt", "utf8").trim().split("\n");
+  const facts = links.flatMap((link) => {
+    const { script, panels } = core.bandsOf(link, "");
+    assert.equal(`#${script}`, link);
+    return panels.map(({ id, operations, ending }) => {
+      const answers = operations.map(({ value, answeredMs }) => `${value} at ${answeredMs}`);
+      return `${link} ${id}: ${[...answers, ending].join(", ")}`;
+    });
+  });
+  assertKept("s1-links", facts);
+});
+
+test("the course keeps the names that addresses and stored progress have", () => {
+  const lessons = JSON.parse(readFileSync("pkg/lessons.json", "utf8"));
+  assertKept(
+    "lessons",
+    lessons.map(({ id }) => id),
+  );
 });

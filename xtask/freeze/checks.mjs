@@ -190,7 +190,7 @@ function trait(/** @type {Syntax} */ syntax, /** @type {Json} */ item, /** @type
     return start.includes(UNNAMED) ? `// ${name} has a type without a public path.` : `${start} { unreachable!() }`;
   };
   const implement = (/** @type {string} */ name, /** @type {Json[]} */ chosen) => {
-    const header = `impl${angled([...generics.declared, ...declared, "Any"])} ${whole} for ${name}<(${[...parameters, "Any"].join(", ")},)>`;
+    const header = `impl${angled([...generics.declared, ...declared, "OwnMarker"])} ${whole} for ${name}<(${[...parameters, "OwnMarker"].join(", ")},)>`;
     return [
       `struct ${name}<T>(T);`,
       `${header}${where(predicates)} {`,

@@ -26,13 +26,15 @@ function documents() {
         .filter((/** @type {any} */ { kind }) => kind.includes("lib") || kind.includes("rlib"))
         .map((/** @type {any} */ target) => [name, target.name]),
     );
+  // In the usual folder, RUSTC_BOOTSTRAP would make the next build start over.
+  const target = join(target_directory, "xtask/freeze");
   cargo(["doc", "--no-deps", "--lib", ...libraries.map((/** @type {string[]} */ [name]) => `--package=${name}`)], {
+    CARGO_TARGET_DIR: target,
     // The JSON output is unstable.
     RUSTC_BOOTSTRAP: "1",
     RUSTDOCFLAGS: "-Zunstable-options --output-format=json --document-hidden-items --document-private-items -Awarnings",
   });
-  const read = (/** @type {string} */ name) =>
-    JSON.parse(readFileSync(join(target_directory, "doc", `${name}.json`), "utf8"));
+  const read = (/** @type {string} */ name) => JSON.parse(readFileSync(join(target, "doc", `${name}.json`), "utf8"));
   return new Map(libraries.map((/** @type {string[]} */ [, name]) => [name, read(name)]));
 }
 

@@ -142,6 +142,8 @@ export class Syntax {
         const isSum = (inner.type.dyn_trait || inner.type.impl_trait) && target.includes(" + ");
         return `&${lifetime === "'_" ? "" : `${lifetime} `}${inner.is_mutable ? "mut " : ""}${isSum ? `(${target})` : target}`;
       }
+      case "raw_pointer":
+        return `*${inner.is_mutable ? "mut" : "const"} ${this.type(inner.type)}`;
       case "dyn_trait": {
         const traits = inner.traits.map(
           (/** @type {Json} */ one) => this.#binder(one.generic_params) + this.path(one.trait),

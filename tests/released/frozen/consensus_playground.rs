@@ -2,24 +2,27 @@
 
 mod paths {
     const _: () = { use consensus_playground::action::{ACTION_FORMS, Action, ActionCode, ActionForm, ActionKind, Input, Inputs}; };
+    const _: () = { use consensus_playground::api::protocol::{APPEND, Added, Answer, CAS, Card, ClientId, Cluster, CommandKind, Context, DELETE, DEQUEUE, ENQUEUE, Endpoint, Execution, FaultKind, Field, Formula, GET, Invariant, LOCK, LOG_CELLS_MAX, LogCell, LogView, MessageKind, MessageLabel, Meter, Model, NODES_MAX, NodeId, NodeSet, NodeView, OPERATION_KINDS, Operation, OperationKind, Outcome, Owner, PROPOSE, PUT, Phrase, Protocol, Quorum, Remembered, Renaming, Reply, Request, Rule, RuleId, RuleSet, STAMP, Say, Setting, SettingRange, Shape, Sheet, Symmetry, TRANSFER, Tally, Text, TimerId, TimerKind, Tolerance, Tone, UNLOCK, WholeLog}; };
+    const _: () = { use consensus_playground::api::{Caveat, Counterexample, Error, ErrorKind, HandlerReport, PropertyReport, Run, Search, SearchEnd, SearchReport, SearchResult, SweepResult, Verdict, Violation, check_history, protocol}; };
     const _: () = { use consensus_playground::budget::{Budget, MOST, Surprise}; };
-    const _: () = { use consensus_playground::consistency::history_files::{AnomalyView, BYTES_MAX, Bar, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, JudgedFile, Judging, LABEL_MAX, Layout, Left, ModelView, Models, OPERATIONS_MAX, OrderView, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Subject, Told, VerdictView, anomaly, client_name, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write}; };
+    const _: () = { use consensus_playground::consistency::history_files::{AnomalyView, Answered, BYTES_MAX, Bar, Checker, CycleView, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, HistoryFile, JudgedFile, Judging, LABEL_MAX, Layout, Left, LevelView, ModelView, Models, OPERATIONS_MAX, OrderView, Overview, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Strongest, Subject, Told, VerdictView, anomaly, client_name, escaped, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write}; };
     const _: () = { use consensus_playground::consistency::transactions::{Anomaly, BASES, Base, Dependency, Finding, Isolation, Judged, Kind, Reach, Transactions}; };
     const _: () = { use consensus_playground::consistency::{Answer, Availability, Bounds, Cells, Command, Contents, Deed, History, IMPLICATIONS, Invariant, Judge, Limits, MODELS, Model, ModelInfo, OBJECTS, Object, Order, Progress, Record, Step, TYPES, Text, Told, Value, Verdict, Violation, can_judge, decide, from_run, history_files, judge, judge_run, perform, set_judge, transactions}; };
-    const _: () = { use consensus_playground::course::assignment::{Assignment, Grade, Requirement, grade, is_task, read, review}; };
+    const _: () = { use consensus_playground::course::assignment::{Assignment, Grade, Refusal, Requirement, difference, grade, grade_handout, grade_with_doubt, is_task, outline, read, review, search}; };
     const _: () = { use consensus_playground::course::bounds::{CHAPTER_BYTES_MAX, CHOICES_MAX, ITEMS_MAX, STEPS_MAX}; };
     const _: () = { use consensus_playground::course::shipped::{chapters, folder}; };
     const _: () = { use consensus_playground::course::{Challenge, Chapter, Choice, Complaint, Exercise, Item, Lesson, Question, Quiz, QuizKind, Step, StepReason, Task, Words, assignment, bounds, hint_request, parse, quiz, reached, reasons, shipped, verify}; };
+    const _: () = { use consensus_playground::experiments::actions::{played_for}; };
     const _: () = { use consensus_playground::experiments::partition_cost::{Tradeoff, tradeoff}; };
     const _: () = { use consensus_playground::experiments::survey::{ReadsAfter, Survey, survey}; };
-    const _: () = { use consensus_playground::experiments::sweep::{SweepRun, sweep_seed, sweep_seed_of}; };
-    const _: () = { use consensus_playground::experiments::{partition_cost, survey, sweep}; };
+    const _: () = { use consensus_playground::experiments::sweep::{Sweep, SweepRun, sweep_seed, sweep_seed_of}; };
+    const _: () = { use consensus_playground::experiments::{actions, partition_cost, survey, sweep}; };
     const _: () = { use consensus_playground::explore::spec::{Model, ModelSpace, Packed, PaxosModel, TwoPhaseCommitModel}; };
-    const _: () = { use consensus_playground::explore::{ANSWERED, After, Breadth, Budget, CONVERGED, Caption, Counts, Exploration, ExplorationView, Finding, FoundRun, Goal, Hints, Hunt, Limits, Move, OFFERS_MAX, PRUNED, Plan, Progress, Properties, Pruned, Reductions, Request, Search, SearchOptions, Situation, Space, Story, Strategy, Surprise, Threads, UNREPAIRED, Visit, VisitAwake, Visited, WAIT_MS, Way, Worlds, after, begin, goal_of, hunt, hunts, minimise, open, options, run_along, run_of, searchable, spec, tell, tell_with, worlds_after}; };
+    const _: () = { use consensus_playground::explore::{ANSWERED, After, Breadth, Budget, CONVERGED, Caption, Counts, Evidence, Exploration, ExplorationView, Finding, FoundRun, Goal, HandlerReport, Hints, Hunt, Limits, Move, OFFERS_MAX, PRUNED, Plan, Progress, Properties, PropertyReport, Pruned, Reductions, Request, Search, SearchOptions, SearchReport, Situation, Space, Story, Strategy, Surprise, Threads, UNREPAIRED, Visit, VisitAwake, Visited, WAIT_MS, Way, Worlds, add_second_client, after, begin, goal_of, hunt, hunts, is_endless, minimise, open, options, run_along, run_caveats, run_of, search_caveats, search_report, searchable, spec, tell, tell_with, with_cycles, worlds_after}; };
     const _: () = { use consensus_playground::healing::{PROGRESS_MS, repairs, repairs_of_all}; };
     const _: () = { use consensus_playground::history::promise::{judge_promise}; };
-    const _: () = { use consensus_playground::history::{Completion, History, OperationRecord, Staleness, can_judge, from_run, judge_is_ready, judge_run, promise, set_judge, staleness}; };
-    const _: () = { use consensus_playground::history_files::{AnomalyView, BYTES_MAX, Bar, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, JudgedFile, Judging, LABEL_MAX, Layout, Left, ModelView, Models, OPERATIONS_MAX, OrderView, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Subject, Told, VerdictView, anomaly, client_name, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write}; };
+    const _: () = { use consensus_playground::history::{Completion, History, OperationRecord, Staleness, can_judge, from_run, from_world, judge_is_ready, judge_run, promise, set_judge, staleness}; };
+    const _: () = { use consensus_playground::history_files::{AnomalyView, Answered, BYTES_MAX, Bar, Checker, CycleView, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, HistoryFile, JudgedFile, Judging, LABEL_MAX, Layout, Left, LevelView, ModelView, Models, OPERATIONS_MAX, OrderView, Overview, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Strongest, Subject, Told, VerdictView, anomaly, client_name, escaped, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write}; };
     const _: () = { use consensus_playground::ids::{CLIENTS_MAX, ClientId, Endpoint, MessageId, NODES_MAX, NodeId, NodeSet, OperationId, RuleId, RuleSet, TimerId}; };
     const _: () = { use consensus_playground::lazy_modules::{Missing, NO_JUDGE, ask_for_judge, is_loaded, set_loaded, take_missing}; };
     const _: () = { use consensus_playground::loaded::{Missing, NO_JUDGE, ask_for_judge, is_loaded, judge_is_ready, set_loaded, take_missing}; };
@@ -27,23 +30,28 @@ mod paths {
     const _: () = { use consensus_playground::model::action::{ACTION_FORMS, Action, ActionCode, ActionForm, ActionKind, Input, Inputs}; };
     const _: () = { use consensus_playground::model::budget::{Budget, MOST, Surprise}; };
     const _: () = { use consensus_playground::model::card::{CARD_CELLS_MAX, Card, Tally}; };
+    const _: () = { use consensus_playground::model::caveat::{Caveat}; };
+    const _: () = { use consensus_playground::model::command::{Command, OUTCOMES_MAX}; };
+    const _: () = { use consensus_playground::model::figure::{Figure}; };
     const _: () = { use consensus_playground::model::history::{Completion, History, OperationRecord}; };
     const _: () = { use consensus_playground::model::ids::{CLIENTS_MAX, ClientId, Endpoint, MessageId, NODES_MAX, NodeId, NodeSet, OperationId, RuleId, RuleSet, TimerId}; };
     const _: () = { use consensus_playground::model::initial_data::{Owner, Past, Remembered}; };
+    const _: () = { use consensus_playground::model::lanes::{LaneAdditions}; };
     const _: () = { use consensus_playground::model::operation::{AMOUNT_MAX, APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, OPERATION_KINDS, Operation, OperationKind, Outcome, PROPOSE, PUT, STAMP, TEXT_BYTES_MAX, TRANSFER, Text, UNLOCK}; };
     const _: () = { use consensus_playground::model::phrase::{Phrase, Say}; };
     const _: () = { use consensus_playground::model::request::{Answer, Execution, Reply, Request, SESSION_BEFORE_THE_RUN}; };
     const _: () = { use consensus_playground::model::view::{Field, Formula, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, Meter, NodeView, Quorum, Shape, WholeLog, larger_than_cluster}; };
-    const _: () = { use consensus_playground::model::{action, budget, card, history, ids, initial_data, operation, phrase, request, view}; };
+    const _: () = { use consensus_playground::model::{action, budget, card, caveat, command, figure, history, ids, initial_data, lanes, operation, phrase, request, view}; };
     const _: () = { use consensus_playground::operation::{AMOUNT_MAX, APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, OPERATION_KINDS, Operation, OperationKind, Outcome, PROPOSE, PUT, STAMP, TEXT_BYTES_MAX, TRANSFER, Text, UNLOCK}; };
     const _: () = { use consensus_playground::page::qr::{modules}; };
     const _: () = { use consensus_playground::page::session::{About, ActionRequest, BranchView, CheckState, ClientFrame, CursorView, ExpectationView, Inspection, LabelView, LanguageWords, LastFrame, LastView, MetricsView, MissedView, NextView, NodeFrame, NoteView, OpenFrame, OperationView, PreventionView, ProtocolText, RuleState, Session, SessionError, SettingValue, TextProblem, TimerFrame, TradeoffView, ViolationView, WorkloadView, protocol_text, shipped_text}; };
     const _: () = { use consensus_playground::page::{qr, session}; };
     const _: () = { use consensus_playground::past::{Owner, Past, Remembered}; };
     const _: () = { use consensus_playground::protocol::symmetry::{Renaming, Symmetry}; };
-    const _: () = { use consensus_playground::protocol::{Answer, Cluster, CommandKind, Context, Definition, Execution, Fault, Invariant, MessageKind, Name, Protocol, Reply, Request, Rule, SESSION_BEFORE_THE_RUN, Setting, SettingRange, Sheet, Source, TimerKind, Tone, symmetry}; };
+    const _: () = { use consensus_playground::protocol::tolerance::{FaultKind, Tolerance}; };
+    const _: () = { use consensus_playground::protocol::{Answer, ChoiceMade, Cluster, CommandKind, Context, Definition, Execution, Fault, Invariant, MessageKind, Name, Protocol, Reply, Request, Rule, SESSION_BEFORE_THE_RUN, Setting, SettingRange, Sheet, Source, TimerKind, Tone, symmetry, tolerance}; };
     const _: () = { use consensus_playground::protocols::abd::{Abd, Disk, Ghost, Known, Message, Node, Operation, Phase, Put, RETRANSMIT, Round, Tag, Version}; };
-    const _: () = { use consensus_playground::protocols::bank::{COORDINATOR, Ghost, INVARIANTS, NODES_RANGE, OPERATIONS, PARTICIPANTS_ALL, Reads, Record, Refusal, Register, Shard, State, Tx, Vote, Write, accounts_of, activity, amount_of, cells, disk_view, fact, is_same, is_sound, parse_accounts, participants, participants_of_a_transfer, place_of, refuses, remembered, reply_all, shard_of, tx_list, whole_log}; };
+    const _: () = { use consensus_playground::protocols::bank::{COORDINATOR, Ghost, INVARIANTS, NODES_RANGE, OPERATIONS, PARTICIPANTS_ALL, Reads, Record, Refusal, Register, Shard, State, Tx, Vote, Write, accounts_of, activity, amount_of, cells, coordinator_activity, disk_view, fact, is_same, is_sound, parse_accounts, participants, participants_of_a_transfer, place_of, refuses, remembered, reply_all, shard_of, tx_list, whole_log}; };
     const _: () = { use consensus_playground::protocols::gossip::{Content, Disk, Ghost, Gossip, Items, Message, Node, ROUND, RUMOR, Rumor, Stamp, Version, Written}; };
     const _: () = { use consensus_playground::protocols::multi_paxos::{Ballot, Candidate, Command, Disk, ELECTION, Ghost, HEARTBEAT, Leader, Message, MultiPaxos, Node, Proposal, Pvalue, Quorums, Role, Slots}; };
     const _: () = { use consensus_playground::protocols::paxos::{Attempt, Ballot, Disk, Ghost, Message, Node, Paxos, Proposal, RETRY, Sizes}; };
@@ -56,33 +64,124 @@ mod paths {
     const _: () = { use consensus_playground::protocols::three_phase_commit::{Disk, Ghost, IN_DOUBT, Message, Node, Quorums, ThreePhaseCommit, VOTES, Voting}; };
     const _: () = { use consensus_playground::protocols::total_order::{Cast, CastId, Collector, Disk, Entry, Ghost, HEARTBEAT, Log, Message, Node, RETRANSMIT, Recovery, Role, SUSPECT, Told, TotalOrder}; };
     const _: () = { use consensus_playground::protocols::two_phase_commit::{Disk, Ghost, IN_DOUBT, Message, Node, REPEAT, TwoPhaseCommit, VOTES, Voting}; };
-    const _: () = { use consensus_playground::protocols::written::{Code, Disk, Message, Node, Written}; };
-    const _: () = { use consensus_playground::protocols::{Entry, REGISTRY, WRITTEN, abd, bank, find, gossip, multi_paxos, paxos, paxos_commit, primary_backup, quorum, raft, shared_memory, store, three_phase_commit, total_order, two_phase_commit, written}; };
+    const _: () = { use consensus_playground::protocols::wasm::{BUILT_IN, FILE_BYTES_MAX, ID, add_module}; };
+    const _: () = { use consensus_playground::protocols::written::{Code, DESIGNS, Disk, EXAMPLES, Message, Node, UNLISTED, Written, faults}; };
+    const _: () = { use consensus_playground::protocols::{Entry, REGISTRY, WRITTEN, abd, bank, find, gossip, multi_paxos, paxos, paxos_commit, primary_backup, quorum, raft, shared_memory, store, three_phase_commit, total_order, two_phase_commit, wasm, written}; };
     const _: () = { use consensus_playground::qr::{modules}; };
     const _: () = { use consensus_playground::renaming::{Renaming, Symmetry}; };
     const _: () = { use consensus_playground::scenario::bounds::{ACTIONS_MAX, LINK_CHARS_MAX, STEPS_MAX, STEP_ACTIONS_MAX, TEXT_BYTES_MAX, WORDS_BYTES_MAX}; };
     const _: () = { use consensus_playground::scenario::expect::{Expectation, check, leader, status_word}; };
     const _: () = { use consensus_playground::scenario::link::{Link, LinkError, Recorded, decode, encode, from_query, to_query}; };
     const _: () = { use consensus_playground::scenario::presets::{Preset, all, find, folder}; };
-    const _: () = { use consensus_playground::scenario::program::{read}; };
+    const _: () = { use consensus_playground::scenario::program::{all_errors, read}; };
     const _: () = { use consensus_playground::scenario::run::{Driver, StepError, matching, selector_of, step, verb_on}; };
     const _: () = { use consensus_playground::scenario::text::{parse, parse_with_lines, print, print_network, print_step}; };
-    const _: () = { use consensus_playground::scenario::transcript::{Report, play, report}; };
+    const _: () = { use consensus_playground::scenario::transcript::{Report, excerpt, play, report, report_with_end}; };
     const _: () = { use consensus_playground::scenario::{Expectation, Language, MessageVerb, Pace, Scenario, Selector, Step, TextError, Words, bounds, default_config, expect, link, presets, print_network_of, print_workload, program, run, text, transcript, transfer}; };
     const _: () = { use consensus_playground::session::{About, ActionRequest, BranchView, CheckState, ClientFrame, CursorView, ExpectationView, Inspection, LabelView, LanguageWords, LastFrame, LastView, MetricsView, MissedView, NextView, NodeFrame, NoteView, OpenFrame, OperationView, PreventionView, ProtocolText, RuleState, Session, SessionError, SettingValue, TextProblem, TimerFrame, TradeoffView, ViolationView, WorkloadView, protocol_text, shipped_text}; };
     const _: () = { use consensus_playground::shared::{Shared}; };
     const _: () = { use consensus_playground::sorted::{Entry, Iter, SortedMap, SortedSet}; };
     const _: () = { use consensus_playground::store::{STORE_OPERATIONS, Sessions, Store}; };
-    const _: () = { use consensus_playground::sweep::{SweepRun, sweep_seed, sweep_seed_of}; };
+    const _: () = { use consensus_playground::sweep::{Sweep, SweepRun, sweep_seed, sweep_seed_of}; };
     const _: () = { use consensus_playground::timeline::{BRANCHES_MAX, Branch, BranchId, EventRecord, ExpectationResult, Moment, Note, OpenError, Prevention, Timeline}; };
     const _: () = { use consensus_playground::tradeoff::{Tradeoff, tradeoff}; };
     const _: () = { use consensus_playground::view::{Field, Formula, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, Meter, NodeView, Quorum, Shape, WholeLog, larger_than_cluster}; };
+    const _: () = { use consensus_playground::why::picture::{Column, Picture, Target, draw, svg}; };
+    const _: () = { use consensus_playground::why::report::{Distance, Escape, Event, Events, Jump, Message, MissingRule, Report, RunReport, Share}; };
+    const _: () = { use consensus_playground::why::{Analysis, Escape, Events, FUTURES_MAX, Options, Report, RunReport, STEPS_MAX, picture, report, violated_property}; };
     const _: () = { use consensus_playground::workload::{WORKLOADS, Workload, carried, find}; };
-    const _: () = { use consensus_playground::world::bounds::{CLOCK_MS_MAX, MESSAGES_MAX, OPERATIONS_MAX, RATE_PERMILLE_MAX, RECEIVER_MESSAGES_MAX, SPAN_MS_MAX}; };
+    const _: () = { use consensus_playground::world::bounds::{ACTION_WORK_MAX, CLOCK_MS_MAX, MESSAGES_MAX, OPERATIONS_MAX, RATE_PERMILLE_MAX, RECEIVER_MESSAGES_MAX, RUN_VALUES_MAX, RUN_WORK_MAX, SPAN_MS_MAX}; };
     const _: () = { use consensus_playground::world::repair::{PROGRESS_MS, repairs, repairs_of_all}; };
     const _: () = { use consensus_playground::world::workload::{WORKLOADS, Workload, carried, find}; };
-    const _: () = { use consensus_playground::world::{ArmedTimer, Client, ClientConditions, ClientInfo, Clock, ClockConditions, Config, LastAction, LinkConditions, MessageInfo, OpenOperation, REPLY_KIND, REQUEST_KIND, Refusal, Schedule, SetupError, Status, TimerInfo, Violation, WorkloadConditions, World, bounds, kind_name, kind_of_name, repair, workload}; };
-    const _: () = { use consensus_playground::{action, budget, consistency, course, experiments, explore, healing, history, history_files, ids, lazy_modules, loaded, mix, model, operation, page, past, protocol, protocols, qr, renaming, scenario, session, shared, sorted, store, sweep, timeline, tradeoff, view, workload, world}; };
+    const _: () = { use consensus_playground::world::{ArmedTimer, Client, ClientConditions, ClientInfo, Clock, ClockConditions, Config, Coverage, LastAction, LinkConditions, MessageInfo, OpenOperation, REPLY_KIND, REQUEST_KIND, Refusal, Schedule, SetupError, Status, TimerInfo, Violation, WorkloadConditions, World, bounds, kind_name, kind_of_name, repair, workload}; };
+    const _: () = { use consensus_playground::{action, api, budget, consistency, course, experiments, explore, healing, history, history_files, ids, lazy_modules, loaded, mix, model, operation, page, past, protocol, protocols, qr, renaming, scenario, session, shared, sorted, store, sweep, timeline, tradeoff, view, why, workload, world}; };
+}
+
+mod in_api {
+    use crate::frozen::has_type;
+    use consensus_playground::api::{Counterexample, Error, ErrorKind, Run, Search, SearchEnd, SearchResult, SweepResult, Verdict, Violation, check_history};
+    use consensus_playground::explore::{SearchReport};
+    use consensus_playground::model::caveat::{Caveat};
+    use consensus_playground::model::view::{NodeView};
+    use consensus_playground::protocol::{Protocol};
+    use std::fmt::{Debug, Display};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn Counterexample_shape(value: &Counterexample) { let Counterexample { .. } = value; }
+    fn Counterexample_traits(value: Counterexample) -> impl Clone + Debug + Send + Sync + Unpin { value }
+    fn Counterexample_reason<'this>(a0: &'this Counterexample) -> &'this str { <Counterexample>::reason(a0) }
+    fn Counterexample_run<'this>(a0: &'this Counterexample) -> &'this Run { <Counterexample>::run(a0) }
+    fn Counterexample_link(a0: &Counterexample) -> Result<String, Error> { <Counterexample>::link(a0) }
+    fn Error_shape(value: &Error) { let Error { .. } = value; }
+    fn Error_traits(value: Error) -> impl Clone + Debug + Display + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe + std::error::Error { value }
+    fn Error_kind(a0: &Error) -> ErrorKind { <Error>::kind(a0) }
+    fn Error_line(a0: &Error) -> Option<u32> { <Error>::line(a0) }
+    fn Error_column(a0: &Error) -> Option<u32> { <Error>::column(a0) }
+    fn ErrorKind_shape(value: &ErrorKind) { match value {
+        ErrorKind::Scenario => {}
+        ErrorKind::Step => {}
+        ErrorKind::Expectation => {}
+        ErrorKind::Link => {}
+        ErrorKind::Search => {}
+        ErrorKind::History => {}
+        ErrorKind::Protocol => {}
+        _ => {}
+    } }
+    fn ErrorKind_traits(value: ErrorKind) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Run_shape(value: &Run) { let Run { .. } = value; }
+    fn Run_traits(value: Run) -> impl Clone + Debug + Send + Sync + Unpin { value }
+    fn Run_check_history(a0: &Run, a1: &str) -> Result<Verdict, Error> { <Run>::check_history(a0, a1) }
+    fn Run_parse(a0: &str) -> Result<Run, Error> { <Run>::parse(a0) }
+    fn Run_parse_with<P: Protocol>(a0: &str) -> Result<Run, Error> { <Run>::parse_with::<P>(a0) }
+    fn Run_from_module(a0: &[u8]) -> Result<Run, Error> { <Run>::from_module(a0) }
+    fn Run_built_in(a0: &str) -> Result<Run, Error> { <Run>::built_in(a0) }
+    fn Run_from_link(a0: &str) -> Result<Run, Error> { <Run>::from_link(a0) }
+    fn Run_step(a0: &mut Run, a1: &str) -> Result<(), Error> { <Run>::step(a0, a1) }
+    fn Run_actions(a0: &Run) -> u64 { <Run>::actions(a0) }
+    fn Run_now_ms(a0: &Run) -> u64 { <Run>::now_ms(a0) }
+    fn Run_node(a0: &Run, a1: &str) -> Option<NodeView> { <Run>::node(a0, a1) }
+    fn Run_violations(a0: &Run) -> Vec<Violation> { <Run>::violations(a0) }
+    fn Run_warnings<'this>(a0: &'this Run) -> &'this [String] { <Run>::warnings(a0) }
+    fn Run_text(a0: &Run) -> String { <Run>::text(a0) }
+    fn Run_transcript(a0: &Run) -> String { <Run>::transcript(a0) }
+    fn Run_link(a0: &Run) -> Result<String, Error> { <Run>::link(a0) }
+    fn Run_explore<'this>(a0: &'this Run) -> Search<'this> { <Run>::explore(a0) }
+    fn Run_sweep(a0: &Run, a1: impl IntoIterator<Item = u64>) -> Result<SweepResult, Error> { <Run>::sweep(a0, a1) }
+    fn Search_shape<'a>(value: &Search<'a>) { let Search { .. } = value; }
+    fn Search_traits<'a>(value: Search<'a>) -> impl Clone + Debug + Send + Sync + Unpin { value }
+    fn Search_budget<'owner>(a0: Search<'owner>, a1: &str) -> Search<'owner> { <Search<'owner>>::budget(a0, a1) }
+    fn Search_max_states<'owner>(a0: Search<'owner>, a1: u32) -> Search<'owner> { <Search<'owner>>::max_states(a0, a1) }
+    fn Search_option<'owner>(a0: Search<'owner>, a1: &str, a2: &str) -> Search<'owner> { <Search<'owner>>::option(a0, a1, a2) }
+    fn Search_finish<'owner>(a0: Search<'owner>) -> Result<SearchResult, Error> { <Search<'owner>>::finish(a0) }
+    fn SearchEnd_shape(value: &SearchEnd) { match value {
+        SearchEnd::Found => {}
+        SearchEnd::Exhausted => {}
+        SearchEnd::LimitReached => {}
+        _ => {}
+    } }
+    fn SearchEnd_traits(value: SearchEnd) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn SearchResult_shape(value: &SearchResult) { let SearchResult { .. } = value; }
+    fn SearchResult_traits(value: SearchResult) -> impl Clone + Debug + Send + Sync + Unpin { value }
+    fn SearchResult_end(a0: &SearchResult) -> SearchEnd { <SearchResult>::end(a0) }
+    fn SearchResult_holds(a0: &SearchResult) -> bool { <SearchResult>::holds(a0) }
+    fn SearchResult_report<'this>(a0: &'this SearchResult) -> &'this SearchReport { <SearchResult>::report(a0) }
+    fn SearchResult_caveats<'this>(a0: &'this SearchResult) -> &'this [Caveat] { <SearchResult>::caveats(a0) }
+    fn SearchResult_counterexample<'this>(a0: &'this SearchResult) -> Option<&'this Counterexample> { <SearchResult>::counterexample(a0) }
+    fn SearchResult_violated<'this>(a0: &'this SearchResult) -> Option<&'this str> { <SearchResult>::violated(a0) }
+    fn SearchResult_states(a0: &SearchResult) -> u64 { <SearchResult>::states(a0) }
+    fn SearchResult_is_randomised(a0: &SearchResult) -> bool { <SearchResult>::is_randomised(a0) }
+    fn SearchResult_undecided_histories(a0: &SearchResult) -> u64 { <SearchResult>::undecided_histories(a0) }
+    fn SweepResult_shape(value: &SweepResult) { let SweepResult { failures, actions, answered, checked_histories, undecided_histories, caveats, .. } = value; has_type::<Vec<(u64, Counterexample)>>(failures); has_type::<u64>(actions); has_type::<u64>(answered); has_type::<u64>(checked_histories); has_type::<u64>(undecided_histories); has_type::<Vec<Caveat>>(caveats); }
+    fn SweepResult_traits(value: SweepResult) -> impl Clone + Debug + Default + Send + Sync + Unpin { value }
+    fn Verdict_shape(value: &Verdict) { match value {
+        Verdict::Holds => {}
+        Verdict::Violated { reason, lines, .. } => { has_type::<String>(reason); has_type::<Vec<u32>>(lines); }
+        Verdict::Undecided { reason, .. } => { has_type::<String>(reason); }
+        _ => {}
+    } }
+    fn Verdict_traits(value: Verdict) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Violation_shape(value: &Violation) { let Violation { invariant, reason, action, .. } = value; has_type::<String>(invariant); has_type::<String>(reason); has_type::<u64>(action); }
+    fn Violation_traits(value: Violation) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn check_history_call(a0: &str, a1: &str) -> Result<Verdict, Error> { check_history(a0, a1) }
 }
 
 mod in_course {
@@ -141,8 +240,9 @@ mod in_course {
 
 mod in_course_assignment {
     use crate::frozen::has_type;
-    use consensus_playground::course::assignment::{Assignment, Grade, Requirement, grade, is_task, read, review};
+    use consensus_playground::course::assignment::{Assignment, Grade, Refusal, Requirement, difference, grade, grade_handout, grade_with_doubt, is_task, outline, read, review, search};
     use consensus_playground::course::{Complaint, Words};
+    use consensus_playground::explore::{Exploration};
     use consensus_playground::scenario::{TextError};
     use serde::ser::{Serialize};
     use std::fmt::{Debug};
@@ -155,12 +255,27 @@ mod in_course_assignment {
         Grade::Undecided => {}
     } }
     fn Grade_traits(value: Grade) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Grade_of(a0: &dyn Exploration, a1: bool) -> (Grade, Option<String>) { <Grade>::of(a0, a1) }
+    fn Refusal_shape(value: &Refusal) { match value {
+        Refusal::Unreadable(f0) => { has_type::<TextError>(f0); }
+        Refusal::Changed(f0) => { has_type::<TextError>(f0); }
+        Refusal::Forbidden(f0) => { has_type::<TextError>(f0); }
+        _ => {}
+    } }
+    fn Refusal_traits(value: Refusal) -> impl Clone + Debug + Eq + From<TextError> + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Refusal_traits1(value: TextError) -> impl From<Refusal> { value }
     fn Requirement_shape(value: &Requirement) { let Requirement { line, is_goal, subject, request } = value; has_type::<u32>(line); has_type::<bool>(is_goal); has_type::<String>(subject); has_type::<Vec<String>>(request); }
     fn Requirement_traits(value: Requirement) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Requirement_name(a0: &Requirement) -> String { <Requirement>::name(a0) }
+    fn difference_call<'a>(a0: &str, a1: &'a str) -> Option<(u32, Option<&'a str>)> { difference(a0, a1) }
     fn grade_call(a0: &Assignment, a1: &Requirement) -> Result<Grade, TextError> { grade(a0, a1) }
+    fn grade_handout_call(a0: &Assignment) -> Option<Grade> { grade_handout(a0) }
+    fn grade_with_doubt_call(a0: &Assignment, a1: &Requirement) -> Result<(Grade, Option<String>), TextError> { grade_with_doubt(a0, a1) }
     fn is_task_call(a0: &str) -> bool { is_task(a0) }
+    fn outline_call(a0: &str) -> Result<String, Refusal> { outline(a0) }
     fn read_call(a0: &str) -> Result<Assignment, TextError> { read(a0) }
     fn review_call(a0: &Assignment) -> Result<Vec<Complaint>, TextError> { review(a0) }
+    fn search_call(a0: &Assignment, a1: &Requirement) -> Result<Box<dyn Exploration>, TextError> { search(a0, a1) }
 }
 
 mod in_course_bounds {
@@ -178,6 +293,13 @@ mod in_course_shipped {
     use include_dir::{Dir};
     fn chapters_call() -> Vec<(&'static str, &'static str)> { chapters() }
     fn folder_call() -> &'static Dir<'static> { folder() }
+}
+
+mod in_experiments_actions {
+    use crate::frozen::has_type;
+    use consensus_playground::experiments::actions::{played_for};
+    use consensus_playground::scenario::{Scenario};
+    fn played_for_call(a0: Scenario, a1: u32) -> Scenario { played_for(a0, a1) }
 }
 
 mod in_experiments_partition_cost {
@@ -207,10 +329,16 @@ mod in_experiments_survey {
 
 mod in_experiments_sweep {
     use crate::frozen::has_type;
-    use consensus_playground::experiments::sweep::{SweepRun, sweep_seed, sweep_seed_of};
+    use consensus_playground::experiments::sweep::{Sweep, SweepRun, sweep_seed, sweep_seed_of};
+    use consensus_playground::model::caveat::{Caveat};
     use consensus_playground::model::ids::{RuleId};
     use consensus_playground::scenario::{Scenario};
     use std::fmt::{Debug};
+    fn Sweep_shape<'a>(value: &Sweep<'a>) { let Sweep { .. } = value; }
+    fn Sweep_traits<'a>(value: Sweep<'a>) -> impl Send + Sync + Unpin { value }
+    fn Sweep_new<'a>(a0: &'a Scenario, a1: &'a [RuleId]) -> Sweep<'a> { <Sweep<'a>>::new(a0, a1) }
+    fn Sweep_run<'a>(a0: &mut Sweep<'a>, a1: u64) -> Result<SweepRun, String> { <Sweep<'a>>::run(a0, a1) }
+    fn Sweep_caveats<'a>(a0: &Sweep<'a>) -> Vec<Caveat> { <Sweep<'a>>::caveats(a0) }
     fn SweepRun_shape(value: &SweepRun) { let SweepRun { seed, actions, answered, failure, scenario, judged, unjudged } = value; has_type::<u64>(seed); has_type::<u64>(actions); has_type::<usize>(answered); has_type::<Option<String>>(failure); has_type::<Option<Scenario>>(scenario); has_type::<u32>(judged); has_type::<Vec<&'static str>>(unjudged); }
     fn SweepRun_traits(value: SweepRun) -> impl Debug + Send + Sync + Unpin { value }
     fn sweep_seed_call(a0: u8, a1: u64, a2: &[RuleId]) -> Result<SweepRun, String> { sweep_seed(a0, a1, a2) }
@@ -219,15 +347,17 @@ mod in_experiments_sweep {
 
 mod in_explore {
     use crate::frozen::has_type;
-    use consensus_playground::explore::{ANSWERED, After, Breadth, CONVERGED, Caption, Counts, Exploration, ExplorationView, Finding, FoundRun, Goal, Hints, Hunt, Limits, Move, OFFERS_MAX, PRUNED, Plan, Progress, Properties, Pruned, Reductions, Request, Search, SearchOptions, Situation, Space, Story, Strategy, Threads, UNREPAIRED, Visit, VisitAwake, Visited, WAIT_MS, Way, Worlds, after, begin, goal_of, hunt, hunts, minimise, open, options, run_along, run_of, searchable, tell, tell_with, worlds_after};
+    use consensus_playground::explore::{ANSWERED, After, Breadth, CONVERGED, Caption, Counts, Evidence, Exploration, ExplorationView, Finding, FoundRun, Goal, HandlerReport, Hints, Hunt, Limits, Move, OFFERS_MAX, PRUNED, Plan, Progress, Properties, PropertyReport, Pruned, Reductions, Request, Search, SearchOptions, SearchReport, Situation, Space, Story, Strategy, Threads, UNREPAIRED, Visit, VisitAwake, Visited, WAIT_MS, Way, Worlds, add_second_client, after, begin, goal_of, hunt, hunts, is_endless, minimise, open, options, run_along, run_caveats, run_of, search_caveats, search_report, searchable, tell, tell_with, with_cycles, worlds_after};
     use consensus_playground::model::action::{Action, ActionKind};
     use consensus_playground::model::budget::{Budget};
+    use consensus_playground::model::caveat::{Caveat};
     use consensus_playground::model::ids::{ClientId, NodeId};
     use consensus_playground::model::operation::{Operation};
     use consensus_playground::protocol::{Sheet};
     use consensus_playground::scenario::expect::{Expectation};
     use consensus_playground::scenario::{Language, Scenario};
-    use consensus_playground::world::{Refusal, World};
+    use consensus_playground::world::{Refusal, Violation, World};
+    use serde::de::{Deserialize};
     use serde::ser::{Serialize};
     use std::fmt::{Debug};
     use std::hash::{Hash};
@@ -256,12 +386,27 @@ mod in_explore {
     fn Counts_shape(value: &Counts) { let Counts { distinct, generated, depth, frontier, frontier_max, pruned, table_bytes } = value; has_type::<u64>(distinct); has_type::<u64>(generated); has_type::<u32>(depth); has_type::<u64>(frontier); has_type::<u64>(frontier_max); has_type::<Pruned>(pruned); has_type::<u64>(table_bytes); }
     fn Counts_traits(value: Counts) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Counts_expected_collisions_millionths(a0: &Counts) -> u64 { <Counts>::expected_collisions_millionths(a0) }
+    fn Evidence_shape(value: &Evidence) { let Evidence { .. } = value; }
+    fn Evidence_traits(value: Evidence) -> impl Clone + Debug + Default + Send + Serialize + Sync + Unpin { value }
+    fn Evidence_traits1<'de>(value: Evidence) -> impl Deserialize<'de> { value }
+    fn Evidence_add(a0: &mut Evidence, a1: Evidence) { <Evidence>::add(a0, a1) }
+    fn Evidence_judged(a0: &Evidence) -> usize { <Evidence>::judged(a0) }
+    fn Evidence_undecided<'this>(a0: &'this Evidence) -> impl Iterator<Item = &'this str> { <Evidence>::undecided(a0) }
     struct ExplorationRequired<T>(T);
-    impl<Any> Exploration for ExplorationRequired<(Any,)> {
+    impl<OwnMarker> Exploration for ExplorationRequired<(OwnMarker,)> {
         fn advance(self: &mut Self, _: u64) -> Progress { unreachable!() }
         fn view(self: &Self) -> ExplorationView { unreachable!() }
         fn run(self: &Self) -> Result<Option<FoundRun>, String> { unreachable!() }
         fn scenario(self: &Self) -> &Scenario { unreachable!() }
+    }
+    struct ExplorationWhole<T>(T);
+    impl<OwnMarker> Exploration for ExplorationWhole<(OwnMarker,)> {
+        fn advance(self: &mut Self, _: u64) -> Progress { unreachable!() }
+        fn view(self: &Self) -> ExplorationView { unreachable!() }
+        fn run(self: &Self) -> Result<Option<FoundRun>, String> { unreachable!() }
+        fn scenario(self: &Self) -> &Scenario { unreachable!() }
+        fn caveats(self: &Self) -> Vec<Caveat> { unreachable!() }
+        fn report(self: &Self) -> Option<SearchReport> { unreachable!() }
     }
     fn Exploration_object(_: &dyn Exploration) {}
     fn ExplorationView_shape(value: &ExplorationView) { let ExplorationView { progress, distinct, generated, depth, frontier, table_bytes, pruned, collisions_millionths, budget, search, judged, property, why } = value; has_type::<&'static str>(progress); has_type::<u64>(distinct); has_type::<u64>(generated); has_type::<u32>(depth); has_type::<u64>(frontier); has_type::<u64>(table_bytes); has_type::<Vec<u64>>(pruned); has_type::<u64>(collisions_millionths); has_type::<String>(budget); has_type::<&'static str>(search); has_type::<(u64, u64)>(judged); has_type::<Option<String>>(property); has_type::<Option<String>>(why); }
@@ -273,6 +418,7 @@ mod in_explore {
     fn Finding_traits(value: Finding) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn FoundRun_shape(value: &FoundRun) { let FoundRun { actions, finding, goal } = value; has_type::<Vec<Action>>(actions); has_type::<Finding>(finding); has_type::<Vec<Goal>>(goal); }
     fn FoundRun_traits(value: FoundRun) -> impl Clone + Debug + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn FoundRun_loop_start(a0: &FoundRun) -> Option<usize> { <FoundRun>::loop_start(a0) }
     fn Goal_shape(value: &Goal) { match value {
         Goal::Expect(f0) => { has_type::<Expectation>(f0); }
         Goal::Leaders(f0) => { has_type::<u16>(f0); }
@@ -280,8 +426,10 @@ mod in_explore {
     } }
     fn Goal_traits(value: Goal) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Goal_is_reached(a0: &Goal, a1: &World) -> bool { <Goal>::is_reached(a0, a1) }
+    fn HandlerReport_shape(value: &HandlerReport) { let HandlerReport { name, line, count, .. } = value; has_type::<String>(name); has_type::<u32>(line); has_type::<u64>(count); }
+    fn HandlerReport_traits(value: HandlerReport) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     struct HintsRequired<T>(T);
-    impl<Any> Hints for HintsRequired<(Any,)> where Self: Space {
+    impl<OwnMarker> Hints for HintsRequired<(OwnMarker,)> where Self: Space {
         fn names(self: &Self, _: &Self::Step) -> [u64; 2] { unreachable!() }
         fn nearness(self: &Self, _: &Self::State) -> Option<u32> { unreachable!() }
         fn is_forbidden(self: &Self, _: &Self::State) -> bool { unreachable!() }
@@ -324,9 +472,12 @@ mod in_explore {
     fn Properties_traits(value: Properties) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Properties_USUAL() { has_type::<Properties>(&<Properties>::USUAL); }
     fn Properties_NONE() { has_type::<Properties>(&<Properties>::NONE); }
+    fn Properties_names(a0: Properties) -> impl Iterator<Item = &'static str> { <Properties>::names(a0) }
     fn Properties_words() -> impl Iterator<Item = &'static str> { <Properties>::words() }
     fn Properties_add(a0: &mut Properties, a1: &str) -> bool { <Properties>::add(a0, a1) }
     fn Properties_has_models(a0: &Properties) -> bool { <Properties>::has_models(a0) }
+    fn PropertyReport_shape(value: &PropertyReport) { let PropertyReport { name, kind, text, line, verdict, .. } = value; has_type::<String>(name); has_type::<&'static str>(kind); has_type::<String>(text); has_type::<u32>(line); has_type::<&'static str>(verdict); }
+    fn PropertyReport_traits(value: PropertyReport) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn Pruned_shape(value: &Pruned) { let Pruned { dead, idle, equal, reordered, budget, depth } = value; has_type::<u64>(dead); has_type::<u64>(idle); has_type::<u64>(equal); has_type::<u64>(reordered); has_type::<u64>(budget); has_type::<u64>(depth); }
     fn Pruned_traits(value: Pruned) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Pruned_add(a0: &mut Pruned, a1: Pruned) { <Pruned>::add(a0, a1) }
@@ -343,7 +494,7 @@ mod in_explore {
     fn Request_parse(a0: &Scenario, a1: &str) -> Result<Request, String> { <Request>::parse(a0, a1) }
     fn Request_set(a0: &mut Request, a1: &Scenario, a2: &str, a3: &str) -> Result<(), String> { <Request>::set(a0, a1, a2, a3) }
     struct SearchRequired<T>(T);
-    impl<S: Space, Any> Search<S> for SearchRequired<(Any,)> {
+    impl<S: Space, OwnMarker> Search<S> for SearchRequired<(OwnMarker,)> {
         fn go_on(self: &mut Self) { unreachable!() }
         fn progress(self: &Self) -> Progress { unreachable!() }
         fn space(self: &Self) -> &S { unreachable!() }
@@ -352,7 +503,7 @@ mod in_explore {
         fn run(self: &Self) -> Option<(S::State, Vec<S::Step>)> { unreachable!() }
     }
     struct SearchWhole<T>(T);
-    impl<S: Space, Any> Search<S> for SearchWhole<(Any,)> {
+    impl<S: Space, OwnMarker> Search<S> for SearchWhole<(OwnMarker,)> {
         fn go_on(self: &mut Self) { unreachable!() }
         fn advance(self: &mut Self, _: u64) -> Progress { unreachable!() }
         fn progress(self: &Self) -> Progress { unreachable!() }
@@ -364,13 +515,16 @@ mod in_explore {
     fn Search_object<S: Space>(_: &dyn Search<S>) {}
     fn SearchOptions_shape(value: &SearchOptions) { let SearchOptions { budget, offers, timers, wait_ms, seed, states, searches, properties, reductions, unusual } = value; has_type::<Vec<(&'static str, u8)>>(budget); has_type::<Vec<String>>(offers); has_type::<Vec<&'static str>>(timers); has_type::<u32>(wait_ms); has_type::<u64>(seed); has_type::<u64>(states); has_type::<[&'static str; 6]>(searches); has_type::<Vec<&'static str>>(properties); has_type::<&'static [&'static str]>(reductions); has_type::<Vec<&'static str>>(unusual); }
     fn SearchOptions_traits(value: SearchOptions) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn SearchReport_shape(value: &SearchReport) { let SearchReport { properties, assumptions, not_tried, budget, absent_kinds, budget_sentences, handlers, unreached_lines, is_sampled, .. } = value; has_type::<Vec<PropertyReport>>(properties); has_type::<Vec<String>>(assumptions); has_type::<Vec<String>>(not_tried); has_type::<Vec<(&'static str, u8)>>(budget); has_type::<Vec<&'static str>>(absent_kinds); has_type::<Vec<String>>(budget_sentences); has_type::<Vec<HandlerReport>>(handlers); has_type::<Vec<u32>>(unreached_lines); has_type::<bool>(is_sampled); }
+    fn SearchReport_traits(value: SearchReport) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn SearchReport_unreached<'a>(a0: &SearchReport, a1: &'a [Caveat]) -> Vec<&'a Caveat> { <SearchReport>::unreached(a0, a1) }
     fn Situation_shape(value: &Situation) { let Situation { .. } = value; }
     fn Situation_traits(value: Situation) -> impl Clone + Send + Sync + Unpin { value }
     fn Situation_left(a0: &Situation) -> Budget { <Situation>::left(a0) }
     fn Situation_called(a0: &Situation) -> u32 { <Situation>::called(a0) }
     fn Situation_world(a0: &Situation) -> World { <Situation>::world(a0) }
     struct SpaceRequired<T>(T);
-    impl<OwnState: Clone, OwnStep: Clone + Debug, Any> Space for SpaceRequired<(OwnState, OwnStep, Any,)> {
+    impl<OwnState: Clone, OwnStep: Clone + Debug, OwnMarker> Space for SpaceRequired<(OwnState, OwnStep, OwnMarker,)> {
         type State = OwnState;
         type Step = OwnStep;
         fn initial(self: &Self) -> Vec<Self::State> { unreachable!() }
@@ -379,12 +533,14 @@ mod in_explore {
         fn finding(self: &Self, _: &Self::State) -> Option<Finding> { unreachable!() }
     }
     struct SpaceWhole<T>(T);
-    impl<OwnState: Clone, OwnStep: Clone + Debug, Any> Space for SpaceWhole<(OwnState, OwnStep, Any,)> {
+    impl<OwnState: Clone, OwnStep: Clone + Debug, OwnMarker> Space for SpaceWhole<(OwnState, OwnStep, OwnMarker,)> {
         type State = OwnState;
         type Step = OwnStep;
         fn initial(self: &Self) -> Vec<Self::State> { unreachable!() }
         fn successors(self: &Self, _: &Self::State, _: Visit<'_, Self>) -> Pruned { unreachable!() }
         fn awake(self: &Self, _: &Self::State, _: &[u64], _: VisitAwake<'_, Self>) -> Pruned { unreachable!() }
+        fn set_counting(self: &Self, _: bool) { unreachable!() }
+        fn prefetch(self: &Self, _: &[(u64, Self::State)]) { unreachable!() }
         fn fingerprint(self: &Self, _: &Self::State) -> u64 { unreachable!() }
         fn finding(self: &Self, _: &Self::State) -> Option<Finding> { unreachable!() }
     }
@@ -430,26 +586,35 @@ mod in_explore {
     fn Way_traits(value: Way) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Worlds_shape(value: &Worlds) { let Worlds { .. } = value; }
     fn Worlds_traits(value: Worlds) -> impl Hints + Send + Space<State = Situation, Step = Move> + Sync + Unpin { value }
+    fn Worlds_actions(a0: &Worlds, a1: &[Move]) -> Option<Vec<Action>> { <Worlds>::actions(a0, a1) }
     fn Worlds_new(a0: World, a1: Plan) -> Worlds { <Worlds>::new(a0, a1) }
     fn Worlds_origin<'this>(a0: &'this Worlds) -> &'this World { <Worlds>::origin(a0) }
     fn Worlds_plan<'this>(a0: &'this Worlds) -> &'this Plan { <Worlds>::plan(a0) }
-    fn Worlds_actions(a0: &Worlds, a1: &[Move]) -> Option<Vec<Action>> { <Worlds>::actions(a0, a1) }
+    fn Worlds_liveness_evidence(a0: &Worlds) -> Evidence { <Worlds>::liveness_evidence(a0) }
     fn Worlds_judged(a0: &Worlds) -> (u64, u64, Option<String>) { <Worlds>::judged(a0) }
     fn Worlds_judged_histories(a0: &Worlds) -> Vec<(u64, Option<String>)> { <Worlds>::judged_histories(a0) }
+    fn Worlds_evidence(a0: &Worlds) -> Evidence { <Worlds>::evidence(a0) }
+    fn Worlds_ignored<'this>(a0: &'this Worlds) -> &'this [Violation] { <Worlds>::ignored(a0) }
     fn Worlds_finding_in(a0: &Worlds, a1: &World) -> Option<Finding> { <Worlds>::finding_in(a0, a1) }
+    fn add_second_client_call(a0: &mut Scenario) { add_second_client(a0) }
     fn after_call(a0: &World, a1: ActionKind) -> Result<After, Refusal> { after(a0, a1) }
     fn begin_call<S: Hints + 'static>(a0: S, a1: Way, a2: Limits) -> Box<dyn Search<S>> { begin::<S>(a0, a1, a2) }
     fn goal_of_call(a0: &str, a1: &Scenario) -> Result<Goal, String> { goal_of(a0, a1) }
     fn hunt_call(a0: &str, a1: &str) -> Result<Option<Hunt<'static>>, String> { hunt(a0, a1) }
     fn hunts_call() -> Result<Vec<Hunt<'static>>, String> { hunts() }
+    fn is_endless_call(a0: &Worlds, a1: &Counts, a2: Limits) -> bool { is_endless(a0, a1, a2) }
     fn minimise_call(a0: &Worlds, a1: &[Action]) -> Vec<Action> { minimise(a0, a1) }
     fn open_call(a0: &Scenario, a1: &str) -> Result<Box<dyn Exploration>, String> { open(a0, a1) }
     fn options_call(a0: &Scenario) -> SearchOptions { options(a0) }
     fn run_along_call<S: Space>(a0: &S, a1: Vec<u64>) -> Option<(S::State, Vec<S::Step>)> { run_along::<S>(a0, a1) }
+    fn run_caveats_call(a0: &Worlds, a1: &FoundRun) -> Vec<Caveat> { run_caveats(a0, a1) }
     fn run_of_call(a0: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> { run_of(a0) }
+    fn search_caveats_call(a0: &Worlds, a1: &Evidence) -> Vec<Caveat> { search_caveats(a0, a1) }
+    fn search_report_call(a0: &Worlds, a1: &Evidence, a2: Progress, a3: Option<&Finding>) -> SearchReport { search_report(a0, a1, a2, a3) }
     fn searchable_call(a0: &Scenario) -> Scenario { searchable(a0) }
     fn tell_call(a0: &Scenario, a1: &FoundRun) -> Result<Story, String> { tell(a0, a1) }
     fn tell_with_call(a0: &Scenario, a1: &FoundRun, a2: Option<&Caption>) -> Result<Story, String> { tell_with(a0, a1, a2) }
+    fn with_cycles_call(a0: Box<dyn Search<Worlds>>, a1: Limits) -> Box<dyn Search<Worlds>> { with_cycles(a0, a1) }
     fn worlds_after_call(a0: &Scenario, a1: Plan) -> Result<Worlds, String> { worlds_after(a0, a1) }
 }
 
@@ -460,7 +625,7 @@ mod in_explore_spec {
     use std::fmt::{Debug};
     use std::panic::{RefUnwindSafe, UnwindSafe};
     struct ModelRequired<T>(T);
-    impl<Any> Model for ModelRequired<(Any,)> where Self: Sync {
+    impl<OwnMarker> Model for ModelRequired<(OwnMarker,)> where Self: Sync {
         fn initial(self: &Self) -> Packed { unreachable!() }
         fn actions(self: &Self, _: Packed, _: &mut dyn FnMut(String, Packed)) { unreachable!() }
         fn violated(self: &Self, _: Packed) -> Option<(&'static str, String)> { unreachable!() }
@@ -480,7 +645,7 @@ mod in_explore_spec {
 
 mod in_history {
     use crate::frozen::has_type;
-    use consensus_playground::history::{Staleness, can_judge, from_run, judge_is_ready, judge_run, set_judge, staleness};
+    use consensus_playground::history::{Staleness, can_judge, from_run, from_world, judge_is_ready, judge_run, set_judge, staleness};
     use consensus_playground::model::history::{OperationRecord};
     use consensus_playground::model::initial_data::{Past};
     use consensus_playground::world::{World};
@@ -491,6 +656,7 @@ mod in_history {
     fn Staleness_traits(value: Staleness) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn can_judge_call() -> bool { can_judge() }
     fn from_run_call(a0: &[OperationRecord], a1: &Past) -> Result<(History, Object), &'static str> { from_run(a0, a1) }
+    fn from_world_call(a0: &World) -> Result<(History, Object), &'static str> { from_world(a0) }
     fn judge_is_ready_call() -> Result<(), &'static str> { judge_is_ready() }
     fn judge_run_call(a0: &World, a1: Model) -> Result<Verdict, &'static str> { judge_run(a0, a1) }
     fn set_judge_call() { set_judge() }
@@ -686,6 +852,50 @@ mod in_model_card {
     fn Tally_traits(value: Tally) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
 }
 
+mod in_model_caveat {
+    use crate::frozen::has_type;
+    use consensus_playground::model::caveat::{Caveat};
+    use serde::ser::{Serialize};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn Caveat_shape(value: &Caveat) { let Caveat { kind, text, inconclusive, .. } = value; has_type::<&'static str>(kind); has_type::<String>(text); has_type::<bool>(inconclusive); }
+    fn Caveat_traits(value: Caveat) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+}
+
+mod in_model_command {
+    use crate::frozen::has_type;
+    use consensus_playground::model::action::{ActionKind};
+    use consensus_playground::model::command::{Command, OUTCOMES_MAX};
+    use consensus_playground::model::ids::{NodeId};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn Command_shape(value: &Command) { match value {
+        Command::About(f0, f1) => { has_type::<u8>(f0); has_type::<NodeId>(f1); }
+        Command::Plain(f0) => { has_type::<u8>(f0); }
+        Command::Action(f0) => { has_type::<u8>(f0); }
+        Command::Choice(f0) => { has_type::<u16>(f0); }
+        Command::InitialChoice(f0) => { has_type::<u16>(f0); }
+        Command::Loop => {}
+        _ => {}
+    } }
+    fn Command_traits(value: Command) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Command_new(a0: u8, a1: NodeId) -> Command { <Command>::new(a0, a1) }
+    fn Command_of(a0: &ActionKind) -> Option<Command> { <Command>::of(a0) }
+    fn Command_at(a0: Command, a1: NodeId) -> ActionKind { <Command>::at(a0, a1) }
+    fn Command_place(a0: Command) -> Option<u8> { <Command>::place(a0) }
+    const fn OUTCOMES_MAX_type() { has_type::<u16>(const { &OUTCOMES_MAX }); }
+}
+
+mod in_model_figure {
+    use crate::frozen::has_type;
+    use consensus_playground::model::figure::{Figure};
+    use serde::ser::{Serialize};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn Figure_shape(value: &Figure) { let Figure { .. } = value; }
+    fn Figure_traits(value: Figure) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+}
+
 mod in_model_history {
     use crate::frozen::has_type;
     use consensus_playground::model::history::{Completion, History, OperationRecord};
@@ -777,6 +987,15 @@ mod in_model_initial_data {
     fn Remembered_alone(a0: &Text, a1: Text) -> Remembered { <Remembered>::alone(a0, a1) }
 }
 
+mod in_model_lanes {
+    use crate::frozen::has_type;
+    use consensus_playground::model::lanes::{LaneAdditions};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn LaneAdditions_shape(value: &LaneAdditions) { let LaneAdditions { .. } = value; }
+    fn LaneAdditions_traits(value: LaneAdditions) -> impl Clone + Debug + Default + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+}
+
 mod in_model_operation {
     use crate::frozen::has_type;
     use consensus_playground::model::operation::{AMOUNT_MAX, APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, OPERATION_KINDS, Operation, OperationKind, Outcome, PROPOSE, PUT, STAMP, TEXT_BYTES_MAX, TRANSFER, Text, UNLOCK};
@@ -837,27 +1056,6 @@ mod in_model_operation {
     const fn TRANSFER_type() { has_type::<OperationKind>(const { &TRANSFER }); }
     fn Text_alias(value: &Text) { has_type::<Arc<str>>(value); }
     const fn UNLOCK_type() { has_type::<OperationKind>(const { &UNLOCK }); }
-}
-
-mod in_model_phrase {
-    use crate::frozen::has_type;
-    use consensus_playground::model::phrase::{Phrase, Say};
-    use serde::ser::{Serialize};
-    use std::fmt::{Debug, Display};
-    use std::panic::{RefUnwindSafe, UnwindSafe};
-    fn Phrase_shape(value: &Phrase) { match value {
-        Phrase::Plain(f0) => { has_type::<String>(f0); }
-        Phrase::Sentence { template, values } => { has_type::<&'static str>(template); has_type::<Vec<Phrase>>(values); }
-    } }
-    fn Phrase_traits(value: Phrase) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Say + Send + Serialize + Sync + Unpin + UnwindSafe { value }
-    fn Phrase_sentence(a0: &'static str, a1: &[&dyn Say]) -> Phrase { <Phrase>::sentence(a0, a1) }
-    fn Phrase_english(a0: &Phrase) -> String { <Phrase>::english(a0) }
-    struct SayRequired<T>(T);
-    impl<Any> Say for SayRequired<(Any,)> {
-        fn said(self: &Self) -> Phrase { unreachable!() }
-    }
-    fn Say_object(_: &dyn Say) {}
-    fn Say_traits<T: Display>(value: T) -> impl Say { value }
 }
 
 mod in_model_request {
@@ -934,18 +1132,18 @@ mod in_page_session {
     use crate::frozen::has_type;
     use consensus_playground::model::action::{ActionKind};
     use consensus_playground::model::card::{Card};
-    use consensus_playground::model::phrase::{Phrase};
     use consensus_playground::model::view::{Field, Formula, Meter, NodeView};
     use consensus_playground::page::session::{About, ActionRequest, BranchView, CheckState, ClientFrame, CursorView, ExpectationView, Inspection, LabelView, LanguageWords, LastFrame, LastView, MetricsView, MissedView, NextView, NodeFrame, NoteView, OpenFrame, OperationView, PreventionView, ProtocolText, RuleState, Session, SessionError, SettingValue, TextProblem, TimerFrame, TradeoffView, ViolationView, WorkloadView, protocol_text, shipped_text};
     use consensus_playground::protocol::{Name, Sheet};
     use consensus_playground::scenario::link::{LinkError};
-    use consensus_playground::scenario::{Pace};
+    use consensus_playground::scenario::{Pace, Scenario};
     use consensus_playground::timeline::{Timeline};
     use consensus_playground::world::{Refusal, Status};
     use serde::ser::{Serialize};
     use std::error::{Error};
     use std::fmt::{Debug, Display};
     use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::{Phrase};
     fn About_shape(value: &About) { let About { protocol, title, about, nodes, clients, seed, pace, open_at, network, workload, workloads, settings, rules_off } = value; has_type::<&'static str>(protocol); has_type::<LanguageWords>(title); has_type::<LanguageWords>(about); has_type::<u16>(nodes); has_type::<u8>(clients); has_type::<String>(seed); has_type::<Pace>(pace); has_type::<u64>(open_at); has_type::<String>(network); has_type::<Option<String>>(workload); has_type::<Vec<WorkloadView>>(workloads); has_type::<Vec<SettingValue>>(settings); has_type::<Vec<&'static str>>(rules_off); }
     fn About_traits(value: About) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn ActionRequest_shape(value: &ActionRequest) { let ActionRequest { word, message, node, timer, client, command, argument, amount, from, to, rule, on, operation } = value; has_type::<String>(word); has_type::<Option<u32>>(message); has_type::<Option<u32>>(node); has_type::<Option<u32>>(timer); has_type::<Option<u32>>(client); has_type::<Option<u32>>(command); has_type::<Option<u32>>(argument); has_type::<Option<u32>>(amount); has_type::<Vec<u32>>(from); has_type::<Vec<u32>>(to); has_type::<Option<String>>(rule); has_type::<bool>(on); has_type::<Option<String>>(operation); }
@@ -1001,16 +1199,18 @@ mod in_page_session {
     fn Session_tradeoff(a0: &Session, a1: u16) -> Result<TradeoffView, SessionError> { <Session>::tradeoff(a0, a1) }
     fn Session_changed(a0: &Session, a1: &str) -> Result<String, SessionError> { <Session>::changed(a0, a1) }
     fn Session_for_protocol(a0: &Session, a1: &str) -> Result<String, SessionError> { <Session>::for_protocol(a0, a1) }
+    fn Session_expectations(a0: &Session) -> Vec<ExpectationView> { <Session>::expectations(a0) }
+    fn Session_from_text(a0: &str) -> Result<Session, SessionError> { <Session>::from_text(a0) }
+    fn Session_from_link(a0: &str) -> Result<Session, SessionError> { <Session>::from_link(a0) }
+    fn Session_from_query(a0: &str) -> Result<Option<Session>, SessionError> { <Session>::from_query(a0) }
     fn Session_missed(a0: &Session) -> Vec<MissedView> { <Session>::missed(a0) }
     fn Session_preventions(a0: &Session, a1: &str) -> Vec<PreventionView> { <Session>::preventions(a0, a1) }
     fn Session_replay_with(a0: &mut Session, a1: &str, a2: u64) -> Result<(), SessionError> { <Session>::replay_with(a0, a1, a2) }
+    fn Session_branch_like(a0: &mut Session, a1: Scenario, a2: u64) -> Result<(), String> { <Session>::branch_like(a0, a1, a2) }
     fn Session_next(a0: &Session) -> Option<NextView> { <Session>::next(a0) }
     fn Session_program<'this>(a0: &'this Session) -> Option<&'this str> { <Session>::program(a0) }
     fn Session_snapshot_cut(a0: &Session) -> Vec<u32> { <Session>::snapshot_cut(a0) }
     fn Session_rewritten(a0: &Session, a1: &str) -> Result<Session, SessionError> { <Session>::rewritten(a0, a1) }
-    fn Session_from_text(a0: &str) -> Result<Session, SessionError> { <Session>::from_text(a0) }
-    fn Session_from_link(a0: &str) -> Result<Session, SessionError> { <Session>::from_link(a0) }
-    fn Session_from_query(a0: &str) -> Result<Option<Session>, SessionError> { <Session>::from_query(a0) }
     fn Session_timeline<'this>(a0: &'this Session) -> &'this Timeline { <Session>::timeline(a0) }
     fn Session_timeline_mut<'this>(a0: &'this mut Session) -> &'this mut Timeline { <Session>::timeline_mut(a0) }
     fn Session_divergence<'this>(a0: &'this Session) -> Option<&'this str> { <Session>::divergence(a0) }
@@ -1028,7 +1228,6 @@ mod in_page_session {
     fn Session_last(a0: &Session) -> LastView { <Session>::last(a0) }
     fn Session_rules(a0: &Session) -> Vec<RuleState> { <Session>::rules(a0) }
     fn Session_checks(a0: &Session) -> Vec<CheckState> { <Session>::checks(a0) }
-    fn Session_expectations(a0: &Session) -> Vec<ExpectationView> { <Session>::expectations(a0) }
     fn Session_notes(a0: &Session) -> Vec<NoteView> { <Session>::notes(a0) }
     fn Session_note(a0: &Session) -> Option<NoteView> { <Session>::note(a0) }
     fn Session_inspect(a0: &Session, a1: u16) -> Option<Inspection> { <Session>::inspect(a0, a1) }
@@ -1062,19 +1261,26 @@ mod in_page_session {
 mod in_protocol {
     use crate::frozen::has_type;
     use consensus_playground::model::card::{Card};
+    use consensus_playground::model::figure::{Figure};
     use consensus_playground::model::ids::{ClientId, NodeId, RuleId, RuleSet, TimerId};
     use consensus_playground::model::initial_data::{Owner, Remembered};
+    use consensus_playground::model::lanes::{LaneAdditions};
     use consensus_playground::model::operation::{Operation, OperationKind, Text};
-    use consensus_playground::model::phrase::{Phrase};
     use consensus_playground::model::request::{Answer, Execution, Reply, Request};
-    use consensus_playground::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
+    use consensus_playground::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
     use consensus_playground::protocol::symmetry::{Symmetry};
-    use consensus_playground::protocol::{Cluster, CommandKind, Context, Definition, Fault, Invariant, MessageKind, Name, Protocol, Rule, Setting, SettingRange, Sheet, Source, TimerKind, Tone};
+    use consensus_playground::protocol::tolerance::{FaultKind, Tolerance};
+    use consensus_playground::protocol::{ChoiceMade, Cluster, CommandKind, Context, Definition, Fault, Invariant, MessageKind, Name, Protocol, Rule, Setting, SettingRange, Sheet, Source, TimerKind, Tone};
     use consistency::{Model};
+    use language::{Design};
     use serde::ser::{Serialize};
+    use std::any::{Any};
     use std::fmt::{Debug, Display};
     use std::hash::{Hash};
     use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::{Phrase};
+    fn ChoiceMade_shape(value: &ChoiceMade) { let ChoiceMade { node, count, outcome, is_drawn, is_random, line, value, options, .. } = value; has_type::<NodeId>(node); has_type::<u16>(count); has_type::<u16>(outcome); has_type::<bool>(is_drawn); has_type::<bool>(is_random); has_type::<u32>(line); has_type::<String>(value); has_type::<Vec<String>>(options); }
+    fn ChoiceMade_traits(value: ChoiceMade) -> impl Clone + Debug + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Cluster_shape<'a, P: Protocol>(value: &Cluster<'a, P>) { let Cluster { rules, settings, .. } = value; has_type::<RuleSet>(rules); has_type::<&'a [u32]>(settings); }
     fn Cluster_traits<'a, P: Protocol>(value: Cluster<'a, P>) -> impl Unpin where P: Unpin { value }
     fn Cluster_node_count<'a, P: Protocol>(a0: &Cluster<'a, P>) -> u16 { <Cluster<'a, P>>::node_count(a0) }
@@ -1110,6 +1316,8 @@ mod in_protocol {
     fn Definition_source<'this>(a0: &'this Definition) -> &'this Text { <Definition>::source(a0) }
     fn Definition_version(a0: &Definition) -> u32 { <Definition>::version(a0) }
     fn Definition_sheet(a0: &Definition) -> &'static Sheet { <Definition>::sheet(a0) }
+    fn Definition_design<'this>(a0: &'this Definition) -> Option<&'this Design> { <Definition>::design(a0) }
+    fn Definition_faults(a0: &Definition, a1: &str) -> Vec<Fault> { <Definition>::faults(a0, a1) }
     fn Definition_names<'this>(a0: &'this Definition) -> &'this [Name] { <Definition>::names(a0) }
     fn Definition_promised(a0: &Definition) -> Option<Model> { <Definition>::promised(a0) }
     fn Fault_shape(value: &Fault) { let Fault { line, column, message } = value; has_type::<u32>(line); has_type::<u32>(column); has_type::<String>(message); }
@@ -1121,7 +1329,7 @@ mod in_protocol {
     fn Name_shape(value: &Name) { let Name { text, kind, form } = value; has_type::<String>(text); has_type::<&'static str>(kind); has_type::<String>(form); }
     fn Name_traits(value: Name) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     struct ProtocolRequired<T>(T);
-    impl<OwnNode: Clone + Hash + Debug + Send + Sync, OwnDisk: Clone + Hash + Default + Debug + Send + Sync, OwnMessage: Clone + Hash + Debug + Send + Sync, OwnGhost: Clone + Hash + Default + Debug + Send + Sync, Any> Protocol for ProtocolRequired<(OwnNode, OwnDisk, OwnMessage, OwnGhost, Any,)> where Self: Clone + Default + Send + Sync + 'static {
+    impl<OwnNode: Clone + Hash + Debug + Send + Sync, OwnDisk: Clone + Hash + Default + Debug + Send + Sync, OwnMessage: Clone + Hash + Debug + Send + Sync, OwnGhost: Clone + Hash + Default + Debug + Send + Sync, OwnMarker> Protocol for ProtocolRequired<(OwnNode, OwnDisk, OwnMessage, OwnGhost, OwnMarker,)> where Self: Clone + Default + Send + Sync + 'static {
         type Node = OwnNode;
         type Disk = OwnDisk;
         type Message = OwnMessage;
@@ -1144,7 +1352,7 @@ mod in_protocol {
         fn remembers(self: &Self, _: &Self::Disk, _: &Owner<'_>) -> Option<Vec<Remembered>> { unreachable!() }
     }
     struct ProtocolWhole<T>(T);
-    impl<OwnNode: Clone + Hash + Debug + Send + Sync, OwnDisk: Clone + Hash + Default + Debug + Send + Sync, OwnMessage: Clone + Hash + Debug + Send + Sync, OwnGhost: Clone + Hash + Default + Debug + Send + Sync, Any> Protocol for ProtocolWhole<(OwnNode, OwnDisk, OwnMessage, OwnGhost, Any,)> where Self: Clone + Default + Send + Sync + 'static {
+    impl<OwnNode: Clone + Hash + Debug + Send + Sync, OwnDisk: Clone + Hash + Default + Debug + Send + Sync, OwnMessage: Clone + Hash + Debug + Send + Sync, OwnGhost: Clone + Hash + Default + Debug + Send + Sync, OwnMarker> Protocol for ProtocolWhole<(OwnNode, OwnDisk, OwnMessage, OwnGhost, OwnMarker,)> where Self: Clone + Default + Send + Sync + 'static {
         type Node = OwnNode;
         type Disk = OwnDisk;
         type Message = OwnMessage;
@@ -1174,11 +1382,18 @@ mod in_protocol {
         fn symmetry(self: &Self) -> Option<&'static dyn Symmetry<Self>> { unreachable!() }
         fn check_invariants(self: &Self, _: &mut Self::Ghost, _: &Cluster<'_, Self>, _: NodeId, _: &mut dyn FnMut(u8, Phrase)) { unreachable!() }
         fn observe(self: &Self, _: &mut Self::Ghost, _: &Cluster<'_, Self>, _: NodeId, _: &mut dyn FnMut(u8, String)) { unreachable!() }
+        fn values_in(self: &Self, _: &dyn Any) -> u64 { unreachable!() }
         fn hashes_all(self: &Self) -> bool { unreachable!() }
         fn are_same(self: &Self, _: &Self::Ghost, _: &Self::Ghost) -> bool { unreachable!() }
         fn view(self: &Self, _: &Self::Node) -> NodeView { unreachable!() }
         fn disk_view(self: &Self, _: &Self::Disk) -> NodeView { unreachable!() }
         fn card(self: &Self, _: &Owner<'_>, _: &Self::Disk, _: Option<&Self::Node>) -> Card { unreachable!() }
+        // figure has a type without a public path.
+        // lane_additions has a type without a public path.
+        // figure_failure has a type without a public path.
+        fn put_in_words(self: &Self, _: &mut NodeView, _: &Self::Disk, _: Option<&Self::Node>, _: u16) { unreachable!() }
+        fn put_fields_in_words(self: &Self, _: &mut [Field], _: &Self::Message, _: u16) { unreachable!() }
+        fn is_safety_rule(self: &Self, _: RuleId, _: &[u32]) -> Option<bool> { unreachable!() }
         fn whole_log(self: &Self, _: &Self::Disk, _: Option<&Self::Node>) -> Option<WholeLog> { unreachable!() }
         fn fact(self: &Self, _: &Self::Disk, _: &str) -> Option<String> { unreachable!() }
         fn keeps_copy(self: &Self, _: &Self::Node, _: &str, _: &Owner<'_>) -> bool { unreachable!() }
@@ -1186,9 +1401,11 @@ mod in_protocol {
         fn period_of(self: &Self, _: &Self::Message) -> u64 { unreachable!() }
         fn message_kind(self: &Self, _: &Self::Message) -> u8 { unreachable!() }
         fn promises(self: &Self, _: u16, _: &[u32]) -> Model { unreachable!() }
+        fn tolerance(self: &Self, _: FaultKind, _: NodeId, _: &Cluster<'_, Self>) -> Tolerance { unreachable!() }
         fn refuses(self: &Self, _: u16, _: &[u32]) -> Option<String> { unreachable!() }
         fn formulas(self: &Self, _: u16, _: &[u32]) -> Vec<Formula> { unreachable!() }
         fn awaited(self: &Self, _: &Cluster<'_, Self>) -> Option<String> { unreachable!() }
+        fn is_randomised(self: &Self, _: u16, _: &[u32]) -> bool { unreachable!() }
         fn meters(self: &Self, _: &Cluster<'_, Self>) -> Vec<Meter> { unreachable!() }
         fn parse_disk(self: &Self, _: &[&str], _: u16) -> Result<Self::Disk, String> { unreachable!() }
         fn parse_disk_of(self: &Self, _: &Self::Disk, _: &[&str], _: u16) -> Result<Self::Disk, String> { unreachable!() }
@@ -1254,10 +1471,10 @@ mod in_protocol_symmetry {
     fn Renaming_set(a0: &Renaming, a1: NodeSet) -> NodeSet { <Renaming>::set(a0, a1) }
     fn Renaming_list<T: Clone>(a0: &Renaming, a1: &[T]) -> Vec<T> { <Renaming>::list::<T>(a0, a1) }
     struct SymmetryRequired<T>(T);
-    impl<P: Protocol, Any> Symmetry<P> for SymmetryRequired<(Any,)> where Self: Sync {
+    impl<P: Protocol, OwnMarker> Symmetry<P> for SymmetryRequired<(OwnMarker,)> where Self: Sync {
     }
     struct SymmetryWhole<T>(T);
-    impl<P: Protocol, Any> Symmetry<P> for SymmetryWhole<(Any,)> where Self: Sync {
+    impl<P: Protocol, OwnMarker> Symmetry<P> for SymmetryWhole<(OwnMarker,)> where Self: Sync {
         fn are_alike(self: &Self, _: u16, _: &[u32]) -> bool { unreachable!() }
         fn is_like_others(self: &Self, _: &str, _: &[u32]) -> bool { unreachable!() }
         fn node(self: &Self, _: &P::Node, _: &Renaming) -> P::Node { unreachable!() }
@@ -1267,6 +1484,27 @@ mod in_protocol_symmetry {
     }
     fn Symmetry_supertraits<P: Protocol, Own: Symmetry<P>>(value: Own) -> impl Sync { value }
     fn Symmetry_object<P: Protocol>(_: &dyn Symmetry<P>) {}
+}
+
+mod in_protocol_tolerance {
+    use crate::frozen::has_type;
+    use consensus_playground::protocol::tolerance::{FaultKind, Tolerance};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn FaultKind_shape(value: &FaultKind) { match value {
+        FaultKind::Crash => {}
+        FaultKind::DiskLoss => {}
+        FaultKind::ClockSkew => {}
+        _ => {}
+    } }
+    fn FaultKind_traits(value: FaultKind) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Tolerance_shape(value: &Tolerance) { match value {
+        Tolerance::Undeclared => {}
+        Tolerance::UpTo(f0) => { has_type::<u64>(f0); }
+        Tolerance::Any => {}
+        _ => {}
+    } }
+    fn Tolerance_traits(value: Tolerance) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
 }
 
 mod in_protocols {
@@ -1347,16 +1585,16 @@ mod in_protocols_bank {
     use consensus_playground::model::ids::{ClientId, NodeId, NodeSet};
     use consensus_playground::model::initial_data::{Owner, Remembered};
     use consensus_playground::model::operation::{Operation, OperationKind, Outcome, Text};
-    use consensus_playground::model::phrase::{Phrase};
     use consensus_playground::model::request::{Answer, Reply, Request};
     use consensus_playground::model::view::{LogCell, NodeView, WholeLog};
     use consensus_playground::protocol::{Context, Invariant, Protocol};
-    use consensus_playground::protocols::bank::{COORDINATOR, Ghost, INVARIANTS, NODES_RANGE, OPERATIONS, PARTICIPANTS_ALL, Reads, Record, Refusal, Register, Shard, State, Tx, Vote, Write, accounts_of, activity, amount_of, cells, disk_view, fact, is_same, is_sound, parse_accounts, participants, participants_of_a_transfer, place_of, refuses, remembered, reply_all, shard_of, tx_list, whole_log};
+    use consensus_playground::protocols::bank::{COORDINATOR, Ghost, INVARIANTS, NODES_RANGE, OPERATIONS, PARTICIPANTS_ALL, Reads, Record, Refusal, Register, Shard, State, Tx, Vote, Write, accounts_of, activity, amount_of, cells, coordinator_activity, disk_view, fact, is_same, is_sound, parse_accounts, participants, participants_of_a_transfer, place_of, refuses, remembered, reply_all, shard_of, tx_list, whole_log};
     use consensus_playground::protocols::store::{Sessions};
     use std::fmt::{Debug, Display};
     use std::hash::{Hash};
     use std::panic::{RefUnwindSafe, UnwindSafe};
     use stdx::sorted_map::{SortedMap};
+    use stdx::{Phrase};
     const fn COORDINATOR_type() { has_type::<NodeId>(const { &COORDINATOR }); }
     fn Ghost_shape(value: &Ghost) { let Ghost { .. } = value; }
     fn Ghost_traits(value: Ghost) -> impl Clone + Debug + Default + Hash + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
@@ -1427,6 +1665,7 @@ mod in_protocols_bank {
     fn activity_call(a0: &Shard) -> Card { activity(a0) }
     fn amount_of_call(a0: &str) -> Option<u64> { amount_of(a0) }
     fn cells_call(a0: &Shard) -> Vec<LogCell> { cells(a0) }
+    fn coordinator_activity_call(a0: &Shard) -> Card { coordinator_activity(a0) }
     fn disk_view_call(a0: &Shard, a1: &Register) -> NodeView { disk_view(a0, a1) }
     fn fact_call(a0: &Shard, a1: &str) -> Option<String> { fact(a0, a1) }
     fn is_same_call(a0: &Request, a1: &Request) -> bool { is_same(a0, a1) }
@@ -2215,27 +2454,41 @@ mod in_protocols_two_phase_commit {
     fn Voting_traits(value: Voting) -> impl Clone + Debug + Eq + Hash + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
 }
 
+mod in_protocols_wasm {
+    use crate::frozen::has_type;
+    use consensus_playground::protocol::{Definition};
+    use consensus_playground::protocols::wasm::{BUILT_IN, ID, add_module};
+    const fn BUILT_IN_type() { has_type::<&str>(const { &BUILT_IN }); }
+    const fn ID_type() { has_type::<&str>(const { &ID }); }
+    fn add_module_call(a0: &[u8]) -> Result<Definition, String> { add_module(a0) }
+}
+
 mod in_protocols_written {
     use crate::frozen::has_type;
-    use consensus_playground::protocol::{Protocol};
-    use consensus_playground::protocols::written::{Code, Disk, Message, Node, Written};
+    use consensus_playground::protocol::{Fault, Protocol};
+    use consensus_playground::protocols::written::{Code, DESIGNS, Disk, EXAMPLES, Message, Node, UNLISTED, Written, faults};
     use std::fmt::{Debug};
     use std::hash::{Hash};
     use std::panic::{RefUnwindSafe, UnwindSafe};
     fn Code_shape(value: &Code) { let Code { .. } = value; }
     fn Code_traits(value: Code) -> impl Debug + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    const fn DESIGNS_type() { has_type::<[(&str, &str); 8]>(const { &DESIGNS }); }
     fn Disk_shape(value: &Disk) { let Disk { .. } = value; }
     fn Disk_traits(value: Disk) -> impl Clone + Debug + Default + Hash + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    const fn EXAMPLES_type() { has_type::<&[(&str, &str)]>(const { &EXAMPLES }); }
     fn Message_shape(value: &Message) { let Message { .. } = value; }
     fn Message_traits(value: Message) -> impl Clone + Debug + Hash + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Node_shape(value: &Node) { let Node { .. } = value; }
     fn Node_traits(value: Node) -> impl Clone + Debug + Hash + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    const fn UNLISTED_type() { has_type::<&[(&str, &str)]>(const { &UNLISTED }); }
     fn Written_shape(value: &Written) { let Written = value; }
     fn Written_traits(value: Written) -> impl Clone + Copy + Debug + Default + Protocol<Node = Node, Disk = Disk, Message = Message, Ghost = ()> + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn faults_call(a0: &str) -> Vec<Fault> { faults(a0) }
 }
 
 mod in_scenario {
     use crate::frozen::has_type;
+    use consensus_playground::course::assignment::{Refusal};
     use consensus_playground::model::action::{ActionKind};
     use consensus_playground::model::budget::{Budget};
     use consensus_playground::model::ids::{Endpoint};
@@ -2298,7 +2551,8 @@ mod in_scenario {
     } }
     fn Step_traits(value: Step) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn TextError_shape(value: &TextError) { let TextError { line, column, message } = value; has_type::<u32>(line); has_type::<u32>(column); has_type::<String>(message); }
-    fn TextError_traits(value: TextError) -> impl Clone + Debug + Display + Eq + Error + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn TextError_traits(value: TextError) -> impl Clone + Debug + Display + Eq + Error + From<Refusal> + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn TextError_traits1(value: Refusal) -> impl From<TextError> { value }
     fn Words_alias(value: &Words) { has_type::<SortedMap<Language, String>>(value); }
     fn default_config_call(a0: &Sheet) -> Config { default_config(a0) }
     fn print_network_of_call(a0: &LinkConditions) -> String { print_network_of(a0) }
@@ -2385,6 +2639,7 @@ mod in_scenario_presets {
     use std::panic::{RefUnwindSafe, UnwindSafe};
     fn Preset_shape(value: &Preset) { let Preset { id, text } = value; has_type::<&'static str>(id); has_type::<&'static str>(text); }
     fn Preset_traits(value: Preset) -> impl Clone + Copy + Debug + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Preset_is_listed(a0: &Preset) -> bool { <Preset>::is_listed(a0) }
     fn all_call() -> Vec<Preset> { all() }
     fn find_call(a0: &str) -> Option<Preset> { find(a0) }
     fn folder_call() -> &'static Dir<'static> { folder() }
@@ -2392,8 +2647,9 @@ mod in_scenario_presets {
 
 mod in_scenario_program {
     use crate::frozen::has_type;
-    use consensus_playground::scenario::program::{read};
+    use consensus_playground::scenario::program::{all_errors, read};
     use consensus_playground::scenario::{Scenario, TextError};
+    fn all_errors_call(a0: &str, a1: TextError) -> Vec<TextError> { all_errors(a0, a1) }
     fn read_call(a0: &str) -> Result<Scenario, TextError> { read(a0) }
 }
 
@@ -2407,7 +2663,7 @@ mod in_scenario_run {
     use std::fmt::{Debug, Display};
     use std::panic::{RefUnwindSafe, UnwindSafe};
     struct DriverRequired<T>(T);
-    impl<Any> Driver for DriverRequired<(Any,)> {
+    impl<OwnMarker> Driver for DriverRequired<(OwnMarker,)> {
         fn world(self: &Self) -> &World { unreachable!() }
         fn apply(self: &mut Self, _: &Action) -> Result<(), Refusal> { unreachable!() }
     }
@@ -2442,14 +2698,17 @@ mod in_scenario_text {
 
 mod in_scenario_transcript {
     use crate::frozen::has_type;
-    use consensus_playground::scenario::transcript::{Report, play, report};
+    use consensus_playground::scenario::transcript::{Report, excerpt, play, report, report_with_end};
     use consensus_playground::scenario::{Scenario};
     use std::fmt::{Debug};
+    use std::ops::{Range};
     use std::panic::{RefUnwindSafe, UnwindSafe};
     fn Report_shape(value: &Report) { let Report { lines, failures, expectations, actions, fingerprint } = value; has_type::<Vec<String>>(lines); has_type::<Vec<String>>(failures); has_type::<usize>(expectations); has_type::<u64>(actions); has_type::<u64>(fingerprint); }
     fn Report_traits(value: Report) -> impl Clone + Debug + Default + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn excerpt_call(a0: &Scenario, a1: Range<usize>) -> Result<Vec<String>, String> { excerpt(a0, a1) }
     fn play_call(a0: &Scenario, a1: u32) -> Result<u64, String> { play(a0, a1) }
     fn report_call(a0: &Scenario) -> Report { report(a0) }
+    fn report_with_end_call(a0: &Scenario) -> (Report, Option<(usize, usize)>) { report_with_end(a0) }
 }
 
 mod in_shared {
@@ -2509,8 +2768,10 @@ mod in_timeline {
     fn Timeline_shape(value: &Timeline) { let Timeline { .. } = value; }
     fn Timeline_traits(value: Timeline) -> impl Driver + Send + Sync + Unpin { value }
     fn Timeline_event<'this>(a0: &'this Timeline, a1: BranchId, a2: u64) -> Option<&'this EventRecord> { <Timeline>::event(a0, a1, a2) }
+    fn Timeline_expectations<'this>(a0: &'this Timeline) -> &'this [ExpectationResult] { <Timeline>::expectations(a0) }
     fn Timeline_export(a0: &Timeline, a1: Moment) -> Scenario { <Timeline>::export(a0, a1) }
     fn Timeline_by_the_clock(a0: &Timeline) -> Scenario { <Timeline>::by_the_clock(a0) }
+    fn Timeline_mermaid(a0: &Timeline, a1: BranchId, a2: &mut dyn FnMut(String) -> String) -> Vec<String> { <Timeline>::mermaid(a0, a1, a2) }
     fn Timeline_open(a0: Scenario) -> Result<Timeline, OpenError> { <Timeline>::open(a0) }
     fn Timeline_open_recorded(a0: Scenario, a1: &Recorded) -> Result<(Timeline, Option<String>), OpenError> { <Timeline>::open_recorded(a0, a1) }
     fn Timeline_notes(a0: &Timeline, a1: BranchId) -> Vec<Note> { <Timeline>::notes(a0, a1) }
@@ -2520,13 +2781,13 @@ mod in_timeline {
     fn Timeline_missed(a0: &Timeline, a1: Moment) -> Vec<(u64, RuleSet)> { <Timeline>::missed(a0, a1) }
     fn Timeline_preventions(a0: &Timeline, a1: u8, a2: RuleSet) -> Vec<Prevention> { <Timeline>::preventions(a0, a1, a2) }
     fn Timeline_replay_with(a0: &mut Timeline, a1: RuleId, a2: u64) -> Result<(), Refusal> { <Timeline>::replay_with(a0, a1, a2) }
+    fn Timeline_branch_like(a0: &mut Timeline, a1: Scenario, a2: u64) -> Result<(), String> { <Timeline>::branch_like(a0, a1, a2) }
     fn Timeline_scenario<'this>(a0: &'this Timeline) -> &'this Scenario { <Timeline>::scenario(a0) }
     fn Timeline_world<'this>(a0: &'this Timeline) -> &'this World { <Timeline>::world(a0) }
     fn Timeline_cursor(a0: &Timeline) -> Moment { <Timeline>::cursor(a0) }
     fn Timeline_branches<'this>(a0: &'this Timeline) -> &'this [Branch] { <Timeline>::branches(a0) }
     fn Timeline_length(a0: &Timeline, a1: BranchId) -> u64 { <Timeline>::length(a0, a1) }
     fn Timeline_is_at_end(a0: &Timeline) -> bool { <Timeline>::is_at_end(a0) }
-    fn Timeline_expectations<'this>(a0: &'this Timeline) -> &'this [ExpectationResult] { <Timeline>::expectations(a0) }
     fn Timeline_action<'this>(a0: &'this Timeline, a1: BranchId, a2: u64) -> Option<&'this Action> { <Timeline>::action(a0, a1, a2) }
     fn Timeline_next(a0: &Timeline) -> Option<Action> { <Timeline>::next(a0) }
     fn Timeline_set_pace(a0: &mut Timeline, a1: Pace) { <Timeline>::set_pace(a0, a1) }
@@ -2543,28 +2804,105 @@ mod in_timeline {
     fn Timeline_statuses(a0: &Timeline, a1: BranchId, a2: u64) -> Vec<Status> { <Timeline>::statuses(a0, a1, a2) }
 }
 
+mod in_why {
+    use crate::frozen::has_type;
+    use consensus_playground::scenario::{Scenario};
+    use consensus_playground::timeline::{Timeline};
+    use consensus_playground::why::report::{Escape, Events, Report};
+    use consensus_playground::why::{Analysis, FUTURES_MAX, Options, STEPS_MAX, violated_property};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn Analysis_shape(value: &Analysis) { let Analysis { .. } = value; }
+    fn Analysis_traits(value: Analysis) -> impl Send + Unpin { value }
+    fn Analysis_new(a0: &Scenario, a1: Option<&str>, a2: Options) -> Result<Analysis, String> { <Analysis>::new(a0, a1, a2) }
+    fn Analysis_advance(a0: &mut Analysis, a1: u64) -> bool { <Analysis>::advance(a0, a1) }
+    fn Analysis_report(a0: &Analysis) -> Report { <Analysis>::report(a0) }
+    fn Analysis_events<'this>(a0: &'this Analysis, a1: usize) -> &'this Events { <Analysis>::events(a0, a1) }
+    fn Analysis_scenario<'this>(a0: &'this Analysis, a1: usize) -> &'this Scenario { <Analysis>::scenario(a0, a1) }
+    fn Analysis_escape(a0: &Analysis, a1: usize, a2: u32) -> Option<Escape> { <Analysis>::escape(a0, a1, a2) }
+    const fn FUTURES_MAX_type() { has_type::<u32>(const { &FUTURES_MAX }); }
+    fn Options_shape(value: &Options) { let Options { futures, seed, .. } = value; has_type::<u32>(futures); has_type::<u32>(seed); }
+    fn Options_traits(value: Options) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    const fn STEPS_MAX_type() { has_type::<u64>(const { &STEPS_MAX }); }
+    fn violated_property_call(a0: &Timeline) -> Option<String> { violated_property(a0) }
+}
+
+mod in_why_picture {
+    use crate::frozen::has_type;
+    use consensus_playground::why::picture::{Column, Picture, Target, draw, svg};
+    use consensus_playground::why::report::{Events, RunReport};
+    use serde::ser::{Serialize};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn Column_shape(value: &Column) { let Column { step, x, text, .. } = value; has_type::<u32>(step); has_type::<i32>(x); has_type::<String>(text); }
+    fn Column_traits(value: Column) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Picture_shape(value: &Picture) { let Picture { markup, top, bottom, columns, .. } = value; has_type::<String>(markup); has_type::<i32>(top); has_type::<i32>(bottom); has_type::<Vec<Column>>(columns); }
+    fn Picture_traits(value: Picture) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Target_shape(value: &Target) { match value {
+        Target::File => {}
+        Target::Page { width, height } => { has_type::<u32>(width); has_type::<u32>(height); }
+        _ => {}
+    } }
+    fn Target_traits(value: Target) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn draw_call(a0: &RunReport, a1: &Events, a2: Target, a3: &dyn Fn(&str) -> String) -> Picture { draw(a0, a1, a2, a3) }
+    fn svg_call(a0: &RunReport, a1: &Events) -> String { svg(a0, a1) }
+}
+
+mod in_why_report {
+    use crate::frozen::has_type;
+    use consensus_playground::why::report::{Distance, Escape, Event, Events, Jump, Message, MissingRule, Report, RunReport, Share};
+    use serde::ser::{Serialize};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn Distance_shape(value: &Distance) { let Distance { step, steps, is_exact, .. } = value; has_type::<u32>(step); has_type::<u32>(steps); has_type::<bool>(is_exact); }
+    fn Distance_traits(value: Distance) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Escape_shape(value: &Escape) { let Escape { from, summary, text, .. } = value; has_type::<u32>(from); has_type::<String>(summary); has_type::<String>(text); }
+    fn Escape_traits(value: Escape) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Event_shape(value: &Event) { let Event { lane, text, label, is_fault, is_stopped, is_cause, .. } = value; has_type::<Option<usize>>(lane); has_type::<String>(text); has_type::<String>(label); has_type::<bool>(is_fault); has_type::<bool>(is_stopped); has_type::<bool>(is_cause); }
+    fn Event_traits(value: Event) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Events_shape(value: &Events) { let Events { lanes, nodes, steps, messages, .. } = value; has_type::<Vec<String>>(lanes); has_type::<usize>(nodes); has_type::<Vec<Event>>(steps); has_type::<Vec<Message>>(messages); }
+    fn Events_traits(value: Events) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Jump_shape(value: &Jump) { let Jump { step, before, after, text, .. } = value; has_type::<u32>(step); has_type::<u32>(before); has_type::<u32>(after); has_type::<String>(text); }
+    fn Jump_traits(value: Jump) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Message_shape(value: &Message) { let Message { from, to, sent, ended, is_lost, text, period, .. } = value; has_type::<usize>(from); has_type::<usize>(to); has_type::<u32>(sent); has_type::<Option<u32>>(ended); has_type::<bool>(is_lost); has_type::<String>(text); has_type::<u64>(period); }
+    fn Message_traits(value: Message) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn MissingRule_shape(value: &MissingRule) { let MissingRule { step, rule, text, .. } = value; has_type::<u32>(step); has_type::<String>(rule); has_type::<String>(text); }
+    fn MissingRule_traits(value: MissingRule) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Report_shape(value: &Report) { let Report { property, seed, phase, shortest, runs, .. } = value; has_type::<String>(property); has_type::<u32>(seed); has_type::<String>(phase); has_type::<u32>(shortest); has_type::<Vec<RunReport>>(runs); }
+    fn Report_traits(value: Report) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn RunReport_shape(value: &RunReport) { let RunReport { is_reduced, length, reason, summary, sample, fault_model, curve, jumps, suspect, no_escape_from, is_rare, distances, search_model, missing_rules, .. } = value; has_type::<bool>(is_reduced); has_type::<u32>(length); has_type::<String>(reason); has_type::<String>(summary); has_type::<String>(sample); has_type::<String>(fault_model); has_type::<Vec<Share>>(curve); has_type::<Vec<Jump>>(jumps); has_type::<u32>(suspect); has_type::<Option<u32>>(no_escape_from); has_type::<bool>(is_rare); has_type::<Vec<Distance>>(distances); has_type::<String>(search_model); has_type::<Vec<MissingRule>>(missing_rules); }
+    fn RunReport_traits(value: RunReport) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Share_shape(value: &Share) { let Share { step, futures, failed, .. } = value; has_type::<u32>(step); has_type::<u32>(futures); has_type::<u32>(failed); }
+    fn Share_traits(value: Share) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Share_percent(a0: Share) -> u32 { <Share>::percent(a0) }
+}
+
 mod in_world {
     use crate::frozen::has_type;
     use consensus_playground::model::action::{Action, ActionKind};
     use consensus_playground::model::card::{Card};
+    use consensus_playground::model::caveat::{Caveat};
+    use consensus_playground::model::command::{Command};
     use consensus_playground::model::history::{History};
     use consensus_playground::model::ids::{ClientId, Endpoint, MessageId, NodeId, NodeSet, OperationId, RuleSet, TimerId};
     use consensus_playground::model::initial_data::{Past};
     use consensus_playground::model::operation::{Operation, Text};
-    use consensus_playground::model::phrase::{Phrase};
     use consensus_playground::model::request::{Request};
-    use consensus_playground::model::view::{Formula, MessageLabel, Meter, NodeView};
+    use consensus_playground::model::view::{Field, Formula, MessageLabel, Meter, NodeView};
     use consensus_playground::page::session::{SessionError};
-    use consensus_playground::protocol::{Definition, Sheet};
+    use consensus_playground::protocol::{ChoiceMade, Definition, Sheet};
     use consensus_playground::scenario::run::{Driver, StepError};
-    use consensus_playground::world::{ArmedTimer, Client, ClientConditions, ClientInfo, Clock, ClockConditions, Config, LastAction, LinkConditions, MessageInfo, OpenOperation, REPLY_KIND, REQUEST_KIND, Refusal, Schedule, SetupError, Status, TimerInfo, Violation, WorkloadConditions, World, kind_name, kind_of_name};
+    use consensus_playground::world::{ArmedTimer, Client, ClientConditions, ClientInfo, Clock, ClockConditions, Config, Coverage, LastAction, LinkConditions, MessageInfo, OpenOperation, REPLY_KIND, REQUEST_KIND, Refusal, Schedule, SetupError, Status, TimerInfo, Violation, WorkloadConditions, World, kind_name, kind_of_name};
     use consistency::{Model};
+    use language::{Design};
+    use serde::de::{Deserialize};
     use serde::ser::{Serialize};
     use std::error::{Error};
     use std::fmt::{Debug, Display};
     use std::hash::{Hash};
     use std::panic::{RefUnwindSafe, UnwindSafe};
     use stdx::sorted_map::{SortedMap};
+    use stdx::{Phrase};
     fn ArmedTimer_shape(value: &ArmedTimer) { let ArmedTimer { timer, armed_local_ms, due_local_ms } = value; has_type::<TimerId>(timer); has_type::<u64>(armed_local_ms); has_type::<u64>(due_local_ms); }
     fn ArmedTimer_traits(value: ArmedTimer) -> impl Clone + Copy + Debug + Eq + Hash + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Client_shape(value: &Client) { let Client { .. } = value; }
@@ -2587,7 +2925,20 @@ mod in_world {
     fn ClockConditions_traits(value: ClockConditions) -> impl Clone + Copy + Debug + Eq + Hash + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Config_shape(value: &Config) { let Config { nodes, clients, seed, network, links, client, workload, clocks, rules, rules_off_at, settings, disks, definition } = value; has_type::<u16>(nodes); has_type::<u8>(clients); has_type::<u64>(seed); has_type::<LinkConditions>(network); has_type::<SortedMap<(NodeId, NodeId), LinkConditions>>(links); has_type::<ClientConditions>(client); has_type::<Option<WorkloadConditions>>(workload); has_type::<SortedMap<NodeId, ClockConditions>>(clocks); has_type::<RuleSet>(rules); has_type::<SortedMap<NodeId, RuleSet>>(rules_off_at); has_type::<Vec<u32>>(settings); has_type::<SortedMap<NodeId, String>>(disks); has_type::<Option<Definition>>(definition); }
     fn Config_traits(value: Config) -> impl Clone + Debug + Eq + PartialEq + Send + Sync + Unpin { value }
+    fn Config_has_only_invariants(a0: &Config) -> bool { <Config>::has_only_invariants(a0) }
+    fn Config_source_caveats(a0: &Config) -> Vec<Caveat> { <Config>::source_caveats(a0) }
+    fn Config_design<'this>(a0: &'this Config) -> Option<&'this Design> { <Config>::design(a0) }
+    fn Config_is_design(a0: &Config) -> bool { <Config>::is_design(a0) }
+    fn Config_role<'this>(a0: &'this Config, a1: NodeId) -> Option<&'this str> { <Config>::role(a0, a1) }
+    fn Config_may_crash(a0: &Config, a1: NodeId) -> bool { <Config>::may_crash(a0, a1) }
+    fn Config_restarts(a0: &Config) -> bool { <Config>::restarts(a0) }
+    fn Config_command(a0: &Config, a1: u8, a2: NodeId) -> Command { <Config>::command(a0, a1, a2) }
     fn Config_has_lies(a0: &Config) -> bool { <Config>::has_lies(a0) }
+    fn Coverage_shape(value: &Coverage) { let Coverage { .. } = value; }
+    fn Coverage_traits(value: Coverage) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Coverage_traits1<'de>(value: Coverage) -> impl Deserialize<'de> { value }
+    fn Coverage_add(a0: &mut Coverage, a1: Coverage) { <Coverage>::add(a0, a1) }
+    fn Coverage_caveats(a0: &Coverage, a1: &Sheet, a2: &Config, a3: RuleSet) -> Vec<Caveat> { <Coverage>::caveats(a0, a1, a2, a3) }
     fn LastAction_shape(value: &LastAction) { let LastAction { touched, sent, applied, missed, overflow, refused, refusal } = value; has_type::<Option<NodeId>>(touched); has_type::<Vec<MessageId>>(sent); has_type::<RuleSet>(applied); has_type::<RuleSet>(missed); has_type::<u64>(overflow); has_type::<Option<String>>(refused); has_type::<Option<Phrase>>(refusal); }
     fn LastAction_traits(value: LastAction) -> impl Clone + Debug + Default + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn LinkConditions_shape(value: &LinkConditions) { let LinkConditions { delay_min_ms, delay_max_ms, loss_permille, duplicate_permille, ordered } = value; has_type::<u32>(delay_min_ms); has_type::<u32>(delay_max_ms); has_type::<u32>(loss_permille); has_type::<u32>(duplicate_permille); has_type::<bool>(ordered); }
@@ -2653,8 +3004,14 @@ mod in_world {
     fn World_traits(value: World) -> impl Clone + Driver + Send + Sync + Unpin { value }
     fn World_apply(a0: &mut World, a1: &Action) -> Result<(), Refusal> { <World>::apply(a0, a1) }
     fn World_check(a0: &World, a1: &ActionKind) -> Result<(), Refusal> { <World>::check(a0, a1) }
+    fn World_coverage(a0: &World) -> Coverage { <World>::coverage(a0) }
     fn World_describe(a0: &World, a1: &ActionKind) -> String { <World>::describe(a0, a1) }
     fn World_summary(a0: &World, a1: NodeId) -> String { <World>::summary(a0, a1) }
+    fn World_printed<'this>(a0: &'this World) -> &'this [String] { <World>::printed(a0) }
+    fn World_choices<'this>(a0: &'this World) -> &'this [ChoiceMade] { <World>::choices(a0) }
+    fn World_ghost_fields(a0: &World) -> Vec<Field> { <World>::ghost_fields(a0) }
+    fn World_reached(a0: &World) -> Vec<(String, bool)> { <World>::reached(a0) }
+    fn World_possible_actions(a0: &World) -> Vec<ActionKind> { <World>::possible_actions(a0) }
     fn World_status(a0: &World, a1: NodeId) -> Status { <World>::status(a0, a1) }
     fn World_is_disk_held(a0: &World, a1: NodeId) -> bool { <World>::is_disk_held(a0, a1) }
     fn World_node_view(a0: &World, a1: NodeId) -> NodeView { <World>::node_view(a0, a1) }
@@ -2698,12 +3055,15 @@ mod in_world {
 
 mod in_world_bounds {
     use crate::frozen::has_type;
-    use consensus_playground::world::bounds::{CLOCK_MS_MAX, MESSAGES_MAX, OPERATIONS_MAX, RATE_PERMILLE_MAX, RECEIVER_MESSAGES_MAX, SPAN_MS_MAX};
+    use consensus_playground::world::bounds::{ACTION_WORK_MAX, CLOCK_MS_MAX, MESSAGES_MAX, OPERATIONS_MAX, RATE_PERMILLE_MAX, RECEIVER_MESSAGES_MAX, RUN_VALUES_MAX, RUN_WORK_MAX, SPAN_MS_MAX};
+    const fn ACTION_WORK_MAX_type() { has_type::<u64>(const { &ACTION_WORK_MAX }); }
     const fn CLOCK_MS_MAX_type() { has_type::<u64>(const { &CLOCK_MS_MAX }); }
     const fn MESSAGES_MAX_type() { has_type::<usize>(const { &MESSAGES_MAX }); }
     const fn OPERATIONS_MAX_type() { has_type::<usize>(const { &OPERATIONS_MAX }); }
     const fn RATE_PERMILLE_MAX_type() { has_type::<u32>(const { &RATE_PERMILLE_MAX }); }
     const fn RECEIVER_MESSAGES_MAX_type() { has_type::<usize>(const { &RECEIVER_MESSAGES_MAX }); }
+    const fn RUN_VALUES_MAX_type() { has_type::<u64>(const { &RUN_VALUES_MAX }); }
+    const fn RUN_WORK_MAX_type() { has_type::<u64>(const { &RUN_WORK_MAX }); }
     const fn SPAN_MS_MAX_type() { has_type::<u32>(const { &SPAN_MS_MAX }); }
 }
 

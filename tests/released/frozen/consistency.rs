@@ -1,13 +1,14 @@
 //! The released items of `consistency`. Written by xtask/freeze/rust.mjs; do not edit.
 
 mod paths {
-    const _: () = { use consistency::history_files::{AnomalyView, BYTES_MAX, Bar, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, JudgedFile, Judging, LABEL_MAX, Layout, Left, ModelView, Models, OPERATIONS_MAX, OrderView, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Subject, Told, VerdictView, anomaly, client_name, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write}; };
+    const _: () = { use consistency::history_files::{AnomalyView, Answered, BYTES_MAX, Bar, Checker, CycleView, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, HistoryFile, JudgedFile, Judging, LABEL_MAX, Layout, Left, LevelView, ModelView, Models, OPERATIONS_MAX, OrderView, Overview, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Strongest, Subject, Told, VerdictView, anomaly, client_name, escaped, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write}; };
     const _: () = { use consistency::transactions::{Anomaly, BASES, Base, Dependency, Finding, Isolation, Judged, Kind, Reach, Transactions}; };
     const _: () = { use consistency::{Answer, Availability, Bounds, Cells, Command, Contents, Deed, History, IMPLICATIONS, Invariant, Judge, Limits, MODELS, Model, ModelInfo, OBJECTS, Object, Order, Progress, Record, Step, TYPES, Text, Told, Value, Verdict, Violation, decide, history_files, judge, perform, transactions}; };
 }
 
 mod in_root {
     use crate::frozen::has_type;
+    use consistency::history_files::{Answered};
     use consistency::transactions::{Finding};
     use consistency::{Answer, Availability, Bounds, Cells, Command, Contents, Deed, History, IMPLICATIONS, Invariant, Judge, Limits, MODELS, Model, ModelInfo, OBJECTS, Object, Order, Progress, Record, Step, TYPES, Text, Told, Value, Verdict, Violation, decide, judge, perform};
     use std::fmt::{Debug};
@@ -33,7 +34,7 @@ mod in_root {
     fn Bounds_shape(value: &Bounds) { let Bounds { total, negative, group } = value; has_type::<Option<i64>>(total); has_type::<bool>(negative); has_type::<Option<usize>>(group); }
     fn Bounds_traits(value: Bounds) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     struct CellsRequired<T>(T);
-    impl<OwnHeld: Clone + Default + PartialEq, Any> Cells for CellsRequired<(OwnHeld, Any,)> {
+    impl<OwnHeld: Clone + Default + PartialEq, OwnMarker> Cells for CellsRequired<(OwnHeld, OwnMarker,)> {
         type Held = OwnHeld;
         fn joined(self: &mut Self, _: &Self::Held, _: &Self::Held) -> Option<Self::Held> { unreachable!() }
         fn pushed(self: &mut Self, _: &Self::Held, _: &Self::Held) -> Option<Self::Held> { unreachable!() }
@@ -89,6 +90,7 @@ mod in_root {
     fn Deed_traits9<H: Eq>(value: Deed<H>) -> impl Eq { value }
     fn History_shape(value: &History) { let History { records, initial, contents, names } = value; has_type::<Vec<Record>>(records); has_type::<Vec<(Text, Text)>>(initial); has_type::<Vec<(Text, Contents)>>(contents); has_type::<Vec<(u32, Text)>>(names); }
     fn History_traits(value: History) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn History_lack_of_evidence(a0: &History) -> Option<&'static str> { <History>::lack_of_evidence(a0) }
     fn History_begins_as(a0: &History, a1: Object) -> bool { <History>::begins_as(a0, a1) }
     fn History_name<'this>(a0: &'this History, a1: u32) -> Option<&'this Text> { <History>::name(a0, a1) }
     fn History_clients(a0: &History) -> usize { <History>::clients(a0) }
@@ -195,6 +197,7 @@ mod in_root {
         Verdict::NotApplicable(f0) => { has_type::<&'static str>(f0); }
     } }
     fn Verdict_traits(value: Verdict) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Verdict_traits1(value: Answered) -> impl From<Verdict> { value }
     fn Verdict_holds(a0: &Verdict) -> Option<bool> { <Verdict>::holds(a0) }
     fn Violation_shape(value: &Violation) { let Violation { culprits, at, explanation, longest, tried } = value; has_type::<Vec<u32>>(culprits); has_type::<u64>(at); has_type::<String>(explanation); has_type::<Order>(longest); has_type::<u64>(tried); }
     fn Violation_traits(value: Violation) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
@@ -205,17 +208,28 @@ mod in_root {
 
 mod in_history_files {
     use crate::frozen::has_type;
-    use consistency::history_files::{AnomalyView, BYTES_MAX, Bar, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, JudgedFile, Judging, LABEL_MAX, Layout, Left, ModelView, Models, OPERATIONS_MAX, OrderView, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Subject, Told, VerdictView, anomaly, client_name, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write};
-    use consistency::transactions::{Finding};
-    use consistency::{History, Invariant, Limits, Model, Object, Record};
+    use consistency::history_files::{AnomalyView, Answered, BYTES_MAX, Bar, Checker, CycleView, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, HistoryFile, JudgedFile, Judging, LABEL_MAX, Layout, Left, LevelView, ModelView, Models, OPERATIONS_MAX, OrderView, Overview, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Strongest, Subject, Told, VerdictView, anomaly, client_name, escaped, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write};
+    use consistency::transactions::{Finding, Isolation};
+    use consistency::{History, Invariant, Limits, Model, Object, Record, Verdict};
     use serde::ser::{Serialize};
     use std::fmt::{Debug, Display};
     use std::panic::{RefUnwindSafe, UnwindSafe};
     fn AnomalyView_shape(value: &AnomalyView) { let AnomalyView { name, also, excludes, circle, more } = value; has_type::<String>(name); has_type::<Option<&'static str>>(also); has_type::<Vec<String>>(excludes); has_type::<Vec<DependencyView>>(circle); has_type::<usize>(more); }
     fn AnomalyView_traits(value: AnomalyView) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn AnomalyView_cycle(a0: &AnomalyView, a1: &Recorded, a2: &dyn Fn(u32) -> String) -> CycleView { <AnomalyView>::cycle(a0, a1, a2) }
+    fn Answered_shape(value: &Answered) { let Answered { verdict, finding, further, .. } = value; has_type::<Verdict>(verdict); has_type::<Option<Box<Finding>>>(finding); has_type::<Option<Box<Finding>>>(further); }
+    fn Answered_traits(value: Answered) -> impl Clone + Debug + From<Verdict> + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     const fn BYTES_MAX_type() { has_type::<usize>(const { &BYTES_MAX }); }
     fn Bar_shape(value: &Bar) { let Bar { record, lane, from, to, point } = value; has_type::<usize>(record); has_type::<usize>(lane); has_type::<u32>(from); has_type::<u32>(to); has_type::<Option<u32>>(point); }
     fn Bar_traits(value: Bar) -> impl RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Checker_shape<'a>(value: &Checker<'a>) { let Checker { .. } = value; }
+    fn Checker_traits<'a>(value: Checker<'a>) -> impl Send + Unpin + UnwindSafe { value }
+    fn Checker_new<'a>(a0: &'a HistoryFile, a1: Limits) -> Checker<'a> { <Checker<'a>>::new(a0, a1) }
+    fn Checker_model<'a>(a0: &Checker<'a>, a1: Model) -> Answered { <Checker<'a>>::model(a0, a1) }
+    fn Checker_level<'a>(a0: &Checker<'a>, a1: Isolation) -> Answered { <Checker<'a>>::level(a0, a1) }
+    fn Checker_strongest<'a>(a0: &Checker<'a>) -> Option<Strongest> { <Checker<'a>>::strongest(a0) }
+    fn CycleView_shape(value: &CycleView) { let CycleView { markup, texts, .. } = value; has_type::<String>(markup); has_type::<Vec<String>>(texts); }
+    fn CycleView_traits(value: CycleView) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     const fn DRAWN_MAX_type() { has_type::<usize>(const { &DRAWN_MAX }); }
     fn DependencyView_shape(value: &DependencyView) { let DependencyView { place, client, text, line, why, kind } = value; has_type::<u32>(place); has_type::<String>(client); has_type::<String>(text); has_type::<u32>(line); has_type::<String>(why); has_type::<&'static str>(kind); }
     fn DependencyView_traits(value: DependencyView) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
@@ -237,6 +251,12 @@ mod in_history_files {
     } }
     const _: () = assert!(Format::Etcd as i128 == 0 && Format::Kv as i128 == 1 && Format::Edn as i128 == 2 && Format::Jsonl as i128 == 3 && Format::Log as i128 == 4 && Format::Json as i128 == 5 && Format::Robustness as i128 == 6);
     fn Format_traits(value: Format) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn HistoryFile_shape(value: &HistoryFile) { let HistoryFile { .. } = value; }
+    fn HistoryFile_traits(value: HistoryFile) -> impl Clone + Debug + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn HistoryFile_read(a0: &str, a1: &Reading<'_>, a2: usize) -> Result<HistoryFile, FileError> { <HistoryFile>::read(a0, a1, a2) }
+    fn HistoryFile_recorded<'this>(a0: &'this HistoryFile) -> &'this Recorded { <HistoryFile>::recorded(a0) }
+    fn HistoryFile_format(a0: &HistoryFile) -> (&'static str, &'static str) { <HistoryFile>::format(a0) }
+    fn HistoryFile_remarks(a0: &HistoryFile) -> Vec<String> { <HistoryFile>::remarks(a0) }
     fn JudgedFile_shape(value: &JudgedFile) { let JudgedFile { format, object, operations, clients, holds, why, culprits } = value; has_type::<&'static str>(format); has_type::<&'static str>(object); has_type::<u32>(operations); has_type::<u32>(clients); has_type::<Option<bool>>(holds); has_type::<String>(why); has_type::<Vec<u32>>(culprits); }
     fn JudgedFile_traits(value: JudgedFile) -> impl RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn Judging_shape(value: &Judging) { let Judging { .. } = value; }
@@ -244,7 +264,10 @@ mod in_history_files {
     fn Judging_open(a0: &str, a1: Option<&str>, a2: Option<&str>, a3: &str, a4: Limits) -> Result<Judging, (Option<u32>, String)> { <Judging>::open(a0, a1, a2, a3, a4) }
     fn Judging_facts(a0: &Judging) -> Facts { <Judging>::facts(a0) }
     fn Judging_advance(a0: &mut Judging, a1: u64) -> Standing { <Judging>::advance(a0, a1) }
+    fn Judging_levels(a0: &mut Judging) -> Vec<LevelView> { <Judging>::levels(a0) }
     fn Judging_picture(a0: &Judging, a1: &str) -> PictureView { <Judging>::picture(a0, a1) }
+    fn Judging_cycle(a0: &Judging, a1: &str) -> CycleView { <Judging>::cycle(a0, a1) }
+    fn Judging_overview(a0: &Judging, a1: &str) -> Overview { <Judging>::overview(a0, a1) }
     const fn LABEL_MAX_type() { has_type::<usize>(const { &LABEL_MAX }); }
     fn Layout_shape(value: &Layout) { let Layout { bars, lanes, width } = value; has_type::<Vec<Bar>>(bars); has_type::<Vec<u32>>(lanes); has_type::<u32>(width); }
     fn Layout_traits(value: Layout) -> impl RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
@@ -254,6 +277,8 @@ mod in_history_files {
         Left::Far { from, of } => { has_type::<usize>(from); has_type::<usize>(of); }
     } }
     fn Left_traits(value: Left) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn LevelView_shape(value: &LevelView) { let LevelView { id, implies, verdict, .. } = value; has_type::<String>(id); has_type::<Vec<String>>(implies); has_type::<VerdictView>(verdict); }
+    fn LevelView_traits(value: LevelView) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn ModelView_shape(value: &ModelView) { let ModelView { id, title, definition, source, availability } = value; has_type::<&'static str>(id); has_type::<&'static str>(title); has_type::<&'static str>(definition); has_type::<&'static str>(source); has_type::<&'static str>(availability); }
     fn ModelView_traits(value: ModelView) -> impl RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn Models_shape(value: &Models) { let Models { models, implications } = value; has_type::<Vec<ModelView>>(models); has_type::<Vec<[&'static str; 2]>>(implications); }
@@ -261,8 +286,12 @@ mod in_history_files {
     const fn OPERATIONS_MAX_type() { has_type::<usize>(const { &OPERATIONS_MAX }); }
     fn OrderView_shape(value: &OrderView) { let OrderView { client, session, places } = value; has_type::<Option<String>>(client); has_type::<u32>(session); has_type::<Vec<u32>>(places); }
     fn OrderView_traits(value: OrderView) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Overview_shape(value: &Overview) { let Overview { succeeded, failed, unknown, strip, culprits, .. } = value; has_type::<u32>(succeeded); has_type::<u32>(failed); has_type::<u32>(unknown); has_type::<String>(strip); has_type::<String>(culprits); }
+    fn Overview_traits(value: Overview) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn PictureView_shape(value: &PictureView) { let PictureView { lanes, width, bars, left } = value; has_type::<Vec<String>>(lanes); has_type::<u32>(width); has_type::<Vec<DrawnBar>>(bars); has_type::<Left>(left); }
     fn PictureView_traits(value: PictureView) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn PictureView_markup(a0: &PictureView, a1: bool, a2: &dyn Fn(&DrawnBar) -> Option<String>) -> String { <PictureView>::markup(a0, a1, a2) }
+    fn PictureView_of(a0: &Recorded, a1: &[usize], a2: &[u32], a3: &[u32]) -> PictureView { <PictureView>::of(a0, a1, a2, a3) }
     const fn RUN_FILES_type() { has_type::<&str>(const { &RUN_FILES }); }
     fn Reading_shape<'a>(value: &Reading<'a>) { let Reading { format, subject, initial, nil_is_unknown } = value; has_type::<Option<Format>>(format); has_type::<Option<&'a Subject>>(subject); has_type::<Option<&'a str>>(initial); has_type::<Option<bool>>(nil_is_unknown); }
     fn Reading_traits<'a>(value: Reading<'a>) -> impl Clone + Copy + Debug + Default + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
@@ -272,6 +301,10 @@ mod in_history_files {
     const fn SUBJECTS_type() { has_type::<&[Subject]>(const { &SUBJECTS }); }
     fn Standing_shape(value: &Standing) { let Standing { judged, of, model, done, parts, tried, verdict } = value; has_type::<u32>(judged); has_type::<u32>(of); has_type::<Option<&'static str>>(model); has_type::<u32>(done); has_type::<u32>(parts); has_type::<u64>(tried); has_type::<Option<VerdictView>>(verdict); }
     fn Standing_traits(value: Standing) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Strongest_shape(value: &Strongest) { let Strongest { holding, undecided, .. } = value; has_type::<Vec<String>>(holding); has_type::<Vec<String>>(undecided); }
+    fn Strongest_traits(value: Strongest) -> impl Clone + Debug + Default + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Strongest_covers(a0: &Strongest, a1: Isolation) -> bool { <Strongest>::covers(a0, a1) }
+    fn Strongest_sentence(a0: &Strongest) -> String { <Strongest>::sentence(a0) }
     fn Subject_shape(value: &Subject) { let Subject { name, object, invariant, nil_is_unknown, reads_lists } = value; has_type::<&'static str>(name); has_type::<Object>(object); has_type::<Option<Invariant>>(invariant); has_type::<bool>(nil_is_unknown); has_type::<Option<bool>>(reads_lists); }
     fn Subject_traits(value: Subject) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Subject_of(a0: &str) -> Option<&'static Subject> { <Subject>::of(a0) }
@@ -282,6 +315,7 @@ mod in_history_files {
     fn VerdictView_traits(value: VerdictView) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn anomaly_call(a0: &Recorded, a1: &Finding) -> AnomalyView { anomaly(a0, a1) }
     fn client_name_call(a0: &Recorded, a1: u32) -> String { client_name(a0, a1) }
+    fn escaped_call(a0: &str) -> String { escaped(a0) }
     fn history_in_call(a0: &[&str]) -> Vec<usize> { history_in(a0) }
     fn judged_call(a0: &str, a1: Option<&str>, a2: Option<&str>, a3: &str) -> Result<JudgedFile, String> { judged(a0, a1, a2, a3) }
     fn label_call(a0: &Record) -> String { label(a0) }
@@ -342,6 +376,7 @@ mod in_transactions {
     fn Base_traits(value: Base) -> impl Clone + Copy + Debug + Eq + Ord + PartialEq + PartialOrd + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Dependency_shape(value: &Dependency) { let Dependency { from, to, kind, why } = value; has_type::<u32>(from); has_type::<u32>(to); has_type::<Kind>(kind); has_type::<String>(why); }
     fn Dependency_traits(value: Dependency) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Dependency_is_about(a0: &Dependency, a1: &str) -> bool { <Dependency>::is_about(a0, a1) }
     fn Finding_shape(value: &Finding) { let Finding { anomaly, also, name, circle, culprits, explanation, excludes } = value; has_type::<Anomaly>(anomaly); has_type::<Option<Anomaly>>(also); has_type::<String>(name); has_type::<Vec<Dependency>>(circle); has_type::<Vec<u32>>(culprits); has_type::<String>(explanation); has_type::<Vec<Isolation>>(excludes); }
     fn Finding_traits(value: Finding) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Finding_violation(a0: &Finding, a1: &History) -> Violation { <Finding>::violation(a0, a1) }
@@ -366,6 +401,7 @@ mod in_transactions {
     } }
     const _: () = assert!(Kind::Write as i128 == 0 && Kind::Read as i128 == 1 && Kind::Anti as i128 == 2 && Kind::Session as i128 == 3 && Kind::Time as i128 == 4 && Kind::Through as i128 == 5);
     fn Kind_traits(value: Kind) -> impl Clone + Copy + Debug + Eq + Ord + PartialEq + PartialOrd + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Kind_sign(a0: Kind) -> &'static str { <Kind>::sign(a0) }
     fn Kind_name(a0: Kind) -> &'static str { <Kind>::name(a0) }
     fn Reach_shape(value: &Reach) { match value {
         Reach::Nothing => {}

@@ -12,10 +12,14 @@ mod consensus_playground;
 #[rustfmt::skip]
 mod consistency;
 #[rustfmt::skip]
+mod guest;
+#[rustfmt::skip]
 mod language;
 #[cfg(unix)]
 #[rustfmt::skip]
 mod programs;
+#[rustfmt::skip]
+mod sandbox;
 #[rustfmt::skip]
 mod stdx;
 #[rustfmt::skip]

@@ -1,13 +1,13 @@
 //! The released items of `programs`. Written by xtask/freeze/rust.mjs; do not edit.
 
 mod paths {
-    const _: () = { use programs::command::{Audience, Console, ENDS, Ending, NodesArguments, TraceArguments, nodes, trace}; };
+    const _: () = { use programs::command::{Audience, Console, ENDS, Ending, NodesArguments, TEST_ENDS, TestArguments, TraceArguments, nodes, test, trace}; };
     const _: () = { use programs::host::{Asked, Deed, Fault, Order, Report, Stop, live, run}; };
     const _: () = { use programs::message::{Body, LINE_BYTES_MAX, Message, Name, shortened}; };
     const _: () = { use programs::services::{SERVICES, Services}; };
     const _: () = { use programs::settings::{Latency, NODES_MAX, Settings, Spread, Topology}; };
     const _: () = { use programs::steps::{Line, Place, STEPS_MAX, Selector, Step, StepError, TEXT_BYTES_MAX, node_names, parse}; };
-    const _: () = { use programs::trace::{EVENTS_MAX, Event, Header, Kind, Phrase, Trace, VERSION, line, read, write_line}; };
+    const _: () = { use programs::trace::{EVENTS_MAX, Event, Header, Kind, NOTE, Phrase, Trace, VERSION, line, read, write_line}; };
     const _: () = { use programs::workload::{Operation, Outcome, Request, Requests, Verdict, Workload}; };
     const _: () = { use programs::{command, host, message, services, settings, steps, trace, workload}; };
 }
@@ -15,7 +15,7 @@ mod paths {
 mod in_command {
     use crate::frozen::has_type;
     use clap::{Args, FromArgMatches};
-    use programs::command::{Audience, Console, ENDS, Ending, NodesArguments, TraceArguments, nodes, trace};
+    use programs::command::{Audience, Console, ENDS, Ending, NodesArguments, TEST_ENDS, TestArguments, TraceArguments, nodes, test, trace};
     use programs::host::{Asked};
     use programs::settings::{Settings, Topology};
     use programs::workload::{Workload};
@@ -40,9 +40,13 @@ mod in_command {
     fn NodesArguments_traits(value: NodesArguments) -> impl Args + Clone + Debug + FromArgMatches + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn NodesArguments_is_live(a0: &NodesArguments, a1: bool) -> bool { <NodesArguments>::is_live(a0, a1) }
     fn NodesArguments_settings(a0: &NodesArguments) -> Result<Settings, String> { <NodesArguments>::settings(a0) }
+    const fn TEST_ENDS_type() { has_type::<&str>(const { &TEST_ENDS }); }
+    fn TestArguments_shape(value: &TestArguments) { let TestArguments { .. } = value; }
+    fn TestArguments_traits(value: TestArguments) -> impl Args + Clone + Debug + FromArgMatches + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn TraceArguments_shape(value: &TraceArguments) { let TraceArguments { file, expression, json, mermaid, from, to } = value; has_type::<PathBuf>(file); has_type::<Option<String>>(expression); has_type::<bool>(json); has_type::<bool>(mermaid); has_type::<f64>(from); has_type::<f64>(to); }
     fn TraceArguments_traits(value: TraceArguments) -> impl Args + Clone + Debug + FromArgMatches + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn nodes_call(a0: &NodesArguments, a1: &mut Console<'_>) -> Result<Ending, String> { nodes(a0, a1) }
+    fn test_call(a0: &TestArguments, a1: &mut Console<'_>) -> Result<Ending, String> { test(a0, a1) }
     fn trace_call(a0: &TraceArguments, a1: &mut dyn FnMut(&str)) -> Result<Ending, String> { trace(a0, a1) }
 }
 

@@ -4,11 +4,37 @@ mod paths {
     const _: () = { use stdx::added::{Added}; };
     const _: () = { use stdx::compact_sort::{by, by_number, numbers, pair, pairs, sort}; };
     const _: () = { use stdx::fingerprint_table::{FingerprintTable}; };
+    const _: () = { use stdx::mermaid::{Diagram}; };
+    const _: () = { use stdx::meter::{Meter, add, left}; };
+    const _: () = { use stdx::one_line::{shown}; };
+    const _: () = { use stdx::separator::{joined, slice, split_once}; };
     const _: () = { use stdx::sorted_map::{Entry, Iter, SortedMap, SortedSet}; };
     const _: () = { use stdx::stable_hash::{Purpose, StableHasher, draw, draw_between, hash_of, hash_reading, scramble}; };
     const _: () = { use stdx::text_file::{decode, plain}; };
     const _: () = { use stdx::wording::{filled, holes, listed, of, printed, record}; };
-    const _: () = { use stdx::{added, compact_sort, fingerprint_table, sorted_map, stable_hash, text_file, worded, wording}; };
+    const _: () = { use stdx::{Phrase, Say, added, compact_sort, fingerprint_table, mermaid, meter, one_line, phrase, separator, sorted_map, stable_hash, text_file, worded, wording}; };
+}
+
+mod in_root {
+    use crate::frozen::has_type;
+    use serde::ser::{Serialize};
+    use std::fmt::{Debug, Display};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::{Phrase, Say};
+    fn Phrase_shape(value: &Phrase) { match value {
+        Phrase::Plain(f0) => { has_type::<String>(f0); }
+        Phrase::Sentence { template, values } => { has_type::<&'static str>(template); has_type::<Vec<Phrase>>(values); }
+    } }
+    fn Phrase_traits(value: Phrase) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Say + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Phrase_sentence(a0: &'static str, a1: &[&dyn Say]) -> Phrase { <Phrase>::sentence(a0, a1) }
+    fn Phrase_list(a0: &[impl Say]) -> Phrase { <Phrase>::list(a0) }
+    fn Phrase_english(a0: &Phrase) -> String { <Phrase>::english(a0) }
+    struct SayRequired<T>(T);
+    impl<OwnMarker> Say for SayRequired<(OwnMarker,)> {
+        fn said(self: &Self) -> Phrase { unreachable!() }
+    }
+    fn Say_object(_: &dyn Say) {}
+    fn Say_traits<T: Display>(value: T) -> impl Say { value }
 }
 
 mod in_added {
@@ -67,6 +93,46 @@ mod in_fingerprint_table {
     fn FingerprintTable_insert<V>(a0: &mut FingerprintTable<V>, a1: u64, a2: V) -> bool { <FingerprintTable<V>>::insert(a0, a1, a2) }
     fn FingerprintTable_get_or_make<'this, V>(a0: &'this mut FingerprintTable<V>, a1: u64, a2: impl FnOnce() -> V) -> &'this V { <FingerprintTable<V>>::get_or_make(a0, a1, a2) }
     fn FingerprintTable_retain<V>(a0: &mut FingerprintTable<V>, a1: impl FnMut(&mut V) -> bool) { <FingerprintTable<V>>::retain(a0, a1) }
+}
+
+mod in_mermaid {
+    use crate::frozen::has_type;
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::mermaid::{Diagram};
+    fn Diagram_shape(value: &Diagram) { let Diagram { .. } = value; }
+    fn Diagram_traits(value: Diagram) -> impl RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Diagram_new(a0: Vec<String>) -> Diagram { <Diagram>::new(a0) }
+    fn Diagram_is_full(a0: &Diagram) -> bool { <Diagram>::is_full(a0) }
+    fn Diagram_arrow(a0: &mut Diagram, a1: &str, a2: &str, a3: &str, a4: bool) { <Diagram>::arrow(a0, a1, a2, a3, a4) }
+    fn Diagram_note(a0: &mut Diagram, a1: Option<&str>, a2: &str) { <Diagram>::note(a0, a1, a2) }
+    fn Diagram_lines(a0: Diagram) -> Vec<String> { <Diagram>::lines(a0) }
+}
+
+mod in_meter {
+    use crate::frozen::has_type;
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::meter::{Meter, add, left};
+    fn Meter_shape(value: &Meter) { let Meter { .. } = value; }
+    fn Meter_traits(value: Meter) -> impl RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Meter_start(a0: u64) -> Meter { <Meter>::start(a0) }
+    fn Meter_stop(a0: Meter) -> u64 { <Meter>::stop(a0) }
+    fn add_call(a0: u64) { add(a0) }
+    fn left_call() -> u64 { left() }
+}
+
+mod in_one_line {
+    use crate::frozen::has_type;
+    use std::borrow::{Cow};
+    use stdx::one_line::{shown};
+    fn shown_call(a0: &str) -> Cow<'_, str> { shown(a0) }
+}
+
+mod in_separator {
+    use crate::frozen::has_type;
+    use stdx::separator::{joined, slice, split_once};
+    fn joined_call(a0: &[impl AsRef<str>], a1: &str) -> String { joined(a0, a1) }
+    fn slice_call(a0: &str, a1: usize, a2: usize) -> &str { slice(a0, a1, a2) }
+    fn split_once_call<'a>(a0: &'a str, a1: &str) -> Option<(&'a str, &'a str)> { split_once(a0, a1) }
 }
 
 mod in_sorted_map {
@@ -190,10 +256,6 @@ mod in_text_file {
     use stdx::text_file::{decode, plain};
     fn decode_call(a0: Vec<u8>) -> Result<String, u32> { decode(a0) }
     fn plain_call(a0: &str) -> Cow<'_, str> { plain(a0) }
-}
-
-mod in_root {
-    use crate::frozen::has_type;
 }
 
 mod in_wording {

@@ -1,0 +1,85 @@
+// The page opens everything that a released version left in the browser's storage, and its comparisons' addresses.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { test } from "node:test";
+import { comparisonReady, state } from "./internals.mjs";
+import { STILL, browser, open, server, showPanel, unfold, useBrowser } from "./lib.mjs";
+
+useBrowser();
+
+const FOLDER = "tests/released/storage";
+
+/** Runs in the browser. A sample's `file` has become its bytes. */
+async function fillStorage({ items, database }) {
+  Object.assign(localStorage, items);
+  const opening = indexedDB.open(database.name, database.version);
+  opening.addEventListener("upgradeneeded", () => {
+    const store = opening.result.createObjectStore(database.store, { keyPath: database.keyPath });
+    for (const entry of database.entries) store.put({ ...entry, file: new Blob([entry.file]) });
+  });
+  await new Promise((resolve) => opening.addEventListener("success", resolve));
+  opening.result.close();
+}
+
+/** Opens the page in a browser whose storage is a sample's. */
+async function openWith({ localStorage: items, indexedDB: database }, query, context) {
+  const profile = await browser.newContext({ ...STILL, viewport: { width: 1400, height: 900 } });
+  context.after(() => profile.close());
+  const blank = await profile.newPage();
+  await blank.route("**/blank", (route) => route.fulfill({ contentType: "text/html", body: "" }));
+  await blank.goto(`${server.address}blank`);
+  const entries = database.entries.map((entry) => ({ ...entry, file: new Uint8Array(readFileSync(entry.file)) }));
+  await blank.evaluate(fillStorage, { items, database: { ...database, entries } });
+  return open(profile, server.address, query);
+}
+
+for (const name of readdirSync(FOLDER)) {
+  const sample = JSON.parse(readFileSync(`${FOLDER}/${name}`, "utf8"));
+  const { expected } = sample;
+
+  test(`${name}: saved runs open at their step, with their drafts and modules`, async (context) => {
+    const { page, calm } = await openWith(sample, "?lang=en", context);
+    for (const { title, index, fingerprint, scenarioDraft, protocolDraft } of expected.runs) {
+      await page.locator(".chooser").click();
+      await unfold(page.locator(".gallery-saved"));
+      await page.locator(".own-run").filter({ hasText: title }).click();
+      await page.waitForFunction((wanted) => probe.about.title.en === wanted && probe.isOwnWork, title);
+      const found = await state(page);
+      assert.deepEqual([found.index, found.fingerprint], [index, fingerprint], title);
+      if (scenarioDraft) await showPanel(page, "scenario");
+      if (protocolDraft) await page.getByRole("button", { name: "Edit protocol" }).press("Enter");
+      const draft = scenarioDraft ?? protocolDraft;
+      if (draft) await page.locator(".cm-line:visible", { hasText: draft }).waitFor();
+    }
+    calm();
+  });
+
+  test(`${name}: language, theme, course progress and limits apply`, async (context) => {
+    const { page, calm } = await openWith(sample, "?lesson=copies", context);
+    assert.equal(await page.locator("html").getAttribute("lang"), expected.language);
+    assert.equal(await page.locator("html").getAttribute("data-theme"), expected.theme);
+    await page.locator("[data-lesson=list]").click();
+    await page.locator("[data-item]").first().waitFor();
+    const done = page.locator("[data-item]:has(.unseen)");
+    assert.deepEqual(await done.evaluateAll((all) => all.map(({ dataset }) => dataset.item)), expected.done);
+
+    await page.goto(`${server.address}?scenario=quorum/stale-read&at=20&lang=en`);
+    const panel = await showPanel(page, "consistency");
+    await panel.getByText("Limits of a check").click();
+    for (const [label, value] of Object.entries(expected.limits))
+      assert.equal(await panel.getByLabel(label).inputValue(), value);
+    calm();
+  });
+}
+
+test("a comparison's address opens both runs at their step", async () => {
+  for (const line of readFileSync("tests/links/compare.txt", "utf8").trim().split("\n")) {
+    const [address, ...fingerprints] = line.split("\t");
+    const { page, calm } = await open(browser, server.address, address, STILL);
+    await comparisonReady(page);
+    const found = await page.evaluate(() => probe.comparison.sides.map(({ core }) => core.fingerprint()));
+    assert.deepEqual(found, fingerprints);
+    calm();
+    await page.close();
+  }
+});
