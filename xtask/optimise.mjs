@@ -5,19 +5,12 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { withOrderedNames } from "./function-order.mjs";
-
-/** These are optimised twice, with their control flow rebuilt in between, which saves about 0.4 % after gzip. */
-const FIRST_LOAD = ["consensus_playground_bg.wasm", "protocol_raft.wasm"];
 
 const [cache, ...paths] = process.argv.slice(2);
 /** The optimiser's options and its version. */
-const recipe = [
-  import.meta.url,
-  import.meta.resolve("./function-order.mjs"),
-  import.meta.resolve("./wasm-bytes.mjs"),
-  new URL("package.json", import.meta.resolve("binaryen")),
-].map((url) => readFileSync(new URL(url)));
+const recipe = [import.meta.url, new URL("package.json", import.meta.resolve("binaryen"))].map((url) =>
+  readFileSync(new URL(url)),
+);
 
 for (const path of paths) {
   const input = readFileSync(path);
@@ -30,18 +23,15 @@ for (const path of paths) {
     console.log(`Optimising ${basename(path)}`);
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
-    const [prepared, firstPasses] = FIRST_LOAD.includes(basename(path))
-      ? [await optimised(input, [], []), ["flatten", "rereloop"]]
-      : [input, []];
     // An interrupted write must not pass for a result.
-    writeFileSync(`${result}.partial`, await optimised(prepared, firstPasses, ["strip-target-features"]));
+    writeFileSync(`${result}.partial`, await optimised(input));
     renameSync(`${result}.partial`, result);
   }
   writeFileSync(path, readFileSync(result));
 }
 
-/** @param {Uint8Array} input @param {string[]} firstPasses @param {string[]} lastPasses */
-async function optimised(input, firstPasses, lastPasses) {
+/** @param {Uint8Array} input */
+async function optimised(input) {
   const { default: binaryen } = await import("binaryen");
   binaryen.setOptimizeLevel(3);
   binaryen.setShrinkLevel(0);
@@ -53,14 +43,9 @@ async function optimised(input, firstPasses, lastPasses) {
   binaryen.setGenerateStackIR(true);
   binaryen.setOptimizeStackIR(true);
   const module = binaryen.readBinary(input);
-  module.runPasses(firstPasses);
   module.optimize();
-  module.runPasses([...lastPasses, "strip-producers"]);
-  const ordered = binaryen.readBinary(withOrderedNames(module.emitBinary()));
-  ordered.setFeatures(module.getFeatures());
-  ordered.runPasses(["reorder-functions-by-name", ...lastPasses]);
-  const output = ordered.emitBinary();
+  module.runPasses(["strip-target-features", "strip-producers"]);
+  const output = module.emitBinary();
   module.dispose();
-  ordered.dispose();
   return output;
 }

@@ -247,7 +247,7 @@ impl Operation {
                 None => {
                     let forms: Vec<String> =
                         OPERATION_KINDS.iter().map(|kind| kind.form()).collect();
-                    stdx::separator::joined(&forms, ", ")
+                    forms.join(", ")
                 }
             }
         })
@@ -314,7 +314,7 @@ impl fmt::Display for Outcome {
             Outcome::NotSwapped => f.write_str("not-swapped"),
             Outcome::Refused => f.write_str("refused"),
             Outcome::Aborted => f.write_str("aborted"),
-            Outcome::Siblings(values) => f.write_str(&stdx::separator::joined(values, "|")),
+            Outcome::Siblings(values) => f.write_str(&values.join("|")),
         }
     }
 }

@@ -214,6 +214,6 @@ impl MessageLabel {
     /// All fields in one line: `term 2 · last log 3`.
     pub fn detail(&self) -> String {
         let word = |field: &Field| worded!("{0} {1}", field.name, field.value);
-        stdx::separator::joined(&self.fields.iter().map(word).collect::<Vec<_>>(), " · ")
+        self.fields.iter().map(word).collect::<Vec<_>>().join(" · ")
     }
 }

@@ -190,7 +190,7 @@ impl Store {
         let mut fields: Vec<Field> =
             self.values.iter().map(|(key, value)| Field::new(&**key, value)).collect();
         for (queue, items) in &self.queues {
-            fields.push(Field::new(&**queue, format!("[{}]", stdx::separator::joined(items, " "))));
+            fields.push(Field::new(&**queue, format!("[{}]", items.join(" "))));
         }
         for (file, holder) in &self.locks {
             fields.push(Field::new(worded!("lock {0}", file), holder));

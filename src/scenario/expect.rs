@@ -166,10 +166,7 @@ fn of_log(log: &WholeLog, fact: &str) -> String {
     match fact {
         "committed" => log.committed.to_string(),
         _ if log.periods.is_empty() => "empty".to_owned(),
-        _ => stdx::separator::joined(
-            &log.periods.iter().map(u64::to_string).collect::<Vec<_>>(),
-            " ",
-        ),
+        _ => log.periods.iter().map(u64::to_string).collect::<Vec<_>>().join(" "),
     }
 }
 

@@ -6,7 +6,6 @@ use super::{Language, TextError};
 use crate::model::ids::{CLIENTS_MAX, ClientId, Endpoint, NODES_MAX, NodeId, NodeSet, RuleId};
 use crate::protocol::Sheet;
 use crate::world::bounds::SPAN_MS_MAX;
-use stdx::separator::{slice, split_once};
 use stdx::{Say, phrase, worded};
 
 /// A reader of one line, word by word; it knows where it is.
@@ -89,7 +88,7 @@ impl<'a> Line<'a> {
 
     fn place_at(&self, place: usize) -> TextError {
         let byte = self.words.get(place).map_or(self.text.trim_end().len(), |(byte, _)| *byte);
-        let column = slice(self.text, 0, byte).chars().count() as u32 + 1;
+        let column = self.text[..byte].chars().count() as u32 + 1;
         TextError { line: self.number, column, message: String::new() }
     }
 
@@ -136,7 +135,7 @@ impl<'a> Line<'a> {
     pub(crate) fn rest_of_text(&mut self) -> &'a str {
         let (byte, word) = self.words[self.next - 1];
         self.next = self.words.len();
-        slice(self.text, byte + word.len(), self.text.len()).trim()
+        self.text[byte + word.len()..].trim()
     }
 
     /// The line must end here.
@@ -201,7 +200,7 @@ impl<'a> Line<'a> {
     #[inline(never)]
     pub(crate) fn span(&mut self, what: &str) -> Parsed<(u32, u32)> {
         let word = self.word(what)?;
-        let (low, high) = split_once(word, "..").unwrap_or((word, word));
+        let (low, high) = word.split_once("..").unwrap_or((word, word));
         match (low.parse::<u32>(), high.parse::<u32>()) {
             (Ok(low), Ok(high)) if low <= high && high <= SPAN_MS_MAX => Ok((low, high)),
             _ => self.unexpected(phrase!("{0}, at most {1}", what, SPAN_MS_MAX)),
@@ -232,7 +231,7 @@ impl<'a> Line<'a> {
     pub(crate) fn link(&mut self) -> Parsed<(Option<Endpoint>, Option<Endpoint>)> {
         const EXPECTED: &str = "a link such as n1->n2, A->n1 or n1->*";
         let word = self.word("a link such as n1->n2")?;
-        let Some((from, to)) = split_once(word, "->") else {
+        let Some((from, to)) = word.split_once("->") else {
             return self.unexpected(EXPECTED);
         };
         match (end(from), end(to)) {
@@ -245,7 +244,7 @@ impl<'a> Line<'a> {
     pub(crate) fn sides(&mut self) -> Parsed<(NodeSet, NodeSet, bool)> {
         const EXPECTED: &str = "expected nodes, an arrow and nodes, such as n1->n2 or n1 n2 <-> n3";
         let text: String = self.rest().join(" ");
-        let (left, right, both) = match (split_once(&text, "<->"), split_once(&text, "->")) {
+        let (left, right, both) = match (text.split_once("<->"), text.split_once("->")) {
             (Some((left, right)), _) => (left, right, true),
             (None, Some((left, right))) => (left, right, false),
             (None, None) => return self.error(EXPECTED),

@@ -86,7 +86,7 @@ fn header(scenario: &Scenario, sheet: &Sheet) -> Vec<String> {
     }
     let names = |off: RuleSet| {
         let ids = off.iter().map(|rule| sheet.rules[usize::from(rule.0)].id);
-        stdx::separator::joined(&ids.collect::<Vec<_>>(), " ")
+        ids.collect::<Vec<_>>().join(" ")
     };
     let off = RuleSet(default.rules.0 & !config.rules.0);
     if off != RuleSet::default() {
@@ -125,7 +125,7 @@ pub fn print_network(conditions: &LinkConditions, base: &LinkConditions) -> Stri
     if conditions.ordered != base.ordered {
         parts.push(if conditions.ordered { "ordered" } else { "unordered" }.to_owned());
     }
-    stdx::separator::joined(&parts, " ")
+    parts.join(" ")
 }
 
 /// The workload of clients that ask by themselves, and its pauses.

@@ -5,7 +5,6 @@ use super::line_reader::{Line, Parsed};
 use super::{Scenario, TextError};
 use crate::protocol::{Definition, Fault, Source};
 use crate::protocols::{self, Entry};
-use stdx::separator::slice;
 use stdx::text_file;
 
 /// The word that begins it. A number behind it is the version of its language; none is the first.
@@ -30,9 +29,9 @@ pub(super) fn split(text: &str) -> (&str, Option<Program>) {
             && let Some(version) = words.next().map_or(Some(1), |word| word.parse().ok())
             && words.next().is_none()
         {
-            let source = slice(text, start + line.len(), text.len());
+            let source = &text[start + line.len()..];
             let program = Program::tidied(source, version, number);
-            return (slice(text, 0, start), Some(program));
+            return (&text[..start], Some(program));
         }
         start += line.len();
     }

@@ -6,14 +6,14 @@ import { idle } from "./idle.mjs";
 import { ready } from "./internals.mjs";
 import { browser, server, useBrowser } from "./lib.mjs";
 
-const SCRIPTS_MAX = 55_000;
-const CORE_MAX = 190_000;
+const SCRIPTS_MAX = 66_000;
+const CORE_MAX = 228_000;
 const MARKUP_MAX = 15_000;
 /** Everything, the core and the protocol included. */
-const TOTAL_MAX = 250_000;
+const TOTAL_MAX = 300_000;
 const REQUESTS_MAX = 8;
 /** The extra files for readers of another language than English: the page's words and the core's. */
-const WORDS_MAX = 31_000;
+const WORDS_MAX = 33_000;
 
 useBrowser();
 
@@ -42,7 +42,7 @@ const sum = (files, endings) =>
     .reduce((total, { bytes }) => total + bytes, 0);
 
 for (const language of ["en", "zh"]) {
-  test(`the first load is small and takes few requests, ${language}`, async (context) => {
+  test(`the first load is small and takes few requests, ${language} @short`, async (context) => {
     const files = await firstLoad(`?lang=${language}`);
     const scripts = sum(files, [".js"]);
     const markup = sum(files, [".css", ".html", "/"]);

@@ -273,8 +273,6 @@ fn make(project: &Project) -> Result<Files> {
     shell.remove_path(&apart)?;
     let Split { core, others } = split(&linked(project)?, PARTS)?;
     bind("consensus_playground", &core, &bound)?;
-    let (module, glue) = (bound.join(MODULE), bound.join(GLUE[0]));
-    cmd!(shell, "node xtask/import-names.mjs {module} {glue}").quiet().run()?;
     for (name, module) in &others {
         shell.write_file(apart.join(format!("{name}.wasm")), module)?;
     }

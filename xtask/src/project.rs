@@ -85,6 +85,18 @@ impl Project {
         self.target.join(profile).join(format!("{PACKAGE}{}", std::env::consts::EXE_SUFFIX))
     }
 
+    /// The files on disk that match these pathspecs of git, without those that git ignores.
+    pub fn files(&self, pathspecs: &[&str]) -> Result<Vec<String>> {
+        let Project { shell, root, .. } = self;
+        // In an empty repository every file is untracked, so neither a history nor the index matters.
+        let empty = shell.create_temp_dir()?;
+        let empty = empty.path();
+        cmd!(shell, "git init --quiet --bare {empty}").quiet().run()?;
+        let git = cmd!(shell, "git --git-dir={empty} --work-tree={root} ls-files -z --others");
+        let names = git.args(["--exclude-standard", "--"]).args(pathspecs).read()?;
+        Ok(names.split_terminator('\0').map(str::to_owned).collect())
+    }
+
     /// A tool that npm installed, to be run with `node` (npx would be a shell script on Windows).
     pub fn npm_tool(&self, path: &str) -> PathBuf {
         self.root.join("node_modules").join(path)

@@ -7,6 +7,7 @@ pub mod mermaid;
 pub mod meter;
 pub mod one_line;
 mod phrase;
+#[doc(hidden)]
 pub mod separator;
 pub mod sorted_map;
 pub mod stable_hash;

@@ -1,36 +1,25 @@
-//! Splitting and joining short texts. The standard library's ways pay only for long ones, and add 4 KB of
-//! WebAssembly: a two-way search, and a copy of `join` for each type of text.
+//! Released names for operations of the standard library. New code calls the standard library.
 
-/// Like `join` of a slice.
+/// The same as `join` of a slice.
 #[must_use]
-#[inline(never)]
 pub fn joined(parts: &[impl AsRef<str>], separator: &str) -> String {
-    let mut text = String::new();
-    for (place, part) in parts.iter().enumerate() {
-        text.push_str(if place == 0 { "" } else { separator });
-        text.push_str(part.as_ref());
-    }
-    text
+    parts.iter().map(AsRef::as_ref).collect::<Vec<_>>().join(separator)
 }
 
-/// Like `str::split_once`, for a separator that is not empty.
+/// The same as `str::split_once`.
 #[must_use]
-#[inline(never)]
 pub fn split_once<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
-    let is_it = |bytes: &[u8]| bytes == separator.as_bytes();
-    let at = text.as_bytes().windows(separator.len()).position(is_it)?;
-    Some((text.get(..at)?, text.get(at + separator.len()..)?))
+    text.split_once(separator)
 }
 
-/// Like `&text[from..to]`, whose message for a wrong place brings 3 KB of Unicode tables along.
+/// The same as `&text[from..to]`.
 ///
 /// # Panics
-/// A place is outside the text or inside a character.
+/// An index is outside the text or inside a character.
 #[must_use]
-#[inline(never)]
 #[track_caller]
 pub fn slice(text: &str, from: usize, to: usize) -> &str {
-    text.get(from..to).expect("a text is cut between characters")
+    &text[from..to]
 }
 
 #[cfg(test)]

@@ -9,7 +9,6 @@ use std::fmt::Display;
 use std::mem;
 
 use crate::Phrase;
-use crate::separator::slice;
 use crate::sorted_map::SortedMap;
 use crate::stable_hash::hash_of;
 
@@ -72,12 +71,12 @@ pub fn filled(template: &str, values: Vec<String>) -> String {
     let (mut english, mut from) = (String::new(), 0);
     for at in 0..template.len() {
         if let Some(value) = hole(template.as_bytes(), at).and_then(|number| values.get(number)) {
-            english.push_str(slice(template, from, at));
+            english.push_str(&template[from..at]);
             english.push_str(value);
             from = at + HOLE_BYTES;
         }
     }
-    english.push_str(slice(template, from, template.len()));
+    english.push_str(&template[from..]);
     NOTES.with_borrow_mut(|notes| {
         if let Some(notes) = notes {
             notes.add(&english, template, values);

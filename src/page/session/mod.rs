@@ -304,16 +304,7 @@ impl Session {
 
     /// For each node the nodes that it cannot reach.
     pub fn cuts(&self) -> Vec<Vec<u16>> {
-        // Loops make less code than `collect`, and this is in the first load.
-        let mut cuts = Vec::new();
-        for set in self.world().cuts() {
-            let mut nodes = Vec::new();
-            for node in set.iter() {
-                nodes.push(node.0);
-            }
-            cuts.push(nodes);
-        }
-        cuts
+        self.world().cuts().iter().map(|set| set.iter().map(|node| node.0).collect()).collect()
     }
 
     /// The last action and its effects.

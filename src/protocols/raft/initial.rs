@@ -12,7 +12,6 @@ use crate::model::operation::Operation;
 use crate::protocol::{Request, SESSION_BEFORE_THE_RUN};
 use crate::protocols::store::{Sessions, Store};
 use stdx::added::Added;
-use stdx::separator::slice;
 
 /// A disk from its words, each part optional. `log` is the last: an entry is its term alone, or
 /// `TERM:KEY=VALUE` for one that writes, or `TERM@n1,n2+n3` for a configuration of n1 and n2 in which n3
@@ -94,7 +93,7 @@ fn node_name(word: Option<&&str>, nodes: u16, place: &str) -> Result<NodeId, Str
 fn entry_from(word: &str, nodes: u16) -> Result<Entry, String> {
     const EXPECTED: &str = "an entry as TERM or TERM:KEY=VALUE";
     let place = word.find([':', '@']).unwrap_or(word.len());
-    let (term, rest) = (slice(word, 0, place), slice(word, place, word.len()));
+    let (term, rest) = word.split_at(place);
     let term = number(Some(&term), EXPECTED)?;
     if term == 0 {
         return Err("an entry of term 1 or later".to_owned());

@@ -149,7 +149,7 @@ fn names(nodes: NodeSet) -> String {
 
 fn per_node(values: &[u64]) -> String {
     let each = |(index, value): (usize, &u64)| format!("{} {value}", NodeId(index as u16));
-    stdx::separator::joined(&values.iter().enumerate().map(each).collect::<Vec<_>>(), " · ")
+    values.iter().enumerate().map(each).collect::<Vec<_>>().join(" · ")
 }
 
 /// Why crashes are survived: two majorities share a node.

@@ -6,7 +6,6 @@
 use anyhow::{Result, ensure};
 use hmac_sha256::Hash;
 use std::collections::BTreeSet;
-use xshell::cmd;
 
 use super::{Files, is_compiled, make, make_page, read};
 use crate::project::Project;
@@ -27,10 +26,7 @@ const SOURCES: &[&str] = &[
     "xtask/src/paths.rs",
     "xtask/src/pkg.rs",
     "xtask/src/split*",
-    "xtask/function-order.mjs",
-    "xtask/import-names.mjs",
     "xtask/optimise.mjs",
-    "xtask/wasm-bytes.mjs",
     ":!src/cli",
     ":!src/main.rs",
     ":!crates/cluster",
@@ -53,15 +49,8 @@ pub fn check_rebuild(project: &Project) -> Result<()> {
 
 /// The sources of the compiled files, without those that git ignores.
 pub fn sources(project: &Project) -> Result<Files> {
-    let (shell, root) = (&project.shell, &project.root);
-    // In an empty repository every file is untracked, so neither a history nor the index matters.
-    let empty = shell.create_temp_dir()?;
-    let empty = empty.path();
-    cmd!(shell, "git init --quiet --bare {empty}").quiet().run()?;
-    let git = cmd!(shell, "git --git-dir={empty} --work-tree={root} ls-files -z --others");
-    let names = git.args(["--exclude-standard", "--"]).args(SOURCES).read()?;
-    let read = |name: &str| Ok((name.to_owned(), shell.read_binary_file(name)?));
-    names.split_terminator('\0').map(read).collect()
+    let read = |name: String| Ok((name.clone(), project.shell.read_binary_file(name)?));
+    project.files(SOURCES)?.into_iter().map(read).collect()
 }
 
 /// The content of the file `CHECKSUM`.
