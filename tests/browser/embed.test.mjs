@@ -174,7 +174,7 @@ test("its colours are those of the page around, and follow it", async () => {
   }
 });
 
-test("code blocks become runs where they stand, also those that come later; bad ones stay to be read", async () => {
+test("code blocks become runs where they stand, also those that come later; bad ones stay to be read @short", async () => {
   const text = "protocol raft\nnodes 3\nrun 400\nexpect all hold\n";
   const { page, calm } = await visit(
     "blocks",
@@ -463,3 +463,26 @@ test("a protocol of one's own is shown with or without its text, by an element a
   calm();
   await page.close();
 });
+
+for (const [pace, steps] of [
+  ["manual", "pace manual\ntimeout n1 election\ndeliver n1->n2"],
+  ["timed", "run 300"],
+  ["finished", "open-at 3\nstep 3"],
+]) {
+  test(`autoplay plays a ${pace} run, and only loop restarts it @short`, async () => {
+    const attributes = `scenario="protocol raft\nnodes 3\n${steps}" autoplay speed="8" height="300"`;
+    const body = ["loop", ""].map((loop) => `<${ELEMENT} ${attributes} ${loop}></${ELEMENT}>`).join("");
+    const head = `<script>
+      addEventListener("consensus-change", ({ target, detail: { index } }) => {
+        if (index < target.lastIndex) target.dataset.restarts = Number(target.dataset.restarts ?? 0) + 1;
+        target.lastIndex = index;
+      });
+    </script>`;
+    const { page, calm } = await visit(`loop-${pace}`, body, { head });
+    await page.waitForFunction(() => document.querySelector("[loop]").dataset.restarts >= 2);
+    assert.ok((await stateOf(page, 1)).index > 0);
+    assert.equal(await page.locator("[data-restarts]").count(), 1);
+    calm();
+    await page.close();
+  });
+}

@@ -144,19 +144,28 @@ export class Embedded extends RunPage {
     this.run.adopt(null);
   }
 
-  /** Begins anew at the end, where that is wished. */
-  #noticeEnd() {
-    window.clearTimeout(this.#endTimer);
-    if (!this.loops || !this.run.playground || this.taken) return;
-    const { loop } = this.playback;
-    if (loop && loop.start < loop.end) return;
+  /** True at or beyond the end of a run that the attribute `loop` restarts. */
+  get #isDueToRestart() {
+    if (!this.loops || !this.run.playground || this.taken || prefersReducedMotion()) return false;
+    const { loop, playing } = this.playback;
+    if (loop && loop.start < loop.end) return false;
     const { index, nowMs } = this.run.frame.cursor;
     const isOver = this.recorded > 0 ? index >= this.recorded : nowMs > UNRECORDED_MS;
-    if (!isOver || prefersReducedMotion() || (!this.playback.playing && this.run.playground.nextMs() !== undefined))
+    return isOver && (playing || this.run.playground.nextMs() === undefined);
+  }
+
+  #noticeEnd() {
+    if (!this.#isDueToRestart) {
+      window.clearTimeout(this.#endTimer);
+      this.#endTimer = 0;
       return;
-    this.#endTimer = window.setTimeout(() => {
+    }
+    // A timed run plays on beyond its end, and those steps must not postpone the restart.
+    this.#endTimer ||= window.setTimeout(() => {
+      this.#endTimer = 0;
       if (!this.run.playground) return;
-      this.playback.seek(this.run.frame.cursor.branch, Math.min(this.run.about.openAt, this.recorded));
+      const { openAt } = this.run.about;
+      this.playback.seek(this.run.frame.cursor.branch, openAt < this.recorded ? openAt : 0);
       this.playback.play();
     }, END_MS);
   }
