@@ -19,6 +19,9 @@ jobs:
       pages: read
     steps:
       - uses: actions/checkout@v7
+        with:
+          # The list of files without lints is compared with its earlier versions.
+          fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
           node-version: 20
@@ -31,8 +34,9 @@ jobs:
             ~/.cargo/registry
             target
           key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', 'examples/package-lock.json', 'examples/requirements.txt') }}
-      # Everything that it needs beyond Rust, Node and Python it installs itself.
+      # The short tier reports most failures early. The runner has Chrome and PostgreSQL.
       - run: bash .ci/run
+      - run: bash .ci/run --all
       - if: github.ref == 'refs/heads/main'
         id: pages
         uses: actions/configure-pages@v6

@@ -30,7 +30,7 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: "3.12"
-      - run: bash .ci/run
+      - run: bash .ci/run --all
       - run: cargo xtask test --packaging
 
   web:

@@ -2,7 +2,7 @@
 
 use consensus_playground::api::{Error, ErrorKind, Run, SearchEnd, Verdict};
 
-use crate::register::Register;
+use crate::api::register::Register;
 
 fn open(lines: &str) -> Result<Run, Error> {
     Run::parse_with::<Register>(&format!("protocol register\n{lines}"))

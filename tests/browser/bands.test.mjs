@@ -100,7 +100,7 @@ test("keys do the same, the focus is never lost, and a full script says so", asy
   await page.close();
 });
 
-test("a finger drags and taps, in Chinese", async () => {
+test("a finger drags and taps, in Chinese @short", async () => {
   const { page, calm } = await figure("?lang=zh", PHONE);
   await says(page, "强一致性让 B 等待");
   const session = await page.context().newCDPSession(page);

@@ -67,7 +67,7 @@ test("it begins with words, in the reader's language, and jumps nowhere as the r
   await page.close();
 });
 
-test("a fault happens on both sides at once, and again when the run is played again", async () => {
+test("a fault happens on both sides at once, and again when the run is played again @short", async () => {
   const { page, calm } = await compare();
   await goTo(page, 1400);
   await page.getByRole("button", { name: "Crash…" }).click();

@@ -204,7 +204,7 @@ test("the run is taken over, and the lesson waits where it was", async () => {
   await page.close();
 });
 
-test("a challenge is reached by hand, counted at its action, and remembered", async () => {
+test("a challenge is reached by hand, counted at its action, and remembered @short", async () => {
   const { page, calm } = await lesson("lose-a-write");
   assert.match(
     await verdict(page),

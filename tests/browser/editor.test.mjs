@@ -40,7 +40,7 @@ async function linkOf(page) {
   return field.inputValue();
 }
 
-test("from the landing page to a changed rule, its broken promise and a link, and a friend edits on", async () => {
+test("from the landing page to a changed rule, its broken promise and a link, and a friend edits on @short", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en", LAPTOP);
   await page.getByRole("button", { name: "New run" }).click();
   const form = page.locator("dialog.new-run[open]");

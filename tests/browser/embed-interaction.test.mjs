@@ -26,7 +26,7 @@ const names = async (where) => {
     .evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.getAttribute("aria-label")));
 };
 
-test("a click on a node opens its menu, under a strict policy and on another origin; what is shown can be had back", async () => {
+test("a click on a node opens its menu, under a strict policy and on another origin; what is shown can be had back @short", async () => {
   const { origin } = new URL(server.address);
   const policy = `default-src 'none'; script-src ${origin} 'wasm-unsafe-eval'; style-src ${origin}; connect-src ${origin}; trusted-types 'none'; require-trusted-types-for 'script'`;
   const { page, fetched, calm } = await visit(

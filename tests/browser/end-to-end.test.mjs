@@ -14,7 +14,7 @@ const key = async (page, name) => {
   return state(page);
 };
 
-test("a newcomer sees an election, drops a message, rewinds, branches and shares", async () => {
+test("a newcomer sees an election, drops a message, rewinds, branches and shares @short", async () => {
   const { page, calm } = await open(browser, server.address);
 
   // Something moves without a click, and one sentence says what to watch.

@@ -72,7 +72,7 @@ test("a search of source code checks its guarantee, and says what it did not che
   await page.close();
 });
 
-test("a rule is switched off, the run that breaks it is found, played, and linked", async () => {
+test("a rule is switched off, the run that breaks it is found, played, and linked @short", async () => {
   const { page, calm } = await exploring(SMALL);
   await showPanel(page, "rules");
   const rules = page.locator("#panel-rules");

@@ -104,7 +104,7 @@ test("the first file that is dropped is judged: before the page is ready, as soo
   await page.close();
 });
 
-test("a dropped history takes the page, and the run waits behind it", async () => {
+test("a dropped history takes the page, and the run waits behind it @short", async () => {
   const { page, calm } = await open(browser, server.address, RUN);
   const [mine, view] = [await state(page), viewOf(page)];
   await drop(page, "good.log", ETCD(2));

@@ -156,7 +156,7 @@ test("only the page that the command opened is answered", async () => {
   await run.ended;
 });
 
-test("a recorded run is opened from its file, and a wrong one is told", async () => {
+test("a recorded run is opened from its file, and a wrong one is told @short", async () => {
   const folder = mkdtempSync(join(tmpdir(), "recorded-"));
   const [file, wrong] = [join(folder, "run.jsonl"), join(folder, "wrong.jsonl")];
   const { status } = spawnSync(BINARY, [...NODES, "--time-limit", "1", "--record", file, ...PROGRAM]);

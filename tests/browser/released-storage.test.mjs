@@ -37,7 +37,7 @@ for (const name of readdirSync(FOLDER)) {
   const sample = JSON.parse(readFileSync(`${FOLDER}/${name}`, "utf8"));
   const { expected } = sample;
 
-  test(`${name}: saved runs open at their step, with their drafts and modules`, async (context) => {
+  test(`${name}: saved runs open at their step, with their drafts and modules @short`, async (context) => {
     const { page, calm } = await openWith(sample, "?lang=en", context);
     for (const { title, index, fingerprint, scenarioDraft, protocolDraft } of expected.runs) {
       await page.locator(".chooser").click();
@@ -54,7 +54,7 @@ for (const name of readdirSync(FOLDER)) {
     calm();
   });
 
-  test(`${name}: language, theme, course progress and limits apply`, async (context) => {
+  test(`${name}: language, theme, course progress and limits apply @short`, async (context) => {
     const { page, calm } = await openWith(sample, "?lesson=copies", context);
     assert.equal(await page.locator("html").getAttribute("lang"), expected.language);
     assert.equal(await page.locator("html").getAttribute("data-theme"), expected.theme);
@@ -72,7 +72,7 @@ for (const name of readdirSync(FOLDER)) {
   });
 }
 
-test("a comparison's address opens both runs at their step", async () => {
+test("a comparison's address opens both runs at their step @short", async () => {
   for (const line of readFileSync("tests/links/compare.txt", "utf8").trim().split("\n")) {
     const [address, ...fingerprints] = line.split("\t");
     const { page, calm } = await open(browser, server.address, address, STILL);

@@ -31,7 +31,7 @@ const VALUES = {
   poster: ["data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg'/>", "other:picture"],
 };
 
-test("the element keeps its attributes' values, events, parts and colours", async () => {
+test("the element keeps its attributes' values, events, parts and colours @short", async () => {
   const cases = Object.entries(VALUES).flatMap(([name, values]) =>
     values.map((value) => [
       `${name}=${value.startsWith("v1.") ? "LINK" : value}`,
@@ -92,7 +92,7 @@ test("the element keeps its attributes' values, events, parts and colours", asyn
   await page.close();
 });
 
-test("a seek beyond the recorded steps answers with the new position, also on a slow machine", async () => {
+test("a seek beyond the recorded steps answers with the new position, also on a slow machine @short", async () => {
   const { page } = await visit("released-seek", framed("?protocol=raft&nodes=3"));
   await frameOpened(page);
   await page.frames()[1].evaluate(slowSlices, 5);
@@ -100,7 +100,7 @@ test("a seek beyond the recorded steps answers with the new position, also on a 
   await page.close();
 });
 
-test("the frame keeps its commands and messages", async () => {
+test("the frame keeps its commands and messages @short", async () => {
   const head = `<script>globalThis.heard = []; addEventListener("message", ({ data }) => heard.push(data));</script>`;
   const { page } = await visit("released-frame", framed(`?scenario=${SCENARIO}`), { head });
   const heard = (event) => page.waitForFunction((name) => globalThis.heard.some((data) => data.event === name), event);
@@ -132,7 +132,7 @@ test("the frame keeps its commands and messages", async () => {
   await page.close();
 });
 
-test("a run saved as JSON keeps its fields", async () => {
+test("a run saved as JSON keeps its fields @short", async () => {
   const facts = [];
   for (const text of [input("actions.txt"), readFileSync("scenarios/written/four-generals.txt", "utf8")]) {
     const run = core.Playground.fromText(text);

@@ -44,7 +44,7 @@ test("the same seed gives the same report in WebAssembly as natively", async () 
   assert.throws(() => ask({ request: "picture", run: 2 }), { message: /no such request or run/ });
 });
 
-test("the card leads to the picture, a step to its escape, and a button back", async () => {
+test("the card leads to the picture, a step to its escape, and a button back @short", async () => {
   const { runs, escape } = native("why", LATE_ACCEPT, "--escape", "10");
   const { page, calm } = await visit(`?scenario=${LATE_ACCEPT}&at=16`);
   // This step violates three invariants.

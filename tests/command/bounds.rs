@@ -1,6 +1,6 @@
 //! A run that costs too much ends with the line of its step.
 
-use crate::command::ends;
+use crate::common::command::ends;
 
 /// Long texts count as much work and take little time.
 const COSTLY: &str = "protocol written\nrun 1\nrun 10000\nprogram\ndef on_start():\n set_timer('t', 1)\n\

@@ -7,9 +7,9 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use crate::command::{complains, ends, json, playground};
-use crate::sample::sample;
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, json, playground};
+use crate::common::scratch::Scratch;
+use crate::common::tier::sample;
 use consensus_playground::scenario::{presets, text};
 use serde_json::Value;
 
@@ -327,7 +327,7 @@ fn the_server_outlives_a_want_of_descriptors() {
     BufReader::new(server.stdout.take().unwrap()).read_line(&mut greeting).unwrap();
     let address = greeting.split(['/', ' ']).find(|part| part.starts_with("127.0.0.1:")).unwrap();
     let idle: Vec<_> = (0..60).map(|_| TcpStream::connect(address).unwrap()).collect();
-    crate::wait_until("the server has no descriptor left", || {
+    crate::command::wait_until("the server has no descriptor left", || {
         let open =
             std::fs::read_dir(format!("/proc/{}/fd", server.id())).map_or(0, Iterator::count);
         open >= 40 || server.try_wait().unwrap().is_some()

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json as object};
 
-use crate::command::{complains, ends, json};
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, json};
+use crate::common::scratch::Scratch;
 
 fn path(name: &str) -> String {
     format!("{}/tests/command/designs/{name}.py", env!("CARGO_MANIFEST_DIR"))

@@ -3,8 +3,8 @@
 
 use std::process::{Command, Stdio};
 
-use crate::command::{complains, ends, json, playground};
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, json, playground};
+use crate::common::scratch::Scratch;
 use serde_json::json as object;
 
 #[test]
@@ -188,6 +188,7 @@ fn what_is_broken_where_a_search_begins_is_told_and_not_found_again() {
 /// A machine that has little memory, or a shell that allows little, leaves a partial result, too.
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "large"]
 fn too_little_memory_leaves_a_partial_result_that_says_so() {
     let hunt = ["explore", "raft", "--nodes", "5", "--memory-limit", "30"];
     let output = ends(3, &hunt, None);
@@ -241,15 +242,14 @@ fn interrupted(arguments: &[&str]) -> serde_json::Value {
         .spawn()
         .unwrap();
     // The program must catch SIGINT by now, and have worked for a third of a second.
-    crate::wait_until("the command is at work", || {
+    crate::command::wait_until("the command is at work", || {
         let stat = std::fs::read_to_string(format!("/proc/{}/stat", child.id())).unwrap();
         let field =
             |number: usize| stat.split(' ').nth(number - 1).unwrap().parse::<u64>().unwrap();
         let (user_ticks, caught_signals) = (field(14), field(34));
         user_ticks > 30 && caught_signals & 2 != 0
     });
-    let sent = Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
-    assert!(sent.success());
+    super::interrupt(child.id());
     let output = child.wait_with_output().unwrap();
     assert_eq!(output.status.code(), Some(3), "{:?}", output.status);
     json(&String::from_utf8(output.stdout).unwrap())

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::command::{complains, ends, json};
+use crate::common::command::{complains, ends, json};
 
 /// Retired words, and what to write instead. A word that ends in `*` stands for all that begin like it.
 const RETIRED: &[(&str, &str)] = &[

@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use crate::command::{complains, ends, json, playground};
-use crate::scratch::unused_path;
+use crate::common::command::{complains, ends, json, playground};
+use crate::common::scratch::unused_path;
 
 /// A folder with files that is gone when it is dropped.
 struct Folder(PathBuf);
@@ -157,6 +157,7 @@ fn the_page_of_a_verdict_draws_the_circle_of_transactions() {
 /// little more memory than it takes to start.
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "large"]
 fn a_long_history_keeps_within_the_memory_that_it_may_take() {
     const OPERATIONS: u32 = 30_000;
     let mut lines = String::new();

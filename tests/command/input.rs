@@ -6,8 +6,8 @@ use std::process::{Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::command::{complains, ends, json, playground};
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, json, playground};
+use crate::common::scratch::Scratch;
 use consensus_playground::scenario::presets;
 
 /// After that a command would be taken for one that hangs.
@@ -221,6 +221,7 @@ fn every_block_that_looks_like_a_scenario_is_checked() {
 /// Whoever tries the example commands gets an answer while looking.
 #[cfg(unix)]
 #[test]
+#[ignore = "large"]
 fn the_example_commands_end_soon() {
     let texts = ["README.md", "docs/command-line.md"]
         .map(|path| std::fs::read_to_string(root(path)).unwrap());
@@ -231,7 +232,8 @@ fn the_example_commands_end_soon() {
     let commands: std::collections::BTreeSet<&str> = blocks
         .flat_map(str::lines)
         .filter_map(|line| {
-            line.strip_prefix("cargo run -- ").or(line.strip_prefix("consensus-playground "))
+            line.strip_prefix("cargo run --release -- ")
+                .or(line.strip_prefix("consensus-playground "))
         })
         .map(|line| line.split("  #").next().unwrap().trim())
         .collect();

@@ -4,8 +4,8 @@ use consensus_playground::protocols::written::DESIGNS;
 use consensus_playground::scenario::program;
 use serde_json::{Value, json as object};
 
-use crate::command::{complains, ends, json, playground};
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, json, playground};
+use crate::common::scratch::Scratch;
 
 fn shipped(name: &str) -> &'static str {
     DESIGNS.iter().find(|(known, _)| *known == name).unwrap().1

@@ -1,7 +1,7 @@
 //! Files of WebAssembly modules on the command line.
 
-use crate::command::{complains, ends, json};
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, json};
+use crate::common::scratch::Scratch;
 
 const ELECTION: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/pkg/modules/election.wasm");
 

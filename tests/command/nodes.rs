@@ -1,11 +1,14 @@
 //! `nodes`, `test` and `trace` as people call them. `crates/programs` tests what programs do.
 #![cfg(unix)]
 
-use crate::command::{complains, ends};
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, lacks_node};
+use crate::common::scratch::Scratch;
 
 #[test]
 fn a_run_is_recorded_and_told() {
+    if lacks_node("recording a program") {
+        return;
+    }
     let record = Scratch::new("run.jsonl", b"");
     let program = ["--", "node", "examples/nodes/javascript/echo.mjs"];
     let options = ["nodes", "-w", "echo", "--time-limit", "1", "--record", record.path()];
@@ -33,6 +36,9 @@ fn the_exit_code_tells_a_failure_from_bad_input() {
 
 #[test]
 fn under_the_name_maelstrom_it_takes_maelstroms_command_line() {
+    if lacks_node("Maelstrom's command line") {
+        return;
+    }
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("as-maelstrom");
     let _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder).unwrap();

@@ -5,8 +5,8 @@ use std::process::{Child, Command, Stdio};
 
 use serde_json::Value;
 
-use crate::command::{complains, ends, json, playground};
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, json, playground};
+use crate::common::scratch::Scratch;
 
 /// A search that takes minutes.
 const LONG: &str = "raft --nodes 5";
@@ -97,6 +97,7 @@ fn agree(search: &str, code: i32, fields: &[&str]) -> Vec<Value> {
 }
 
 #[test]
+#[ignore = "large"]
 fn workers_agree_on_designs() {
     let design = |name: &str, options: &str| {
         format!("src/protocols/written/texts/designs/{name}.py {options}")
@@ -109,6 +110,7 @@ fn workers_agree_on_designs() {
 }
 
 #[test]
+#[ignore = "large"]
 fn workers_count_what_one_thread_counts() {
     let counts = ["distinct", "generated", "depth", "frontier", "pruned", "histories"];
     agree("spec_two_phase_commit --nodes 6", 0, &counts);
@@ -135,7 +137,7 @@ fn workers_find_a_run_as_short_as_one_thread_does() {
 fn ctrl_c_or_the_memory_limit_of_one_process_ends_all() {
     let interrupted = Cluster::start(&[LONG; 3]).searching();
     let last = interrupted.processes[2].id().to_string();
-    assert!(Command::new("kill").args(["-INT", &last]).status().unwrap().success());
+    super::interrupt(&last);
     let limited = Cluster::start(&[LONG, &format!("{LONG} --memory-limit 30")]);
     for (cluster, word) in [(interrupted, "stopped"), (limited, "memory reached")] {
         let results: Vec<Value> = cluster.ends(3).iter().map(|(output, _)| json(output)).collect();

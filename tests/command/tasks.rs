@@ -2,8 +2,8 @@
 
 use consensus_playground::course::assignment;
 
-use crate::command::{complains, ends, json, playground};
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, json, playground};
+use crate::common::scratch::Scratch;
 
 /// The example of the manual.
 fn example() -> &'static str {

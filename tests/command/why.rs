@@ -1,7 +1,7 @@
 //! `why`: its inputs, its three outputs, and its refusals.
 
-use crate::command::{complains, ends, json};
-use crate::scratch::Scratch;
+use crate::common::command::{complains, ends, json};
+use crate::common::scratch::Scratch;
 
 const LATE_ACCEPT: &str = "paxos/late-accept-without-the-rule";
 

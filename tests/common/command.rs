@@ -50,3 +50,15 @@ pub fn json(text: &str) -> Value {
     assert_eq!(text.lines().count(), 1, "{text}");
     serde_json::from_str(text).unwrap()
 }
+
+/// True, after saying what is skipped, if Node.js is not installed. `cargo test` needs only Rust, whereas
+/// `cargo xtask test` refuses to start without Node.js.
+pub fn lacks_node(skipped: &str) -> bool {
+    let is_missing = Command::new("node").arg("--version").output().is_err();
+    if is_missing {
+        // The harness would hide the output of `eprintln!`.
+        let message = format!("skipped, because Node.js is not installed: {skipped}\n");
+        std::io::stderr().write_all(message.as_bytes()).unwrap();
+    }
+    is_missing
+}

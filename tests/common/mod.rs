@@ -1,9 +1,10 @@
 //! Helpers for several test files: worlds from scenario text, and a walk through time.
-#![allow(dead_code)] // Each test file uses its part.
 
 mod allocator;
-pub mod sample;
+pub mod command;
+pub mod scratch;
 pub mod subject;
+pub mod tier;
 
 use consensus_playground::model::action::{Action, ActionKind};
 use consensus_playground::model::ids::{ClientId, MessageId, NodeId, NodeSet, RuleId, TimerId};

@@ -12,7 +12,7 @@ use consensus_playground::scenario::{Scenario, Step, expect, presets, run, text,
 use consensus_playground::world::{Schedule, World};
 use proptest::prelude::*;
 
-use super::sample::sample;
+use super::tier::{is_all, sample};
 use super::{aimed, check_dead, play};
 
 /// A protocol by its id.
@@ -109,7 +109,8 @@ impl Subject {
         panic!("without {id} no seed violates {:?}, only {others:?}", rule.protects);
     }
 
-    /// Without the rule at least so many seeds violate what the rule protects, and nothing else.
+    /// Without the rule at least so many seeds violate what the rule protects, and nothing else. The short
+    /// tier stops at the first.
     pub fn breaks_often(self, id: &str, seeds: RangeInclusive<u64>, least: usize) {
         let (place, rule) = self.rule(id);
         let mut found = 0;
@@ -117,6 +118,9 @@ impl Subject {
             let run = self.sweep(seed, &[place]);
             let Some(invariant) = violated(&run) else { continue };
             assert!(rule.protects.contains(&invariant), "without {id}: {:?}", run.failure);
+            if !is_all() {
+                return;
+            }
             found += 1;
         }
         assert!(found >= least, "without {id} {found} seeds break");

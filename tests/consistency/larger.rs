@@ -210,6 +210,7 @@ pub fn lagging_store(records: usize, lags: u64, seed: u64) -> History {
 }
 
 #[test]
+#[ignore = "large"]
 fn sessions_of_hundreds_of_operations_are_decided() {
     const OF_SESSIONS: [Model; 8] = [
         Model::Causal,

@@ -44,6 +44,7 @@ fn spoilt(history: &mut History, seed: u64) -> u32 {
 }
 
 #[test]
+#[ignore = "large"]
 fn what_nobody_wrote_is_blamed_and_nothing_else() {
     let mut blamed = std::collections::BTreeMap::new();
     for seed in 0..24 {

@@ -96,6 +96,7 @@ const RAFT: &str = "protocol raft\nnodes 3\nclients 1\nwithout pre-vote leader-s
 const THREE_PHASE_COMMIT: &str = "protocol three_phase_commit\nnodes 3\nclients 1\n";
 
 #[test]
+#[ignore = "large"]
 fn with_all_rules_on_nothing_is_found() {
     for (header, budget) in [
         (ABD, "operations=2"),

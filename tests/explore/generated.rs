@@ -13,8 +13,8 @@ use consensus_playground::scenario::{Scenario, text, transcript};
 use consensus_playground::timeline::{BranchId, Timeline};
 use consensus_playground::world::{Status, World};
 
-use crate::generator::Dice;
-use crate::sample::sample;
+use crate::common::tier::sample;
+use crate::explore::generator::Dice;
 
 const FIRST: BranchId = BranchId(0);
 

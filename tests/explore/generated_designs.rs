@@ -10,7 +10,7 @@ use consensus_playground::timeline::{BranchId, Timeline};
 use consensus_playground::world::World;
 use stdx::stable_hash::hash_of;
 
-use crate::designs::search;
+use crate::explore::designs::search;
 
 const STATEMENTS: [&str; 7] = [
     "my.x = choose([0, 1, 2])",

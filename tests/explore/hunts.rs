@@ -14,7 +14,7 @@ use consensus_playground::protocols::REGISTRY;
 use consensus_playground::scenario::{link, presets, text, transcript};
 use consensus_playground::timeline::{BranchId, Timeline};
 
-use crate::sample::sample;
+use crate::common::tier::sample;
 
 /// States looked at with the rule on.
 const CONTROL_STATES: u64 = 2_000;
@@ -74,10 +74,27 @@ pub fn find(
     Ok((property, found.actions.len()))
 }
 
+/// The protocol and id of each rule that the header of a built-in scenario switches off.
+fn rules_off_in_scenarios() -> BTreeSet<(&'static str, &'static str)> {
+    let mut rules = BTreeSet::new();
+    for preset in presets::all() {
+        let protocol = text::parse(preset.text).unwrap().sheet().id;
+        let lines = preset.text.lines().filter_map(|line| line.strip_prefix("without "));
+        rules.extend(lines.flat_map(str::split_whitespace).map(|rule| (protocol, rule)));
+    }
+    rules
+}
+
 #[test]
-fn each_rule_is_found_missing_and_nothing_with_it() {
+fn without_each_rule_its_known_counterexample_is_found() {
     let mut wrong = Vec::new();
-    for hunt in sample(hunts().unwrap().iter().filter(|hunt| !hunt.is_larger)) {
+    let mut hunts = hunts().unwrap();
+    hunts.retain(|hunt| !hunt.is_larger);
+    // The short tier has a failing run for every rule: its golden transcript, or else this search.
+    let shown = rules_off_in_scenarios();
+    let (with_scenario, without): (Vec<_>, Vec<_>) =
+        hunts.iter().partition(|hunt| shown.contains(&(hunt.protocol, hunt.rule)));
+    for hunt in sample(with_scenario).chain(without) {
         let (protocol, rule, request) = (hunt.protocol, hunt.rule, hunt.request());
         let found = find(&hunt.text, &request, None);
         // A walk's run is as short as leaving out single actions makes it.
@@ -91,6 +108,15 @@ fn each_rule_is_found_missing_and_nothing_with_it() {
                 "{protocol} without {rule}: {found:?}, expected {expected} after {length}"
             ));
         }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn with_the_rule_the_same_search_finds_nothing() {
+    let mut wrong = Vec::new();
+    for hunt in sample(hunts().unwrap().iter().filter(|hunt| !hunt.is_larger)) {
+        let (protocol, rule, request) = (hunt.protocol, hunt.rule, hunt.request());
         // A goal is written for this one rule, so it has to be shown that nothing leads there.
         let states = hunt.property.is_some().then_some(CONTROL_STATES);
         match find(&hunt.control(), &request, states) {

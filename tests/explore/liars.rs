@@ -3,7 +3,7 @@
 use consensus_playground::explore::Progress;
 use consensus_playground::scenario::presets;
 
-use crate::hunts::find;
+use crate::explore::hunts::find;
 
 #[test]
 fn one_liar_splits_three_nodes() {
@@ -23,6 +23,7 @@ fn one_liar_splits_three_nodes() {
 }
 
 #[test]
+#[ignore = "large"]
 fn four_nodes_survive_one_liar_and_not_two() {
     // PBFT's leader lies from the start: with any liar at any moment its search is several times as long.
     for (name, steps, request) in [

@@ -142,6 +142,7 @@ fn walks_can_be_repeated_and_differ_by_seed() {
 }
 
 #[test]
+#[ignore = "large"]
 fn what_clients_saw_sets_states_apart_where_a_goal_tells_of_it() {
     // One read the value and one read nothing: of two states that are otherwise the same the first one
     // reached used to speak for both, and a run was found in which B had read nothing.

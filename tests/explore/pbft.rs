@@ -4,7 +4,7 @@
 
 use consensus_playground::explore::spec::{Model, Packed};
 
-use crate::counts::count;
+use crate::explore::counts::count;
 
 const NODES: u32 = 4;
 const QUORUM: u32 = 3;

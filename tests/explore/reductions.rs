@@ -79,6 +79,7 @@ const ALIKE: &[(&str, &[&[u8]])] = &[
 /// A run, and the same run with other values, step by step: what can be done stays the same, so does what is
 /// false, and both states are one.
 #[test]
+#[ignore = "large"]
 fn a_run_with_other_values_is_the_same_run() {
     let request = "budget operations=3,timers=3,crashes=1,retries=1,duplicates=1,holds=1,drops=1\n";
     for (header, swaps) in ALIKE {

@@ -3,7 +3,7 @@
 
 use consensus_playground::explore::spec::{Model, Packed};
 
-use crate::counts::count;
+use crate::explore::counts::count;
 
 const NODES: usize = 3;
 // A node is a byte: a bit for each number that waits at it, then these.

@@ -67,6 +67,7 @@ fn a_rule_that_is_off_at_one_server_is_missed() {
 /// All states, searched as if every name mattered, fall into as many classes as a search with symmetry
 /// finds: it misses none, and takes no two for one that differ otherwise.
 #[test]
+#[ignore = "large"]
 fn one_state_of_each_class_is_looked_at() {
     let two = "protocol raft\nnodes 2\nclients 2\nwithout pre-vote leader-stickiness\n";
     let four = "protocol raft\nnodes 4\nclients 1\nwithout pre-vote leader-stickiness\n";

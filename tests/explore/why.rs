@@ -66,6 +66,7 @@ fn planted(cause: u32, symptom: u32) -> Scenario {
 }
 
 #[test]
+#[ignore = "large"]
 fn the_largest_jump_is_at_a_cause_long_before_its_symptom() {
     // The last run is too long to be sampled at every step.
     for (cause, symptom) in [(1, 30), (7, 90), (37, 260)] {
@@ -172,6 +173,7 @@ fn a_search_finds_a_shorter_way_than_the_run_took() {
 }
 
 #[test]
+#[ignore = "large"]
 fn figure_8_is_rare_and_gets_distances() {
     let run = given(&analysed(&preset("raft/figure-8-without-the-rule"), 16));
     assert!(run.is_rare);

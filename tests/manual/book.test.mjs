@@ -31,8 +31,12 @@ function succeeds(program, ...values) {
   assert.equal(status, 0, stdout + stderr);
 }
 
-test("the generated parts of docs/ are up to date", () => {
+test("the generated parts of docs/ are up to date @short", () => {
   succeeds(process.execPath, "xtask/manual/generate.mjs", "--check");
+});
+
+test("pkg/manual has the checksum of docs/ @short", () => {
+  succeeds(process.execPath, "xtask/manual/build.mjs", BOOK, "../../", "--check");
 });
 
 test("pkg/manual is what docs/ builds", (t) => {
@@ -45,7 +49,7 @@ test("pkg/manual is what docs/ builds", (t) => {
   assert.deepEqual(outdated, []);
 });
 
-test("the table of contents lists every page of docs/", () => {
+test("the table of contents lists every page of docs/ @short", () => {
   const listed = [SUMMARY, ...chapters()].filter((page) => page.startsWith("docs/"));
   assert.deepEqual(listed.sort(), filesBelow("docs", /\.md$/));
 });
@@ -78,7 +82,7 @@ test("links into the playground name its scenarios and lessons", () => {
   }
 });
 
-test("no link of the other documents is dead", () => {
+test("no link of the other documents is dead @short", () => {
   const pages = chapters();
   const leadsNowhere = ({ file, suffix }) =>
     pages.includes(file)
@@ -88,12 +92,12 @@ test("no link of the other documents is dead", () => {
     assert.deepEqual(linksOf(page).filter(leadsNowhere), [], page);
 });
 
-test("the pages that comments and messages name exist", () => {
+test("the pages that comments and messages name exist @short", () => {
   for (const file of sources(/\.(rs|m?js|py|toml|md)$/).filter((path) => !path.includes("/manual/")))
     for (const [page] of read(file).matchAll(/(?<![\w/])docs\/(?:(?:tutorials|protocols|internals)\/)?[\w.-]+\.md/g))
       assert.ok(existsSync(page), `${file} names ${page}`);
 });
 
-test("the runs in examples/ replay", () => {
+test("the runs in examples/ replay @short", () => {
   succeeds(BINARY, "check", ...filesBelow("examples", /\.(md|html)$/));
 });

@@ -53,6 +53,7 @@ fn a_sweep_loses_disks_as_far_as_they_are_tolerated() {
 }
 
 #[test]
+#[ignore = "large"]
 fn a_sweep_skews_clocks_to_both_ends_of_their_bound_and_no_further() {
     let source = |skew: &str, least: i32, most: i32| {
         swept_source(&format!(

@@ -11,6 +11,7 @@ use consensus_playground::world::{Schedule, Status};
 
 use crate::common::check_dead;
 use crate::common::subject::Subject;
+use crate::common::tier::sample;
 
 /// Without the rule some seed violates what the rule protects.
 pub fn breaks(subject: Subject, rule: &str) {
@@ -154,7 +155,7 @@ fn check(sim: &World) -> Result<(), String> {
 
 /// Money moves under faults on many seeds, and with every rule nothing breaks.
 pub fn transfers_hold(subject: Subject, seeds: std::ops::RangeInclusive<u64>, header: &str) {
-    for seed in seeds {
+    for seed in sample(seeds) {
         assert_eq!(transfers(subject, seed, &[], header), Ok(()), "seed {seed}");
     }
 }

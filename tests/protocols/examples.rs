@@ -4,7 +4,7 @@ use consensus_playground::experiments::sweep::sweep_seed_of;
 use consensus_playground::protocols::written::{EXAMPLES, UNLISTED};
 use consensus_playground::scenario::{presets, text, transcript};
 
-use crate::common::sample::sample;
+use crate::common::tier::sample;
 
 /// Shipped texts, each with its rule, the invariant that it protects, and a seed in which chance meets what
 /// the rule prevents.

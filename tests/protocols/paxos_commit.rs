@@ -4,9 +4,9 @@
 use consensus_playground::protocol::Protocol;
 use consensus_playground::protocols::paxos_commit::PaxosCommit;
 
-use crate::bank;
 use crate::common::field;
 use crate::common::subject::Subject;
+use crate::protocols::bank;
 
 const SUBJECT: Subject = Subject("paxos_commit");
 

@@ -3,8 +3,8 @@
 
 use consensus_playground::protocols::three_phase_commit::Quorums;
 
-use crate::bank;
 use crate::common::subject::Subject;
+use crate::protocols::bank;
 
 const SUBJECT: Subject = Subject("three_phase_commit");
 

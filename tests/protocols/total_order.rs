@@ -7,8 +7,8 @@ use consensus_playground::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use crate::common::sample::sample;
 use crate::common::subject::{Subject, forgets, wander};
+use crate::common::tier::sample;
 use crate::common::{any_action, field};
 
 const SUBJECT: Subject = Subject("total_order");

@@ -5,9 +5,9 @@ use consensus_playground::protocol::Protocol;
 use consensus_playground::protocols::two_phase_commit::TwoPhaseCommit;
 use consensus_playground::scenario::text;
 
-use crate::bank;
 use crate::common::field;
 use crate::common::subject::Subject;
+use crate::protocols::bank;
 
 const SUBJECT: Subject = Subject("two_phase_commit");
 

@@ -30,6 +30,7 @@ fn raft_rs_survives_random_faults() {
 }
 
 #[test]
+#[ignore = "large"]
 fn each_narrated_run_is_the_one_that_a_search_finds() {
     let known = |name| {
         let entry = explore::hunt("wasm", name).unwrap().unwrap();

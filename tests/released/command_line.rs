@@ -5,7 +5,8 @@ use std::process::{Command, Output, Stdio};
 
 use serde_json::Value;
 
-use crate::facts::{self, Facts};
+use crate::common::command::lacks_node;
+use crate::released::facts::{self, Facts};
 
 /// Fields whose values are words that programs compare.
 const KEYWORDS: [&str; 9] = [
@@ -81,7 +82,11 @@ fn add_fields(path: &str, value: &Value, facts: &mut Facts) {
 #[test]
 fn released_command_lines_keep_their_exit_codes_and_json_fields() {
     let mut present = Facts::new();
-    for line in command_lines() {
+    let lacks_node = lacks_node("the released commands nodes, test and trace");
+    let is_checked = |line: &String| {
+        !(lacks_node && matches!(line.split(' ').next(), Some("nodes" | "test" | "trace")))
+    };
+    for line in command_lines().into_iter().filter(is_checked) {
         let output = run(&line);
         let refusal = if output.stderr.starts_with(b"error:") { " with an error" } else { "" };
         present.insert(format!("{line} exits {}{refusal}", output.status.code().unwrap()));
@@ -99,6 +104,7 @@ fn released_command_lines_keep_their_exit_codes_and_json_fields() {
         assert!(expected.remove(&format!("{line} exits 0")), "{line} is not released");
         expected.insert(format!("{line} exits {code}"));
     }
+    expected.retain(is_checked);
     let lost = facts::lines(expected.difference(&present));
     assert!(lost.is_empty(), "released, and no longer true (docs/stability.md):\n{lost}");
 }

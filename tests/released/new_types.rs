@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::facts::{self, Facts};
+use crate::released::facts::{self, Facts};
 
 /// The `pub` enums, and the `pub` structs without a private field, that are not `#[non_exhaustive]`. It
 /// relies on rustfmt's layout.

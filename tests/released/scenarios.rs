@@ -2,7 +2,7 @@
 
 use consensus_playground::scenario::{presets, text, transcript};
 
-use crate::facts::is_freezing;
+use crate::released::facts::is_freezing;
 
 const RECORD: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/scenarios.txt");
 

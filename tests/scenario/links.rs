@@ -338,7 +338,7 @@ const CORRECTED: &[(&str, &str)] =
 
 /// The runs of the shipped scenarios, as links that were made once, in a file for each version. A change
 /// of a protocol that makes one of them diverge breaks links that people have.
-/// `UPDATE_GOLDENS=1 cargo test --test scenario` adds new scenarios to the present version's file,
+/// `UPDATE_GOLDENS=1 cargo test --test integration links::` adds new scenarios to the present version's file,
 /// and changes no link.
 #[test]
 fn runs_of_every_version_still_replay() {

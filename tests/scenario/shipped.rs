@@ -1,8 +1,8 @@
 //! Every shipped scenario is a preset, a lesson and a regression test: it runs as it says, its
 //! transcript is a golden file, and text, link and export all give back the same run.
 //!
-//! `UPDATE_GOLDENS=1 cargo test --test scenario` rewrites `tests/golden`; read the difference
-//! before you commit it.
+//! `UPDATE_GOLDENS=1 cargo test --test integration scenario:: -- --include-ignored` rewrites `tests/golden`;
+//! read the difference before you commit it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -14,10 +14,9 @@ use consensus_playground::scenario::presets::{self, Preset};
 use consensus_playground::scenario::{Language, Scenario, Step, text, transcript};
 use consensus_playground::timeline::{BranchId, Moment, Timeline};
 
-use crate::common::sample::sample;
-
 const MAIN: BranchId = BranchId(0);
-const REWRITE: &str = "UPDATE_GOLDENS=1 cargo test --test scenario";
+const REWRITE: &str =
+    "UPDATE_GOLDENS=1 cargo test --test integration scenario:: -- --include-ignored";
 /// The length of the long runs; the test of the WebAssembly module plays as far.
 const LONG_RUN_ACTIONS: u32 = 5000;
 
@@ -99,6 +98,7 @@ fn transcripts_are_as_they_were() {
 }
 
 #[test]
+#[ignore = "large"]
 fn long_runs_end_as_they_did() {
     let fingerprints: BTreeMap<&str, String> = presets::all()
         .into_iter()
@@ -204,6 +204,7 @@ fn a_link_holds_the_scenario_and_replays_to_the_same_run() {
 }
 
 #[test]
+#[ignore = "large"]
 fn a_report_and_a_timeline_run_alike() {
     for_every_preset(|_, scenario| {
         let (report, timeline) = (transcript::report(scenario), open(scenario));
@@ -246,11 +247,11 @@ fn an_exported_run_reopens_to_the_same_actions() {
 }
 
 #[test]
+#[ignore = "large"]
 fn every_exported_prefix_reopens_to_the_same_actions() {
     for_every_preset(|_, scenario| {
         let timeline = open(scenario);
-        sample((0..timeline.length(MAIN)).step_by(7))
-            .try_for_each(|index| check_export(&timeline, index))
+        (0..timeline.length(MAIN)).step_by(7).try_for_each(|index| check_export(&timeline, index))
     });
 }
 

@@ -5,6 +5,7 @@ import { CLIENT_BASE } from "../../www/core/types.js";
 import { pathBetween, pointAt } from "../../www/stage/paths.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, at, draw, faults, ids } from "./drawn.mjs";
+import { sample } from "./tier.mjs";
 
 const places = ({ scene }) => scene.layout.nodes.map(({ x, y }) => [x, y]);
 const heightOf = ({ pen }, words) => pen.drawn.find(({ text }) => text === words).attributes.y;
@@ -62,7 +63,7 @@ test("of a message and its answer, the one that goes to the right is on top", ()
 });
 
 test("no picture of a user-defined protocol has the notation of its source", () => {
-  for (const id of ids.filter((id) => id.startsWith("written/"))) {
+  for (const id of sample(ids).filter((id) => id.startsWith("written/"))) {
     const playground = openPlayground(id);
     playground.seek(0, Math.min(40, playground.cursor().length));
     for (const view of ["figure", "circle", "lanes"])

@@ -7,7 +7,7 @@ import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../../www/core/types.js";
 import { crosses, endpointBox, pathBetween } from "../../www/stage/paths.js";
 import { openText } from "../../xtask/picture.mjs";
 import { keepPrevious } from "./keep-previous.mjs";
-import { sample, scaled } from "./sample.mjs";
+import { LARGE } from "./tier.mjs";
 import { LAPTOP, PHONE, folder, faults, draw } from "./drawn.mjs";
 
 const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
@@ -32,11 +32,11 @@ function begun(id, nodes, clientCount) {
   return null;
 }
 
-test("every subject stays legible with one to nine nodes while the user interferes", (context) => {
+test("every subject stays legible with one to nine nodes while the user interferes", LARGE, (context) => {
   const found = new Map();
   let [state, pictures, faultsDone] = [1, 0, 0];
   const below = (count) => (state = (state * 48271) % 2147483647) % count;
-  for (const { picture } of sample(families.flatMap(({ subjects }) => subjects))) {
+  for (const { picture } of families.flatMap(({ subjects }) => subjects)) {
     for (let nodes = 1; nodes <= 9; nodes++) {
       const playground = begun(picture.scenario, nodes);
       if (!playground) continue;
@@ -74,12 +74,12 @@ test("every subject stays legible with one to nine nodes while the user interfer
   }
   context.diagnostic(`${pictures} pictures after ${faultsDone} interventions`);
   assert.deepEqual([...found.values()], []);
-  assert.ok(faultsDone > scaled(1000), `${faultsDone} interventions`);
+  assert.ok(faultsDone > 1000, `${faultsDone} interventions`);
 });
 
-test("every subject keeps its own figure with two to nine nodes and up to three clients", () => {
+test("every subject keeps its own figure with two to nine nodes and up to three clients", LARGE, () => {
   const found = [];
-  for (const { picture } of sample(families.flatMap(({ subjects }) => subjects))) {
+  for (const { picture } of families.flatMap(({ subjects }) => subjects)) {
     for (let nodes = 2; nodes <= 9; nodes++) {
       for (const clients of [1, 2, 3]) {
         const playground = begun(picture.scenario, nodes, clients);

@@ -7,7 +7,7 @@ import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { translate } from "../../www/i18n/i18n.js";
 import { measure, openPlayground } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, ids } from "./drawn.mjs";
-import { sample, scaled } from "./sample.mjs";
+import { sample, scaled } from "./tier.mjs";
 
 /** A second and a half. */
 const FRAMES = 90;

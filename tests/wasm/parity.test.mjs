@@ -13,7 +13,7 @@ import {
   protocolLoaded,
   transcriptOf,
 } from "../../pkg/consensus_playground.js";
-import { sample } from "./sample.mjs";
+import { sample } from "./tier.mjs";
 
 const root = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, root), "utf8");
@@ -109,7 +109,7 @@ for (const id of protocols) {
     assert.deepEqual([error.kind, error.code], ["protocol", id]);
     install(core, id);
     let judges = false;
-    const own = files.filter((file) => file.id.startsWith(`${id}/`));
+    const own = sample(files).filter((file) => file.id.startsWith(`${id}/`));
     for (const file of own) {
       // The judge is asked for where the scenario says something of the history, and only there.
       if (/^expect history/m.test(file.text) && !judges) {
@@ -161,7 +161,7 @@ test("the list of shipped scenarios is the files", () => {
   }
 });
 
-for (const { id, text } of files) {
+for (const { id, text } of sample(files)) {
   test(`${id} runs as it does natively`, () => {
     assert.equal(transcriptOf(text), read(`tests/golden/${id}.txt`));
   });

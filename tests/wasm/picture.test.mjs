@@ -15,7 +15,7 @@ import { SvgPen } from "../../www/features/share/svg-pen.js";
 import { escapeText, writeSvg } from "../../www/features/share/svg.js";
 import { COLOUR_NAMES } from "../../www/lib/theme.js";
 import { coloursOf, goToMoment, measure, openPlayground, openText, picture } from "../../xtask/picture.mjs";
-import { sample } from "./sample.mjs";
+import { IS_ALL, LARGE, sample } from "./tier.mjs";
 
 const root = new URL("../../", import.meta.url);
 const ids = readdirSync(new URL("scenarios/", root))
@@ -82,7 +82,7 @@ const ACTIONS = `wait deliver drop duplicate delay fire crash restart pause resu
   partition heal heal-all clock-rate clock-jump rule invoke retry give-up command corrupt lie
   action choose loop`.split(/\s+/);
 
-test("JSON calls every action what its sentence calls it", () => {
+test("JSON calls every action what its sentence calls it", LARGE, () => {
   // A sentence may call an action by the thing that it happens to, or shorter.
   const sentences = { wait: "time", "heal-all": "heal", fire: "timeout", "clock-jump": "clock", "clock-rate": "clock" };
   const seen = new Set();
@@ -110,13 +110,14 @@ test("JSON calls every action what its sentence calls it", () => {
 test("a film has a step for each moment, in order, and stays within its bounds", async () => {
   const t = (key, values) => translate("en", key, values);
   const words = (said) => pick("en", said);
-  for (const id of sample([
+  const filmed = [
     "raft/figure-8",
     "raft/leader-election",
     "raft/partitioned-leader",
     "gossip/hundred-nodes",
     "paxos_commit/commit",
-  ])) {
+  ];
+  for (const id of IS_ALL ? filmed : filmed.slice(0, 1)) {
     const playground = openPlayground(id);
     const { length } = playground.cursor();
     playground.seek(0, length);

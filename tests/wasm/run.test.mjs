@@ -279,3 +279,9 @@ test("a written note is moved and undone, also after the run was rebuilt", async
   await undo.pop();
   assert.deepEqual([run.about.title.en, notes(), undo.count], ["Old", ["0 First"], 0]);
 });
+
+test("finishing a lesson keeps the lessons that were finished before", async () => {
+  const { done, keepDone } = await import("../../www/run/course-progress.js");
+  for (const id of ["copies", "election", "copies"]) assert.equal(keepDone(id), true);
+  assert.deepEqual([...done()], ["copies", "election"]);
+});

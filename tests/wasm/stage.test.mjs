@@ -6,7 +6,7 @@ import { pictureOf } from "../../www/stage/space-time/picture.js";
 import { frameOf } from "../../www/core/frame.js";
 import { MESSAGE_STRIDE } from "../../www/core/types.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
-import { IS_QUICK, sample, scaled } from "./sample.mjs";
+import { IS_ALL, sample, scaled } from "./tier.mjs";
 import { LAPTOP, PHONE, OTHER_SIZES, ids, faults, draw } from "./drawn.mjs";
 
 /** Of so many steps, one is seen in another size, too. */
@@ -56,7 +56,7 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
   assert.deepEqual([...found.values()].slice(0, 150), [], `${found.size} faults`);
   assert.ok(labelled > scaled(1000), `${labelled} messages with a label`);
   // The bound is on all scenarios together, not on a sample.
-  if (!IS_QUICK) assert.ok(bare <= labelled * 0.05, `${bare} messages without a label beside ${labelled} with one`);
+  if (IS_ALL) assert.ok(bare <= labelled * 0.05, `${bare} messages without a label beside ${labelled} with one`);
 });
 
 test("any run can be drawn in lanes, with every message in flight on the stage", () => {

@@ -15,7 +15,7 @@ import {
   wordingOf,
 } from "../../pkg/consensus_playground.js";
 import { keepPrevious } from "./keep-previous.mjs";
-import { IS_QUICK, sample, scaled } from "./sample.mjs";
+import { IS_ALL, sample, scaled } from "./tier.mjs";
 
 const root = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, root));
@@ -118,7 +118,12 @@ const scenarios = readdirSync(new URL("scenarios/", root)).flatMap((folder) =>
     .filter((name) => name.endsWith(".txt"))
     .map((name) => {
       const text = String(read(`scenarios/${folder}/${name}`));
-      return { protocol: /^protocol (\w+)/m.exec(text)[1], name, text };
+      return {
+        id: `${folder}/${name.slice(0, -".txt".length)}`,
+        protocol: /^protocol (\w+)/m.exec(text)[1],
+        name,
+        text,
+      };
     }),
 );
 assert.ok(scenarios.length > 0, "there are scenarios, and modules to run them");
@@ -313,8 +318,8 @@ test("templates have the same holes on both sides, and nothing stands in a table
         .map((piece) => piece.trim())
         .filter((piece) => /[A-Za-z]{2}/.test(piece));
       const unwritten = pieces.filter((piece) => !isWritten(piece));
-      // A quick run has heard only some scenarios.
-      if (!IS_QUICK && unwritten.length > 0 && !isHeard(english))
+      // The short tier has heard only some scenarios.
+      if (IS_ALL && unwritten.length > 0 && !isHeard(english))
         wrong.add(`${name}: nothing says “${unwritten.join("”, “")}”`);
       if (name !== COMMON && tables.get(COMMON).words[english] === chinese)
         wrong.add(`${name}: “${english}” is said so for all`);

@@ -61,7 +61,7 @@ function source(/** @type {Items} */ items, /** @type {import("./items.mjs").Cra
       paths.map((line) => `const _: () = { ${line} };`),
     ),
     ...[...modules].map(([name, { syntax, lines }]) =>
-      module(name, ["use crate::frozen::has_type;", ...syntax.imports.lines(), ...lines]),
+      module(name, ["use crate::released::frozen::has_type;", ...syntax.imports.lines(), ...lines]),
     ),
   ];
   return `${parts.join("\n\n")}\n`;

@@ -1,17 +1,21 @@
 // Builds the manual: `node xtask/manual/build.mjs OUT SITE_ROOT`. SITE_ROOT leads from OUT to the playground's
-// index.html: `../` for dist/manual, `../../` for pkg/manual.
+// index.html: `../` for dist/manual, `../../` for pkg/manual. With `--check` after them it needs no mdBook, and only
+// compares the checksum that the last build left in OUT.
 //
 // Links in docs/ are written for the repository, and some leave that folder. So mdBook gets a copy of the pages and of
 // the files that they link to, with the links adjusted.
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, posix, resolve } from "node:path";
 import { root } from "../replace.mjs";
 import { SUMMARY, chapters, placeOf, withLinks } from "./links.mjs";
 import { mdbook } from "./mdbook.mjs";
 
-const [out, siteRoot] = process.argv.slice(2);
+const CHECKSUM = "checksum.txt";
+
+const [out, siteRoot, flag] = process.argv.slice(2);
 const pages = chapters();
 const book = mkdtempSync(join(tmpdir(), "playground-manual-"));
 process.once("exit", () => rmSync(book, { recursive: true, force: true }));
@@ -51,6 +55,26 @@ for (const page of [SUMMARY, ...pages]) {
 for (const name of ["book.toml", "theme"]) cpSync(join(root, "docs", name), join(book, name), { recursive: true });
 replaceIn(join(book, "theme/head.hbs"), "SITE_ROOT/", siteRoot);
 
+/** A hash of mdBook's input and output, and of the scripts that run it. */
+function checksum() {
+  const hash = createHash("sha256");
+  for (const script of ["build.mjs", "mdbook.mjs"]) hash.update(readFileSync(new URL(script, import.meta.url)));
+  for (const folder of [book, out]) {
+    const names = readdirSync(folder, { recursive: true }).map((name) => name.replaceAll("\\", "/"));
+    for (const name of names.sort()) {
+      const path = join(folder, name);
+      if (name !== CHECKSUM && statSync(path).isFile()) hash.update(`\0${name}\0`).update(readFileSync(path));
+    }
+  }
+  return `${hash.digest("hex")}\n`;
+}
+
+if (flag === "--check") {
+  if (readFileSync(join(out, CHECKSUM), "utf8") !== checksum())
+    complain(`${out} was not built from the present documents; run \`cargo xtask manual\``);
+  process.exit();
+}
+
 const { status, stderr } = spawnSync(mdbook(), ["build", book, "--dest-dir", resolve(out)], {
   encoding: "utf8",
   env: { ...process.env, MDBOOK_LOG: "warn" },
@@ -62,4 +86,5 @@ if (status === 0) {
   for (const page of pages.filter((name) => name.endsWith(".zh.md")))
     replaceIn(join(out, placeOf(page).replace(/md$/, "html")), "<main>", '<main lang="zh-Hans">');
   rmSync(join(out, ".nojekyll"));
+  if (!process.exitCode) writeFileSync(join(out, CHECKSUM), checksum());
 }

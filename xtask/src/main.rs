@@ -1,5 +1,5 @@
 //! The project's own commands: `cargo xtask build`, `cargo xtask dist`, `cargo xtask test`,
-//! `cargo xtask bench`, `cargo xtask explore-all`.
+//! `cargo xtask lint`, `cargo xtask bench`, `cargo xtask explore-all`.
 //!
 //! They are written in Rust so that a machine with Rust, Node and npm needs nothing else to start with;
 //! what is missing beyond that, they fetch and say so.
@@ -78,8 +78,10 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },
-    /// Run every check, or some of them.
+    /// Run the short tier of the tests, or with `--all` every test and the linters.
     Test(test::Options),
+    /// Check formats, lints and types: rustfmt, oxfmt, tsc, oxlint, Ruff and Clippy.
+    Lint,
     /// Write the site that browser tests open, from www/ on disk, and print its folder last.
     #[command(hide = true)]
     TestSite,
@@ -141,6 +143,7 @@ fn run(command: Command) -> Result<()> {
                 .run()?)
         }
         Command::Test(options) => test::run(&project, &options),
+        Command::Lint => test::lint(&project),
         Command::TestSite => {
             let pkg = project.target.join("xtask/pkg");
             pkg::build_page(&project, &pkg)?;

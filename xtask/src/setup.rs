@@ -1,6 +1,7 @@
-//! Fetches what a machine with only Rust, Node and npm lacks, and says what it fetches.
+//! Fetches what a machine with only Rust, Node and npm lacks, and says what it fetches. Everything goes into
+//! the checkout or the user's caches; no system package is installed.
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use std::path::{Path, PathBuf};
 use xshell::cmd;
 
@@ -12,6 +13,15 @@ pub const NPM: &str = "npm.cmd";
 #[cfg(not(windows))]
 /// npm, as it is called here.
 pub const NPM: &str = "npm";
+
+/// The name of Python 3.
+const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
+const RUFF_VERSION: &str = "0.17.8";
+
+/// The advice for a machine without a browser.
+pub const NO_CHROMIUM: &str = "\
+No browser was found, and Playwright could not download one that runs. Install Chromium or Chrome
+(on Debian: `sudo apt-get install chromium-headless-shell`), or set CHROMIUM_PATH to its executable.";
 
 /// The names of Chromium. The headless shell comes first: without windows and toolbars, which nobody sees
 /// here, the same walks take two thirds of the time.
@@ -45,14 +55,50 @@ pub fn rust_target(project: &Project, target: &str) -> Result<()> {
     })
 }
 
+/// Fails unless Node is installed.
+pub fn node(project: &Project) -> Result<()> {
+    ensure!(runs(project, "node".as_ref()), "Node is missing: install Node 20 or newer, with npm");
+    Ok(())
+}
+
+/// Fails unless Python is installed.
+pub fn python(project: &Project) -> Result<()> {
+    ensure!(runs(project, PYTHON.as_ref()), "`{PYTHON}` is missing: install Python 3");
+    Ok(())
+}
+
+/// The folder of a Python environment's programs.
+fn python_programs(environment: &Path) -> PathBuf {
+    environment.join(if cfg!(windows) { "Scripts" } else { "bin" })
+}
+
+/// Makes an empty Python environment, and returns the folder of its programs.
+pub fn python_environment(project: &Project, folder: &Path) -> Result<PathBuf> {
+    cmd!(project.shell, "{PYTHON} -m venv --clear {folder}")
+        .run()
+        .context("this step needs Python 3 with venv (on Debian: the package python3-venv)")?;
+    Ok(python_programs(folder))
+}
+
+/// Ruff, which is installed below the target folder on first use.
+pub fn ruff(project: &Project) -> Result<PathBuf> {
+    let environment = project.target.join(format!("xtask/ruff-{RUFF_VERSION}"));
+    let ruff = python_programs(&environment).join("ruff");
+    if !runs(project, &ruff) {
+        let pip = python_environment(project, &environment)?.join("pip");
+        cmd!(
+            project.shell,
+            "{pip} install --quiet --disable-pip-version-check ruff=={RUFF_VERSION}"
+        )
+        .run()?;
+    }
+    Ok(ruff)
+}
+
 /// Makes sure that node_modules/ holds what package-lock.json names.
 pub fn npm_packages(project: &Project) -> Result<()> {
     let shell = &project.shell;
-    cmd!(shell, "node --version")
-        .quiet()
-        .ignore_stdout()
-        .run()
-        .context("Node is missing: install Node 20 or newer, with npm")?;
+    node(project)?;
     // npm writes this file last, so a broken installation counts as none.
     let installed = modified(&project.root.join("node_modules/.package-lock.json"));
     let wanted = modified(&project.root.join("package-lock.json"));
@@ -68,34 +114,28 @@ pub fn npm_packages(project: &Project) -> Result<()> {
         .context("`npm ci` failed; the message above says why")
 }
 
-/// Finds Chromium, or installs it.
+/// Finds or fetches Chromium, and fails without one.
 pub fn chromium(project: &Project) -> Result<PathBuf> {
+    find_or_fetch_chromium(project)?.context(NO_CHROMIUM)
+}
+
+/// Finds Chromium, or tries to download it into Playwright's cache.
+pub fn find_or_fetch_chromium(project: &Project) -> Result<Option<PathBuf>> {
     if let Some(path) = std::env::var_os("CHROMIUM_PATH") {
         let path = PathBuf::from(path);
         if !runs(project, &path) {
             bail!("CHROMIUM_PATH names {}, which is no browser that runs", path.display());
         }
-        return Ok(path);
+        return Ok(Some(path));
     }
     if let Some(path) = installed_chromium(project) {
-        return Ok(path);
+        return Ok(Some(path));
     }
-    println!("No Chromium found (CHROMIUM_PATH, PATH, Playwright's cache): installing one.");
-    install_with_apt(project);
-    if let Some(path) = installed_chromium(project) {
-        return Ok(path);
-    }
+    println!("No Chromium found (CHROMIUM_PATH, PATH): downloading one into Playwright's cache.");
     npm_packages(project)?;
-    let shell = &project.shell;
     let playwright = project.npm_tool("playwright-core/cli.js");
-    let downloaded = cmd!(shell, "node {playwright} install chromium").run();
-    match installed_chromium(project) {
-        Some(path) if downloaded.is_ok() => Ok(path),
-        _ => bail!(
-            "could not install Chromium; install Chromium or Chrome yourself \
-             and set CHROMIUM_PATH to its executable"
-        ),
-    }
+    cmd!(project.shell, "node {playwright} install --no-shell chromium").ignore_status().run()?;
+    Ok(installed_chromium(project))
 }
 
 /// Chromium, where there is one, and from npm what drives it.
@@ -120,26 +160,6 @@ fn installed_chromium(project: &Project) -> Option<PathBuf> {
     let path = cmd!(project.shell, "node --eval {ask}").quiet().ignore_stderr().read().ok()?;
     let path = PathBuf::from(path);
     runs(project, &path).then_some(path)
-}
-
-/// Debian and its kin have a package; Ubuntu's is a stub that does not run in a container, hence no promise.
-fn install_with_apt(project: &Project) {
-    let shell = &project.shell;
-    let is_root = cmd!(shell, "id -u").quiet().ignore_stderr().read().is_ok_and(|id| id == "0");
-    let has_apt = cmd!(shell, "apt-get --version").quiet().ignore_stdout().ignore_stderr().run();
-    if !is_root || has_apt.is_err() {
-        return;
-    }
-    let updated = cmd!(shell, "apt-get update").run();
-    let is_installed = ["chromium-headless-shell", "chromium"].iter().any(|package| {
-        cmd!(shell, "apt-get install -y --no-install-recommends {package}")
-            .env("DEBIAN_FRONTEND", "noninteractive")
-            .run()
-            .is_ok()
-    });
-    if updated.is_err() || !is_installed {
-        println!("apt-get could not install Chromium: trying Playwright's download.");
-    }
 }
 
 /// True if a program answers `--version`.

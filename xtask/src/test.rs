@@ -1,35 +1,45 @@
-//! `cargo xtask test`: the project's checks, one headline each, stopping at the first that fails.
+//! `cargo xtask test` and `cargo xtask lint`: the project's checks, one headline each, stopping at the first
+//! that fails.
 
 mod background;
+mod linters;
 mod native;
+mod node;
 mod step;
+mod tier;
 mod timing;
 
 use anyhow::{Context, Result, bail};
 use clap::{Args, ValueEnum};
 use serde_json::Value;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::project::Project;
+use crate::setup;
 use background::Background;
-use native::Scope;
-use step::{Runner, Step};
+use step::{Ending, Runner, Step};
+use tier::Tier;
 use timing::Timing;
 
 /// The arguments of `cargo xtask test`.
 #[derive(Args)]
 pub struct Options {
-    /// Format, lint, types, native tests with fewer seeds, and the tests in Node.
+    /// Both tiers: the linters, and every test with all its cases.
+    #[arg(long, conflicts_with_all = ["quick", "long", "packaging"])]
+    all: bool,
+    /// The linters, and the short tier of the native tests and of those in Node. With `--only`, the short
+    /// tier of those steps.
     #[arg(long)]
     quick: bool,
-    /// The native tests that are marked `#[ignore]` because they take minutes.
+    /// The largest exhaustive tests of the consistency checkers, which `--all` leaves out.
     #[arg(long, conflicts_with_all = ["quick", "only"])]
     long: bool,
     /// The slow checks of what is shipped, which a release needs: docs, rebuild, install, release.
     #[arg(long, conflicts_with_all = ["quick", "long", "only"])]
     packaging: bool,
-    /// Run only these steps: fmt, types, clippy, native, clippy-wasm, pkg, manual, browser, wasm, or those of
-    /// `--packaging`. Names after `browser` are files of tests/browser/, which test www/ as it is on disk.
+    /// Run only these steps, with all their cases: fmt, types, oxlint, ruff, clippy, native, clippy-wasm,
+    /// pkg, manual, browser, wasm, or those of `--packaging`. Names after `browser` are files of
+    /// tests/browser/, which test www/ as it is on disk.
     #[arg(long, value_name = "STEP", num_args = 1..)]
     only: Vec<String>,
     /// Write the timings to this file, for the run that started this one.
@@ -37,40 +47,73 @@ pub struct Options {
     timings: Option<PathBuf>,
 }
 
-const QUICK: [Step; 6] =
-    [Step::Fmt, Step::Types, Step::Clippy, Step::Native, Step::ClippyWasm, Step::Wasm];
+const LINT: &[Step] =
+    &[Step::Fmt, Step::Types, Step::Oxlint, Step::Ruff, Step::Clippy, Step::ClippyWasm];
+const TESTS: &[Step] = &[Step::Native, Step::Pkg, Step::Manual, Step::Browser, Step::Wasm];
+const PACKAGING: &[Step] = &[Step::Docs, Step::Rebuild, Step::Install, Step::Release];
 
-/// This step and those after it run with `--packaging`.
-const FIRST_OF_PACKAGING: Step = Step::Docs;
-
-/// The steps that run in the background unless they were named. They start after `types`, which installs from
-/// npm, and fill the core that is idle while the library compiles.
+/// The steps that run in the background unless they were named. They fill the core that is idle while the
+/// library compiles.
 const BACKGROUND: [Step; 3] = [Step::ClippyWasm, Step::Pkg, Step::Wasm];
 
 /// What became of a step.
 struct Outcome {
     step: Step,
-    result: Result<()>,
+    result: Result<Ending>,
     /// Of the step, then of its parts.
     timings: Vec<Timing>,
+}
+
+impl Options {
+    /// The tier, and the steps to run unless `--only` names others.
+    fn plan(&self) -> (Tier, Vec<Step>) {
+        let (tier, mut steps) = match self {
+            Options { quick: true, .. } => {
+                (Tier::Short, [LINT, &[Step::Native, Step::Wasm]].concat())
+            }
+            Options { long: true, .. } => (Tier::Long, vec![Step::Native]),
+            Options { packaging: true, .. } => (Tier::All, PACKAGING.to_vec()),
+            _ if self.all || !self.only.is_empty() => (Tier::All, [LINT, TESTS].concat()),
+            _ => (Tier::Short, TESTS.to_vec()),
+        };
+        steps.sort();
+        (tier, steps)
+    }
 }
 
 /// Runs the steps that the options ask for.
 pub fn run(project: &Project, options: &Options) -> Result<()> {
     let (named, files) = read_only(&options.only)?;
-    let (full, packaging) = Step::value_variants().split_at(FIRST_OF_PACKAGING as usize);
-    let (scope, usual) = match options {
-        Options { quick: true, .. } => (Scope::Quick, &QUICK[..]),
-        Options { long: true, .. } => (Scope::Long, &[Step::Native][..]),
-        Options { packaging: true, .. } => (Scope::Full, packaging),
-        _ => (Scope::Full, full),
-    };
-    let steps = if named.is_empty() { usual } else { &named };
-    let runner = Runner::new(project, scope, files);
-    let (outcomes, total) = Timing::of("all", || run_steps(&runner, steps, named.is_empty()));
+    let (tier, usual) = options.plan();
+    let steps = if named.is_empty() { &usual } else { &named };
+    let runner = Runner::new(project, tier, files);
+    run_and_report(&runner, steps, named.is_empty(), options.timings.as_deref())
+}
+
+/// Runs the formatters, linters and type checkers.
+pub fn lint(project: &Project) -> Result<()> {
+    run_and_report(&Runner::new(project, Tier::All, Vec::new()), LINT, true, None)
+}
+
+fn run_and_report(
+    runner: &Runner<'_>,
+    steps: &[Step],
+    uses_background: bool,
+    timings_file: Option<&Path>,
+) -> Result<()> {
+    // With huge pages in its allocator, rustc takes about a tenth less processor time.
+    if Path::new("/sys/kernel/mm/transparent_hugepage").exists() {
+        runner.project.shell.set_var("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
+    let (outcomes, total) = Timing::of("total", || run_steps(runner, steps, uses_background));
     let outcomes = outcomes?;
     print_summary(steps, &outcomes, &total);
-    if let Some(file) = &options.timings {
+    if runner.tier == Tier::Short {
+        println!(
+            "\nThis was the short tier. `cargo xtask test --all` adds the large and repeated cases."
+        );
+    }
+    if let Some(file) = timings_file {
         let timings = outcomes.iter().flat_map(|outcome| &outcome.timings).map(Timing::to_json);
         std::fs::write(file, Value::from_iter(timings).to_string())?;
     }
@@ -104,6 +147,11 @@ fn read_only(words: &[String]) -> Result<(Vec<Step>, Vec<String>)> {
 fn run_steps(runner: &Runner<'_>, steps: &[Step], uses_background: bool) -> Result<Vec<Outcome>> {
     let mut outcomes = Vec::new();
     let mut started: Vec<(Step, Background)> = Vec::new();
+    for step in BACKGROUND.into_iter().filter(|step| uses_background && steps.contains(step)) {
+        // Here, so that two processes never install at once.
+        setup::npm_packages(runner.project)?;
+        started.push((step, Background::start(runner.project, &step.name(), runner.tier)?));
+    }
     for &step in steps {
         println!("\n== {} ==", step.headline());
         let (result, timings) = match started.iter().position(|(other, _)| *other == step) {
@@ -122,12 +170,6 @@ fn run_steps(runner: &Runner<'_>, steps: &[Step], uses_background: bool) -> Resu
         if has_failed {
             break;
         }
-        for later in BACKGROUND {
-            if uses_background && step == Step::Types && steps.contains(&later) {
-                let is_quick = runner.scope == Scope::Quick;
-                started.push((later, Background::start(runner.project, &later.name(), is_quick)?));
-            }
-        }
     }
     Ok(outcomes)
 }
@@ -135,10 +177,14 @@ fn run_steps(runner: &Runner<'_>, steps: &[Step], uses_background: bool) -> Resu
 fn print_summary(steps: &[Step], outcomes: &[Outcome], total: &Timing) {
     println!("\nSummary");
     for Outcome { result, timings, .. } in outcomes {
-        let verdict = if result.is_ok() { "passed" } else { "FAILED" };
+        let verdict = match result {
+            Ok(Ending::Passed) => "passed",
+            Ok(Ending::Skipped(_)) => "SKIPPED",
+            Err(_) => "FAILED",
+        };
         for (place, timing) in timings.iter().enumerate() {
             match place {
-                0 => println!("  {:<42}{verdict} {timing}", timing.name),
+                0 => println!("  {:<42}{verdict:<7}{timing}", timing.name),
                 _ => println!("    {:<47}{timing}", timing.name),
             }
         }
@@ -147,6 +193,11 @@ fn print_summary(steps: &[Step], outcomes: &[Outcome], total: &Timing) {
         println!("  {:<42}not run", step.headline());
     }
     println!("  {:<49}{total}", total.name);
+    for outcome in outcomes {
+        if let Ok(Ending::Skipped(explanation)) = &outcome.result {
+            println!("\n{explanation}");
+        }
+    }
 }
 
 #[cfg(test)]
@@ -155,6 +206,32 @@ mod tests {
 
     fn read(words: &str) -> Result<(Vec<Step>, Vec<String>)> {
         read_only(&words.split(' ').map(str::to_owned).collect::<Vec<_>>())
+    }
+
+    fn plan(line: &str) -> (Tier, Vec<Step>) {
+        let command = Options::augment_args(clap::Command::new("test"));
+        let matches = command.try_get_matches_from(line.split(' ')).unwrap();
+        <Options as clap::FromArgMatches>::from_arg_matches(&matches).unwrap().plan()
+    }
+
+    #[test]
+    fn all_and_packaging_together_run_every_step() {
+        let steps = [plan("test --all").1, plan("test --packaging").1].concat();
+        assert_eq!(steps, Step::value_variants());
+    }
+
+    #[test]
+    fn named_steps_run_all_their_cases_unless_quick() {
+        for (line, tier) in [
+            ("test", Tier::Short),
+            ("test --quick", Tier::Short),
+            ("test --quick --only wasm", Tier::Short),
+            ("test --only browser share", Tier::All),
+            ("test --all", Tier::All),
+            ("test --long", Tier::Long),
+        ] {
+            assert_eq!(plan(line).0, tier, "{line}");
+        }
     }
 
     #[test]

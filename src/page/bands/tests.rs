@@ -128,6 +128,7 @@ fn what_is_no_script_is_refused_with_its_reason() {
 }
 
 #[test]
+#[ignore = "large"]
 fn strong_is_never_stale_and_only_a_client_that_is_cut_off_waits() {
     let mut waited = 0;
     for figure in figures(300) {
@@ -147,6 +148,7 @@ fn strong_is_never_stale_and_only_a_client_that_is_cut_off_waits() {
 }
 
 #[test]
+#[ignore = "large"]
 fn each_link_opens_the_run_that_is_drawn_and_the_checker_agrees_with_its_marks() {
     let mut stale_runs = 0;
     for figure in figures(150) {
@@ -182,6 +184,7 @@ fn each_link_opens_the_run_that_is_drawn_and_the_checker_agrees_with_its_marks()
 }
 
 #[test]
+#[ignore = "large"]
 fn every_claim_can_be_read_off_the_bands() {
     let mut seen = BTreeSet::new();
     for figure in figures(600) {

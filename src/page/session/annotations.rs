@@ -154,6 +154,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "large"]
     fn a_note_at_any_moment_of_any_built_in_scenario_travels_with_the_same_run() {
         for preset in presets::all() {
             let mut session = Session::from_text(preset.text).unwrap();

@@ -159,6 +159,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "large"]
     fn built_in_scenarios_are_far_from_the_bounds() {
         let written = presets::all().into_iter().filter(|preset| preset.id.starts_with("written/"));
         for preset in written {

@@ -400,6 +400,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "large"]
     fn what_a_node_makes_of_a_message_is_the_same_wherever_both_meet() {
         let (mut compared, mut broken) = (0, 0);
         for place in 0..REGISTRY.len() as u8 {

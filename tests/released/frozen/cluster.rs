@@ -5,7 +5,7 @@ mod paths {
 }
 
 mod in_root {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use cluster::{End, Layout, Peers, start};
     use serde::de::{DeserializeOwned};
     use serde::ser::{Serialize};

@@ -98,7 +98,7 @@ mod paths {
 }
 
 mod in_api {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::api::{Counterexample, Error, ErrorKind, Run, Search, SearchEnd, SearchResult, SweepResult, Verdict, Violation, check_history};
     use consensus_playground::explore::{SearchReport};
     use consensus_playground::model::caveat::{Caveat};
@@ -185,7 +185,7 @@ mod in_api {
 }
 
 mod in_course {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::course::{Challenge, Chapter, Choice, Complaint, Exercise, Item, Lesson, Question, Quiz, QuizKind, Step, StepReason, Task, Words, hint_request, parse, quiz, reached, reasons, verify};
     use consensus_playground::model::view::{Field};
     use consensus_playground::scenario::{Scenario, TextError};
@@ -239,7 +239,7 @@ mod in_course {
 }
 
 mod in_course_assignment {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::course::assignment::{Assignment, Grade, Refusal, Requirement, difference, grade, grade_handout, grade_with_doubt, is_task, outline, read, review, search};
     use consensus_playground::course::{Complaint, Words};
     use consensus_playground::explore::{Exploration};
@@ -279,7 +279,7 @@ mod in_course_assignment {
 }
 
 mod in_course_bounds {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::course::bounds::{CHAPTER_BYTES_MAX, CHOICES_MAX, ITEMS_MAX, STEPS_MAX};
     const fn CHAPTER_BYTES_MAX_type() { has_type::<usize>(const { &CHAPTER_BYTES_MAX }); }
     const fn CHOICES_MAX_type() { has_type::<usize>(const { &CHOICES_MAX }); }
@@ -288,7 +288,7 @@ mod in_course_bounds {
 }
 
 mod in_course_shipped {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::course::shipped::{chapters, folder};
     use include_dir::{Dir};
     fn chapters_call() -> Vec<(&'static str, &'static str)> { chapters() }
@@ -296,14 +296,14 @@ mod in_course_shipped {
 }
 
 mod in_experiments_actions {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::experiments::actions::{played_for};
     use consensus_playground::scenario::{Scenario};
     fn played_for_call(a0: Scenario, a1: u32) -> Scenario { played_for(a0, a1) }
 }
 
 mod in_experiments_partition_cost {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::experiments::partition_cost::{Tradeoff, tradeoff};
     use consensus_playground::scenario::{Scenario};
     use std::fmt::{Debug};
@@ -314,7 +314,7 @@ mod in_experiments_partition_cost {
 }
 
 mod in_experiments_survey {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::experiments::survey::{ReadsAfter, Survey, survey};
     use consensus_playground::scenario::{Scenario};
     use serde::ser::{Serialize};
@@ -328,7 +328,7 @@ mod in_experiments_survey {
 }
 
 mod in_experiments_sweep {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::experiments::sweep::{Sweep, SweepRun, sweep_seed, sweep_seed_of};
     use consensus_playground::model::caveat::{Caveat};
     use consensus_playground::model::ids::{RuleId};
@@ -346,7 +346,7 @@ mod in_experiments_sweep {
 }
 
 mod in_explore {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::explore::{ANSWERED, After, Breadth, CONVERGED, Caption, Counts, Evidence, Exploration, ExplorationView, Finding, FoundRun, Goal, HandlerReport, Hints, Hunt, Limits, Move, OFFERS_MAX, PRUNED, Plan, Progress, Properties, PropertyReport, Pruned, Reductions, Request, Search, SearchOptions, SearchReport, Situation, Space, Story, Strategy, Threads, UNREPAIRED, Visit, VisitAwake, Visited, WAIT_MS, Way, Worlds, add_second_client, after, begin, goal_of, hunt, hunts, is_endless, minimise, open, options, run_along, run_caveats, run_of, search_caveats, search_report, searchable, tell, tell_with, with_cycles, worlds_after};
     use consensus_playground::model::action::{Action, ActionKind};
     use consensus_playground::model::budget::{Budget};
@@ -619,7 +619,7 @@ mod in_explore {
 }
 
 mod in_explore_spec {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::explore::spec::{Model, ModelSpace, Packed, PaxosModel, TwoPhaseCommitModel};
     use consensus_playground::explore::{Hints, Space};
     use std::fmt::{Debug};
@@ -644,7 +644,7 @@ mod in_explore_spec {
 }
 
 mod in_history {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::history::{Staleness, can_judge, from_run, from_world, judge_is_ready, judge_run, set_judge, staleness};
     use consensus_playground::model::history::{OperationRecord};
     use consensus_playground::model::initial_data::{Past};
@@ -664,7 +664,7 @@ mod in_history {
 }
 
 mod in_history_promise {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::history::promise::{judge_promise};
     use consensus_playground::world::{World};
     use consistency::{Model, Verdict};
@@ -672,7 +672,7 @@ mod in_history_promise {
 }
 
 mod in_lazy_modules {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::lazy_modules::{Missing, NO_JUDGE, ask_for_judge, is_loaded, set_loaded, take_missing};
     use std::fmt::{Debug};
     use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -689,7 +689,7 @@ mod in_lazy_modules {
 }
 
 mod in_model_action {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::action::{ACTION_FORMS, Action, ActionCode, ActionForm, ActionKind, Input, Inputs};
     use consensus_playground::model::ids::{ClientId, MessageId, NodeId, NodeSet, RuleId, TimerId};
     use consensus_playground::model::operation::{Operation, Text};
@@ -794,7 +794,7 @@ mod in_model_action {
 }
 
 mod in_model_budget {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::budget::{Budget, MOST, Surprise};
     use std::fmt::{Debug, Display};
     use std::hash::{Hash};
@@ -834,7 +834,7 @@ mod in_model_budget {
 }
 
 mod in_model_card {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::card::{CARD_CELLS_MAX, Card, Tally};
     use consensus_playground::model::view::{LogCell};
     use serde::ser::{Serialize};
@@ -853,7 +853,7 @@ mod in_model_card {
 }
 
 mod in_model_caveat {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::caveat::{Caveat};
     use serde::ser::{Serialize};
     use std::fmt::{Debug};
@@ -863,7 +863,7 @@ mod in_model_caveat {
 }
 
 mod in_model_command {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::action::{ActionKind};
     use consensus_playground::model::command::{Command, OUTCOMES_MAX};
     use consensus_playground::model::ids::{NodeId};
@@ -887,7 +887,7 @@ mod in_model_command {
 }
 
 mod in_model_figure {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::figure::{Figure};
     use serde::ser::{Serialize};
     use std::fmt::{Debug};
@@ -897,7 +897,7 @@ mod in_model_figure {
 }
 
 mod in_model_history {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::history::{Completion, History, OperationRecord};
     use consensus_playground::model::ids::{ClientId, OperationId};
     use consensus_playground::model::operation::{Operation, Outcome};
@@ -914,7 +914,7 @@ mod in_model_history {
 }
 
 mod in_model_ids {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{CLIENTS_MAX, ClientId, Endpoint, MessageId, NODES_MAX, NodeId, NodeSet, OperationId, RuleId, RuleSet, TimerId};
     use serde::ser::{Serialize};
     use std::fmt::{Debug, Display};
@@ -970,7 +970,7 @@ mod in_model_ids {
 }
 
 mod in_model_initial_data {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId};
     use consensus_playground::model::initial_data::{Owner, Past, Remembered};
     use consensus_playground::model::operation::{Operation, Text};
@@ -988,7 +988,7 @@ mod in_model_initial_data {
 }
 
 mod in_model_lanes {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::lanes::{LaneAdditions};
     use std::fmt::{Debug};
     use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -997,7 +997,7 @@ mod in_model_lanes {
 }
 
 mod in_model_operation {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::operation::{AMOUNT_MAX, APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, OPERATION_KINDS, Operation, OperationKind, Outcome, PROPOSE, PUT, STAMP, TEXT_BYTES_MAX, TRANSFER, Text, UNLOCK};
     use serde::ser::{Serialize};
     use std::fmt::{Debug, Display};
@@ -1059,7 +1059,7 @@ mod in_model_operation {
 }
 
 mod in_model_request {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{ClientId, NodeId};
     use consensus_playground::model::operation::{Operation, Outcome, Text};
     use consensus_playground::model::request::{Answer, Execution, Reply, Request, SESSION_BEFORE_THE_RUN};
@@ -1082,7 +1082,7 @@ mod in_model_request {
 }
 
 mod in_model_view {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::view::{Field, Formula, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, Meter, NodeView, Quorum, Shape, WholeLog, larger_than_cluster};
     use serde::ser::{Serialize};
     use std::fmt::{Debug};
@@ -1123,13 +1123,13 @@ mod in_model_view {
 }
 
 mod in_page_qr {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::page::qr::{modules};
     fn modules_call(a0: &str) -> Option<Vec<u8>> { modules(a0) }
 }
 
 mod in_page_session {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::action::{ActionKind};
     use consensus_playground::model::card::{Card};
     use consensus_playground::model::view::{Field, Formula, Meter, NodeView};
@@ -1259,7 +1259,7 @@ mod in_page_session {
 }
 
 mod in_protocol {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::card::{Card};
     use consensus_playground::model::figure::{Figure};
     use consensus_playground::model::ids::{ClientId, NodeId, RuleId, RuleSet, TimerId};
@@ -1455,7 +1455,7 @@ mod in_protocol {
 }
 
 mod in_protocol_symmetry {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{Endpoint, NodeId, NodeSet};
     use consensus_playground::model::operation::{Text};
     use consensus_playground::protocol::symmetry::{Renaming, Symmetry};
@@ -1487,7 +1487,7 @@ mod in_protocol_symmetry {
 }
 
 mod in_protocol_tolerance {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::protocol::tolerance::{FaultKind, Tolerance};
     use std::fmt::{Debug};
     use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -1508,7 +1508,7 @@ mod in_protocol_tolerance {
 }
 
 mod in_protocols {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::protocol::{Definition, Fault, Sheet, Source};
     use consensus_playground::protocols::{Entry, REGISTRY, WRITTEN, find};
     use consensus_playground::world::{Config, SetupError, World};
@@ -1526,7 +1526,7 @@ mod in_protocols {
 }
 
 mod in_protocols_abd {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, NodeSet, RuleSet, TimerId};
     use consensus_playground::model::operation::{Outcome, Text};
     use consensus_playground::model::request::{Request};
@@ -1580,7 +1580,7 @@ mod in_protocols_abd {
 }
 
 mod in_protocols_bank {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::card::{Card};
     use consensus_playground::model::ids::{ClientId, NodeId, NodeSet};
     use consensus_playground::model::initial_data::{Owner, Remembered};
@@ -1683,7 +1683,7 @@ mod in_protocols_bank {
 }
 
 mod in_protocols_gossip {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, RuleSet, TimerId};
     use consensus_playground::model::operation::{Text};
     use consensus_playground::model::view::{MessageLabel};
@@ -1735,7 +1735,7 @@ mod in_protocols_gossip {
 }
 
 mod in_protocols_multi_paxos {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, NodeSet, TimerId};
     use consensus_playground::model::request::{Request};
     use consensus_playground::model::view::{MessageLabel};
@@ -1823,7 +1823,7 @@ mod in_protocols_multi_paxos {
 }
 
 mod in_protocols_paxos {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, NodeSet, TimerId};
     use consensus_playground::model::operation::{Text};
     use consensus_playground::model::request::{Request};
@@ -1881,7 +1881,7 @@ mod in_protocols_paxos {
 }
 
 mod in_protocols_paxos_commit {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, NodeSet, TimerId};
     use consensus_playground::model::request::{Request};
     use consensus_playground::model::view::{MessageLabel};
@@ -1925,7 +1925,7 @@ mod in_protocols_paxos_commit {
 }
 
 mod in_protocols_primary_backup {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, NodeSet, TimerId};
     use consensus_playground::model::operation::{Operation, Outcome, Text};
     use consensus_playground::model::request::{Request};
@@ -2008,7 +2008,7 @@ mod in_protocols_primary_backup {
 }
 
 mod in_protocols_quorum {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, TimerId};
     use consensus_playground::model::operation::{Text};
     use consensus_playground::model::request::{Request};
@@ -2079,7 +2079,7 @@ mod in_protocols_quorum {
 }
 
 mod in_protocols_raft {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, NodeSet, TimerId};
     use consensus_playground::model::request::{Request};
     use consensus_playground::model::view::{MessageLabel};
@@ -2187,7 +2187,7 @@ mod in_protocols_raft {
 }
 
 mod in_protocols_shared_memory {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, TimerId};
     use consensus_playground::model::operation::{Outcome, Text};
     use consensus_playground::model::request::{Request};
@@ -2273,7 +2273,7 @@ mod in_protocols_shared_memory {
 }
 
 mod in_protocols_store {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{ClientId};
     use consensus_playground::model::operation::{Operation, OperationKind, Outcome, Text};
     use consensus_playground::model::request::{Request};
@@ -2298,7 +2298,7 @@ mod in_protocols_store {
 }
 
 mod in_protocols_three_phase_commit {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, NodeSet, TimerId};
     use consensus_playground::model::request::{Request};
     use consensus_playground::model::view::{MessageLabel};
@@ -2339,7 +2339,7 @@ mod in_protocols_three_phase_commit {
 }
 
 mod in_protocols_total_order {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeId, NodeSet, TimerId};
     use consensus_playground::model::operation::{Text};
     use consensus_playground::model::request::{Request};
@@ -2415,7 +2415,7 @@ mod in_protocols_total_order {
 }
 
 mod in_protocols_two_phase_commit {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{NodeSet, TimerId};
     use consensus_playground::model::request::{Request};
     use consensus_playground::model::view::{MessageLabel};
@@ -2455,7 +2455,7 @@ mod in_protocols_two_phase_commit {
 }
 
 mod in_protocols_wasm {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::protocol::{Definition};
     use consensus_playground::protocols::wasm::{BUILT_IN, ID, add_module};
     const fn BUILT_IN_type() { has_type::<&str>(const { &BUILT_IN }); }
@@ -2464,7 +2464,7 @@ mod in_protocols_wasm {
 }
 
 mod in_protocols_written {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::protocol::{Fault, Protocol};
     use consensus_playground::protocols::written::{Code, DESIGNS, Disk, EXAMPLES, Message, Node, UNLISTED, Written, faults};
     use std::fmt::{Debug};
@@ -2487,7 +2487,7 @@ mod in_protocols_written {
 }
 
 mod in_scenario {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::course::assignment::{Refusal};
     use consensus_playground::model::action::{ActionKind};
     use consensus_playground::model::budget::{Budget};
@@ -2561,7 +2561,7 @@ mod in_scenario {
 }
 
 mod in_scenario_bounds {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::scenario::bounds::{ACTIONS_MAX, LINK_CHARS_MAX, STEPS_MAX, STEP_ACTIONS_MAX, TEXT_BYTES_MAX, WORDS_BYTES_MAX};
     const fn ACTIONS_MAX_type() { has_type::<u64>(const { &ACTIONS_MAX }); }
     const fn LINK_CHARS_MAX_type() { has_type::<usize>(const { &LINK_CHARS_MAX }); }
@@ -2572,7 +2572,7 @@ mod in_scenario_bounds {
 }
 
 mod in_scenario_expect {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{ClientId, NodeId, RuleId};
     use consensus_playground::scenario::expect::{Expectation, check, leader, status_word};
     use consensus_playground::scenario::{Selector};
@@ -2599,7 +2599,7 @@ mod in_scenario_expect {
 }
 
 mod in_scenario_link {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::page::session::{SessionError};
     use consensus_playground::scenario::link::{Link, LinkError, Recorded, decode, encode, from_query, to_query};
     use consensus_playground::scenario::{Scenario};
@@ -2632,7 +2632,7 @@ mod in_scenario_link {
 }
 
 mod in_scenario_presets {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::scenario::presets::{Preset, all, find, folder};
     use include_dir::{Dir};
     use std::fmt::{Debug};
@@ -2646,7 +2646,7 @@ mod in_scenario_presets {
 }
 
 mod in_scenario_program {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::scenario::program::{all_errors, read};
     use consensus_playground::scenario::{Scenario, TextError};
     fn all_errors_call(a0: &str, a1: TextError) -> Vec<TextError> { all_errors(a0, a1) }
@@ -2654,7 +2654,7 @@ mod in_scenario_program {
 }
 
 mod in_scenario_run {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::action::{Action, ActionKind};
     use consensus_playground::model::ids::{MessageId};
     use consensus_playground::scenario::run::{Driver, StepError, matching, selector_of, step, verb_on};
@@ -2684,7 +2684,7 @@ mod in_scenario_run {
 }
 
 mod in_scenario_text {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::protocol::{Sheet};
     use consensus_playground::scenario::text::{parse, parse_with_lines, print, print_network, print_step};
     use consensus_playground::scenario::{Scenario, Step, TextError};
@@ -2697,7 +2697,7 @@ mod in_scenario_text {
 }
 
 mod in_scenario_transcript {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::scenario::transcript::{Report, excerpt, play, report, report_with_end};
     use consensus_playground::scenario::{Scenario};
     use std::fmt::{Debug};
@@ -2712,7 +2712,7 @@ mod in_scenario_transcript {
 }
 
 mod in_shared {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::shared::{Shared};
     use std::fmt::{Debug};
     use std::hash::{Hash};
@@ -2731,7 +2731,7 @@ mod in_shared {
 }
 
 mod in_timeline {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::action::{Action, ActionCode, ActionKind};
     use consensus_playground::model::ids::{RuleId, RuleSet};
     use consensus_playground::scenario::link::{Recorded};
@@ -2805,7 +2805,7 @@ mod in_timeline {
 }
 
 mod in_why {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::scenario::{Scenario};
     use consensus_playground::timeline::{Timeline};
     use consensus_playground::why::report::{Escape, Events, Report};
@@ -2828,7 +2828,7 @@ mod in_why {
 }
 
 mod in_why_picture {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::why::picture::{Column, Picture, Target, draw, svg};
     use consensus_playground::why::report::{Events, RunReport};
     use serde::ser::{Serialize};
@@ -2849,7 +2849,7 @@ mod in_why_picture {
 }
 
 mod in_why_report {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::why::report::{Distance, Escape, Event, Events, Jump, Message, MissingRule, Report, RunReport, Share};
     use serde::ser::{Serialize};
     use std::fmt::{Debug};
@@ -2878,7 +2878,7 @@ mod in_why_report {
 }
 
 mod in_world {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::action::{Action, ActionKind};
     use consensus_playground::model::card::{Card};
     use consensus_playground::model::caveat::{Caveat};
@@ -3054,7 +3054,7 @@ mod in_world {
 }
 
 mod in_world_bounds {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::world::bounds::{ACTION_WORK_MAX, CLOCK_MS_MAX, MESSAGES_MAX, OPERATIONS_MAX, RATE_PERMILLE_MAX, RECEIVER_MESSAGES_MAX, RUN_VALUES_MAX, RUN_WORK_MAX, SPAN_MS_MAX};
     const fn ACTION_WORK_MAX_type() { has_type::<u64>(const { &ACTION_WORK_MAX }); }
     const fn CLOCK_MS_MAX_type() { has_type::<u64>(const { &CLOCK_MS_MAX }); }
@@ -3068,7 +3068,7 @@ mod in_world_bounds {
 }
 
 mod in_world_repair {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::action::{ActionKind};
     use consensus_playground::world::repair::{PROGRESS_MS, repairs, repairs_of_all};
     use consensus_playground::world::{World};
@@ -3078,7 +3078,7 @@ mod in_world_repair {
 }
 
 mod in_world_workload {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consensus_playground::model::ids::{ClientId};
     use consensus_playground::model::operation::{Operation, OperationKind};
     use consensus_playground::protocol::{Sheet};

@@ -7,7 +7,7 @@ mod paths {
 }
 
 mod in_root {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consistency::history_files::{Answered};
     use consistency::transactions::{Finding};
     use consistency::{Answer, Availability, Bounds, Cells, Command, Contents, Deed, History, IMPLICATIONS, Invariant, Judge, Limits, MODELS, Model, ModelInfo, OBJECTS, Object, Order, Progress, Record, Step, TYPES, Text, Told, Value, Verdict, Violation, decide, judge, perform};
@@ -207,7 +207,7 @@ mod in_root {
 }
 
 mod in_history_files {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consistency::history_files::{AnomalyView, Answered, BYTES_MAX, Bar, Checker, CycleView, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, HistoryFile, JudgedFile, Judging, LABEL_MAX, Layout, Left, LevelView, ModelView, Models, OPERATIONS_MAX, OrderView, Overview, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Strongest, Subject, Told, VerdictView, anomaly, client_name, escaped, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write};
     use consistency::transactions::{Finding, Isolation};
     use consistency::{History, Invariant, Limits, Model, Object, Record, Verdict};
@@ -331,7 +331,7 @@ mod in_history_files {
 }
 
 mod in_transactions {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use consistency::transactions::{Anomaly, BASES, Base, Dependency, Finding, Isolation, Judged, Kind, Reach, Transactions};
     use consistency::{History, Model, Violation};
     use std::fmt::{Debug};

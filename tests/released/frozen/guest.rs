@@ -7,7 +7,7 @@ mod paths {
 }
 
 mod in_root {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use guest::wire::{Log, Message, MessageKind, Outcome, Request, Rule, Setting};
     use guest::{Configuration, Context, Descriptor, Disk, EntryContent, Invariant, Node, NodeId, RaftRole, RaftState, Store, Tone, View, digest};
     use serde::de::{Deserialize};
@@ -136,7 +136,7 @@ mod in_root {
 }
 
 mod in_driver {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use guest::driver::{Driver, panic_message};
     use guest::{Node};
     use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -151,7 +151,7 @@ mod in_driver {
 }
 
 mod in_wire {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use guest::wire::{Call, Effect, Event, Log, Message, MessageKind, Outcome, Request, Rule, Setting, SettingRange, VERSION, Value, decode, encode, try_decode};
     use guest::{EntryContent, NodeId, RaftState, Tone, View};
     use serde::de::{Deserialize};

@@ -6,7 +6,7 @@ mod paths {
 }
 
 mod in_root {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use language::{BUILTINS, Choice, Design, Done, Effect, Environment, Event, Graph, Handler, Item, METHODS, Message, MessageKind, NAMES_MAX, NODE_VALUES_MAX, Node, NodeField, NodeNumbers, Object, Problem, Program, SHOWN, SOURCE_BYTES_MAX, STEPS_MAX, Snapshot, Spot, Step, Suggestion, Surroundings, TEXT_BYTES_MAX, VERSION, Value, Verdict, WORDS, WORK_MAX, deadlines_ms, perhaps};
     use std::error::{Error};
     use std::fmt::{Debug, Display};
@@ -162,7 +162,7 @@ mod in_root {
 }
 
 mod in_trace {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use language::trace::{Change, Condition, EFFECTS_MAX, LINES_MAX, Line, LineEffect, Trace, Tracer, VALUE_CHARS_MAX, Variable, abridged, fields};
     use language::{Environment, Event, Graph, Handler, Node, Program, Snapshot, Spot, Step, Surroundings};
     use std::fmt::{Debug};

@@ -13,7 +13,7 @@ mod paths {
 }
 
 mod in_command {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use clap::{Args, FromArgMatches};
     use programs::command::{Audience, Console, ENDS, Ending, NodesArguments, TEST_ENDS, TestArguments, TraceArguments, nodes, test, trace};
     use programs::host::{Asked};
@@ -51,7 +51,7 @@ mod in_command {
 }
 
 mod in_host {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use programs::host::{Asked, Deed, Fault, Order, Report, Stop, live, run};
     use programs::settings::{Settings};
     use programs::workload::{Operation, Verdict};
@@ -100,7 +100,7 @@ mod in_host {
 }
 
 mod in_services {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use programs::services::{SERVICES, Services};
     use std::panic::{RefUnwindSafe, UnwindSafe};
     use traces::message::{Body, Name};
@@ -112,7 +112,7 @@ mod in_services {
 }
 
 mod in_settings {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use programs::settings::{Latency, NODES_MAX, Settings, Spread, Topology};
     use programs::steps::{Line};
     use programs::workload::{Workload};
@@ -145,7 +145,7 @@ mod in_settings {
 }
 
 mod in_steps {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use programs::steps::{Line, Place, STEPS_MAX, Selector, Step, StepError, TEXT_BYTES_MAX, node_names, parse};
     use programs::workload::{Workload};
     use serde_json::{Value};
@@ -188,7 +188,7 @@ mod in_steps {
 }
 
 mod in_workload {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use programs::workload::{Operation, Outcome, Request, Requests, Verdict, Workload};
     use serde_json::{Value};
     use std::fmt::{Debug};

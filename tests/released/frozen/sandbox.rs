@@ -5,7 +5,7 @@ mod paths {
 }
 
 mod in_root {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use sandbox::{CALL_DEPTH_MAX, FILE_BYTES_MAX, FUEL_MAX, MEMORY_BYTES_MAX, OUTPUT_BYTES_MAX, State, Step};
     use stdx::{Phrase};
     const fn CALL_DEPTH_MAX_type() { has_type::<usize>(const { &CALL_DEPTH_MAX }); }

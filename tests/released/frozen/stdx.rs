@@ -16,7 +16,7 @@ mod paths {
 }
 
 mod in_root {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use serde::ser::{Serialize};
     use std::fmt::{Debug, Display};
     use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -38,7 +38,7 @@ mod in_root {
 }
 
 mod in_added {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::fmt::{Debug};
     use std::hash::{Hash};
     use std::ops::{Deref, DerefMut};
@@ -63,7 +63,7 @@ mod in_added {
 }
 
 mod in_compact_sort {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::cmp::{Ordering};
     use stdx::compact_sort::{by, by_number, numbers, pair, pairs, sort};
     fn by_call<T>(a0: &mut Vec<T>, a1: impl Fn(&T, &T) -> Ordering) { by::<T>(a0, a1) }
@@ -75,7 +75,7 @@ mod in_compact_sort {
 }
 
 mod in_fingerprint_table {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::panic::{RefUnwindSafe, UnwindSafe};
     use stdx::fingerprint_table::{FingerprintTable};
     fn FingerprintTable_shape<V>(value: &FingerprintTable<V>) { let FingerprintTable { .. } = value; }
@@ -96,7 +96,7 @@ mod in_fingerprint_table {
 }
 
 mod in_mermaid {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::panic::{RefUnwindSafe, UnwindSafe};
     use stdx::mermaid::{Diagram};
     fn Diagram_shape(value: &Diagram) { let Diagram { .. } = value; }
@@ -109,7 +109,7 @@ mod in_mermaid {
 }
 
 mod in_meter {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::panic::{RefUnwindSafe, UnwindSafe};
     use stdx::meter::{Meter, add, left};
     fn Meter_shape(value: &Meter) { let Meter { .. } = value; }
@@ -121,14 +121,14 @@ mod in_meter {
 }
 
 mod in_one_line {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::borrow::{Cow};
     use stdx::one_line::{shown};
     fn shown_call(a0: &str) -> Cow<'_, str> { shown(a0) }
 }
 
 mod in_separator {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use stdx::separator::{joined, slice, split_once};
     fn joined_call(a0: &[impl AsRef<str>], a1: &str) -> String { joined(a0, a1) }
     fn slice_call(a0: &str, a1: usize, a2: usize) -> &str { slice(a0, a1, a2) }
@@ -136,7 +136,7 @@ mod in_separator {
 }
 
 mod in_sorted_map {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::borrow::{Borrow};
     use std::fmt::{Debug};
     use std::hash::{Hash};
@@ -222,7 +222,7 @@ mod in_sorted_map {
 }
 
 mod in_stable_hash {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::fmt::{Debug};
     use std::hash::{Hash, Hasher};
     use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -251,7 +251,7 @@ mod in_stable_hash {
 }
 
 mod in_text_file {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::borrow::{Cow};
     use stdx::text_file::{decode, plain};
     fn decode_call(a0: Vec<u8>) -> Result<String, u32> { decode(a0) }
@@ -259,7 +259,7 @@ mod in_text_file {
 }
 
 mod in_wording {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::fmt::{Display};
     use stdx::wording::{filled, holes, listed, of, printed, record};
     fn filled_call(a0: &str, a1: Vec<String>) -> String { filled(a0, a1) }

@@ -10,7 +10,7 @@ mod paths {
 }
 
 mod in_message {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use serde::de::{Deserialize};
     use serde::ser::{Serialize};
     use serde_json::{Value};
@@ -41,7 +41,7 @@ mod in_message {
 }
 
 mod in_picture {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use std::ops::{RangeInclusive};
     use traces::picture::{lines, mermaid, verdict};
     use traces::trace::{Trace};
@@ -51,14 +51,14 @@ mod in_picture {
 }
 
 mod in_readers {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use traces::readers::{read};
     use traces::trace::{Trace};
     fn read_call(a0: &str, a1: Option<&str>) -> Result<Trace, String> { read(a0, a1) }
 }
 
 mod in_trace {
-    use crate::frozen::has_type;
+    use crate::released::frozen::has_type;
     use serde::de::{Deserialize};
     use serde::ser::{Serialize};
     use std::collections::{BTreeMap};

@@ -1,14 +1,12 @@
 //! Builds the wheel, installs it into a new Python environment outside the checkout, and uses it as an
 //! autograder does.
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Result, bail, ensure};
 use std::path::{Path, PathBuf};
 use xshell::{Shell, cmd};
 
 use crate::project::Project;
-
-const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
-const PROGRAMS: &str = if cfg!(windows) { "Scripts" } else { "bin" };
+use crate::setup;
 
 const TASK: &str = "\
 #: task Count up to one, and no further.
@@ -40,9 +38,8 @@ const USES: [(&str, i32, &str); 4] = [
 pub fn check(project: &Project) -> Result<()> {
     let shell = &project.shell;
     let home = shell.create_temp_dir()?;
-    let programs = home.path().join("python").join(PROGRAMS);
+    let programs = setup::python_environment(project, &home.path().join("python"))?;
     let _there = shell.push_dir(home.path());
-    cmd!(shell, "{PYTHON} -m venv python").run().context("the wheel needs Python 3 with venv")?;
     let pip = programs.join("pip");
     let wheel = build(project, &pip)?;
     cmd!(shell, "{pip} install --no-index {wheel}").run()?;

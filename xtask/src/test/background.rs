@@ -6,6 +6,8 @@ use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 
+use super::step::Ending;
+use super::tier::Tier;
 use super::timing::Timing;
 use crate::project::Project;
 
@@ -19,7 +21,7 @@ pub struct Background {
 
 impl Background {
     /// Starts the step of this name, at the lowest priority.
-    pub fn start(project: &Project, step: &str, is_quick: bool) -> Result<Self> {
+    pub fn start(project: &Project, step: &str, tier: Tier) -> Result<Self> {
         let folder = project.shell.create_dir(project.target.join("xtask"))?;
         let [log, timings] = ["log", "json"].map(|ending| folder.join(format!("{step}.{ending}")));
         project.shell.remove_path(&timings)?;
@@ -30,19 +32,19 @@ impl Background {
             command.args(["-n", "19"]).arg(&xtask);
         }
         command.args(["test", "--only", step, "--timings"]).arg(&timings);
-        command.args(is_quick.then_some("--quick"));
+        command.args((tier == Tier::Short).then_some("--quick"));
         command.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file);
         let process = command.spawn().context("xtask could not start itself")?;
         Ok(Background { process, log, timings })
     }
 
     /// Waits for the step. Its output is the error if it failed; its timings are as it measured them.
-    pub fn wait(mut self) -> Result<(Result<()>, Vec<Timing>)> {
+    pub fn wait(mut self) -> Result<(Result<Ending>, Vec<Timing>)> {
         let has_passed = self.process.wait()?.success();
         let log = String::from_utf8_lossy(&fs::read(&self.log)?).into_owned();
         let timings = fs::read(&self.timings).with_context(|| log.clone())?;
         let timings: Vec<Value> = serde_json::from_slice(&timings)?;
-        let result = if has_passed { Ok(()) } else { Err(anyhow!(log)) };
+        let result = if has_passed { Ok(Ending::Passed) } else { Err(anyhow!(log)) };
         Ok((result, timings.iter().filter_map(Timing::from_json).collect()))
     }
 }

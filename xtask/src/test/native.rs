@@ -5,8 +5,10 @@ use serde_json::Value;
 use std::path::{Path, PathBuf};
 use xshell::cmd;
 
+use super::tier::Tier;
 use super::timing::Timing;
 use crate::project::Project;
+use crate::setup;
 
 /// The packages that are tested together. With xtask its large dependencies would get other features, and be
 /// built again.
@@ -15,46 +17,6 @@ const PACKAGES: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
 /// Unit tests compile each library again, and are too short to repay optimisation.
 const UNIT: [&str; 3] = ["--profile", "dev", "--lib"];
 const INTEGRATION: [&str; 3] = ["--bins", "--test", "*"];
-
-/// Fewer seeds and cases for a quick run. tests/common/sample.rs reads the first.
-pub const QUICK: [(&str, &str); 4] =
-    [("PLAYGROUND_QUICK", "1"), ("PROPTEST_CASES", "12"), ("MUTANTS", "2000"), ("PROGRAMS", "150")];
-
-/// Parts of the names of the tests that a quick run leaves out: each takes five seconds or more, and would
-/// fail on a sample or has no seeds.
-const SLOW: &[&str] = &[
-    // Comparisons with brute force.
-    "exhaustive::",
-    "_are_judged_as_defined",
-    "one_state_of_each_class_is_looked_at",
-    "what_a_node_makes_of_a_message",
-    "what_nobody_wrote_is_blamed",
-    // Long runs, and searches for a rare seed.
-    "correct_runs_hold_whole_in_part",
-    "long_runs_end_as_they_did",
-    "without_confirmation_reads_are_stale",
-    "without_initialisation_empty_servers_lead",
-    // Limits of memory and time, and many processes.
-    "a_late_answer_is_told",
-    "a_long_history_keeps_within_the_memory",
-    "a_raft_survives_crashes",
-    "every_workload_tells_shared_state",
-    "the_example_commands_end_soon",
-    "the_examples_in_",
-    "too_little_memory_leaves_a_partial_result",
-    "workers_count_what_one_thread_counts",
-];
-
-/// The tests to run.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Scope {
-    /// A sample of the seeds, and no exhaustive search.
-    Quick,
-    /// All but those marked `#[ignore]`.
-    Full,
-    /// Those marked `#[ignore]`.
-    Long,
-}
 
 /// A test binary.
 struct Binary {
@@ -65,14 +27,11 @@ struct Binary {
 }
 
 /// Builds and runs the tests, and adds the time of each part to `timings`.
-pub fn run(project: &Project, scope: Scope, timings: &mut Vec<Timing>) -> Result<()> {
+pub fn run(project: &Project, tier: Tier, timings: &mut Vec<Timing>) -> Result<()> {
     let shell = &project.shell;
-    let arguments: Vec<&str> = match scope {
-        Scope::Quick => SLOW.iter().flat_map(|name| ["--skip", name]).collect(),
-        Scope::Full => Vec::new(),
-        Scope::Long => vec!["--ignored"],
-    };
-    let variables = if scope == Scope::Quick { &QUICK[..] } else { &[] };
+    // Checked here, because plain `cargo test` skips the tests whose programs are missing.
+    setup::node(project)?;
+    setup::python(project)?;
     let builds = [
         ("unit tests", [&PACKAGES[..], &UNIT].concat()),
         ("xtask's tests", vec!["--package", "xtask", "--locked", "--profile", "dev"]),
@@ -82,11 +41,12 @@ pub fn run(project: &Project, scope: Scope, timings: &mut Vec<Timing>) -> Result
         let name = format!("building {name}");
         for Binary { name, path, folder } in timed(timings, &name, || build(project, &selection))? {
             let _there = shell.push_dir(&folder);
-            let command = cmd!(shell, "{path}").args(&arguments).envs(variables.iter().copied());
+            let command =
+                cmd!(shell, "{path}").args(tier.harness_arguments()).envs([tier.variable()]);
             timed(timings, &name, || Ok(command.env("CARGO_MANIFEST_DIR", &folder).run()?))?;
         }
     }
-    if scope != Scope::Long {
+    if tier != Tier::Long {
         let command = cmd!(shell, "cargo test {PACKAGES...} --doc");
         timed(timings, "documentation tests", || Ok(command.run()?))?;
     }
@@ -96,7 +56,7 @@ pub fn run(project: &Project, scope: Scope, timings: &mut Vec<Timing>) -> Result
 /// Builds the playground's binary as the tests have it: alone it would be built anew, with other features of
 /// its dependencies.
 pub fn build_binary(project: &Project) -> Result<()> {
-    Ok(cmd!(project.shell, "cargo test {PACKAGES...} --test command --no-run").run()?)
+    Ok(cmd!(project.shell, "cargo test {PACKAGES...} --test integration --no-run").run()?)
 }
 
 fn timed<T>(timings: &mut Vec<Timing>, name: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {

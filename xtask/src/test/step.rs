@@ -1,13 +1,15 @@
 //! The steps of a test run, and what each does.
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Result, ensure};
 use clap::ValueEnum;
 use std::cell::OnceCell;
 use std::path::{Path, PathBuf};
-use xshell::cmd;
+use xshell::{Cmd, cmd};
 
-use super::native::{self, Scope};
+use super::node::{self, test_files};
+use super::tier::Tier;
 use super::timing::Timing;
+use super::{linters, native};
 use crate::project::Project;
 use crate::{dist, install, npm, pkg, release, setup};
 
@@ -19,6 +21,10 @@ pub enum Step {
     Fmt,
     /// The JavaScript type-checks against the generated types.
     Types,
+    /// oxlint has no complaint about the JavaScript.
+    Oxlint,
+    /// Python is formatted, and Ruff has no complaint about it.
+    Ruff,
     /// Clippy has no complaint about the native code.
     Clippy,
     /// Unit, integration and documentation tests.
@@ -53,6 +59,8 @@ impl Step {
     pub fn headline(self) -> &'static str {
         match self {
             Step::Fmt => "formatting",
+            Step::Oxlint => "oxlint",
+            Step::Ruff => "Ruff",
             Step::Clippy => "clippy",
             Step::Native => "native tests",
             Step::Pkg => "pkg/ is fresh",
@@ -73,14 +81,16 @@ impl Step {
         match self {
             Step::Fmt => "Run `cargo fmt --all` and `npx oxfmt`.",
             Step::Clippy | Step::ClippyWasm => "Mend what clippy names above.",
-            Step::Native => "Mend the test named above; `cargo test NAME` runs it alone.",
+            Step::Oxlint => "Fix the reported lines; .oxlintrc.json has the rules.",
+            Step::Ruff => "Fix the reported lines; pyproject.toml has the rules.",
+            Step::Native => "Mend the test named above; docs/building.md says how to run it alone.",
             Step::Pkg | Step::Rebuild => "Run `cargo xtask build` and commit pkg/.",
             Step::Types => "Mend the types named above; www/jsconfig.json says what is checked.",
             Step::Wasm => {
-                "Mend the test named above; its file in tests/wasm/ also runs alone with `node --test FILE`."
+                "Mend the test named above; `PLAYGROUND_ALL=1 node --test FILE` runs its file alone."
             }
             Step::Browser => {
-                "Mend the test named above; `cargo xtask test --only browser NAME` runs its file alone."
+                "`cargo xtask test --only browser NAME` runs one file of tests/browser/."
             }
             Step::Release => "Mend what is named above; docs/releasing.md says what is checked.",
             Step::Install => {
@@ -95,12 +105,21 @@ impl Step {
     }
 }
 
+/// The end of a step that did not fail.
+#[derive(Debug)]
+pub enum Ending {
+    /// All its tests ran.
+    Passed,
+    /// With the tests that did not run, and the remedy.
+    Skipped(String),
+}
+
 /// Runs steps, and keeps what several of them need.
 pub struct Runner<'a> {
     /// The checkout under test.
     pub project: &'a Project,
-    /// The native tests to run.
-    pub scope: Scope,
+    /// The tests to run.
+    pub tier: Tier,
     /// The browser tests that were named.
     files: Vec<String>,
     binary: OnceCell<PathBuf>,
@@ -109,12 +128,12 @@ pub struct Runner<'a> {
 
 impl<'a> Runner<'a> {
     /// `files` are names of browser tests; none means all.
-    pub fn new(project: &'a Project, scope: Scope, files: Vec<String>) -> Self {
-        Runner { project, scope, files, binary: OnceCell::new(), site: OnceCell::new() }
+    pub fn new(project: &'a Project, tier: Tier, files: Vec<String>) -> Self {
+        Runner { project, tier, files, binary: OnceCell::new(), site: OnceCell::new() }
     }
 
     /// Runs a step, and adds the times of its parts to `timings`.
-    pub fn run(&self, step: Step, timings: &mut Vec<Timing>) -> Result<()> {
+    pub fn run(&self, step: Step, timings: &mut Vec<Timing>) -> Result<Ending> {
         let project = self.project;
         let shell = &project.shell;
         match step {
@@ -129,7 +148,7 @@ impl<'a> Runner<'a> {
                     .run()?;
             }
             Step::ClippyWasm => pkg::lint(project)?,
-            Step::Native => native::run(project, self.scope, timings)?,
+            Step::Native => native::run(project, self.tier, timings)?,
             Step::Pkg => pkg::freshness::check(project)?,
             Step::Rebuild => pkg::freshness::check_rebuild(project)?,
             Step::Types => {
@@ -140,37 +159,39 @@ impl<'a> Runner<'a> {
             Step::Wasm => {
                 setup::npm_packages(project)?;
                 let files = test_files(project, "tests/wasm")?;
-                let variables = if self.scope == Scope::Quick { &native::QUICK[..] } else { &[] };
                 // Drawing makes much short-lived garbage. These sizes cannot be set after the start.
                 let heap = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
                 cmd!(shell, "node {heap...} --import ./tests/v8-flags.mjs --test {files...}")
-                    .envs(variables.iter().copied())
+                    .envs([self.tier.variable()])
                     .run()?;
             }
-            Step::Browser => self.browser()?,
+            Step::Oxlint => linters::oxlint(project)?,
+            Step::Ruff => linters::ruff(project)?,
+            Step::Browser if self.tier == Tier::Short => {
+                match setup::find_or_fetch_chromium(project)? {
+                    Some(chromium) => self.browser(&chromium)?,
+                    None => return skip_browser(project, std::env::var("CI").ok().as_deref()),
+                }
+            }
+            Step::Browser => self.browser(&setup::chromium(project)?)?,
             Step::Install => install::check(project)?,
             Step::Release => release::check(project)?,
             Step::Manual => self.manual()?,
             Step::Docs => self.docs()?,
         }
-        Ok(())
+        Ok(Ending::Passed)
     }
 
-    fn browser(&self) -> Result<()> {
+    fn browser(&self, chromium: &Path) -> Result<()> {
         let project = self.project;
         setup::npm_packages(project)?;
         // A test waits for much of its time, so there are two more than there are cores.
         let cores = std::thread::available_parallelism().map_or(2, usize::from);
         let concurrency = format!("--test-concurrency={}", cores.min(4) + 2);
-        let command = cmd!(project.shell, "node --test {concurrency}")
-            .env("CHROMIUM_PATH", setup::chromium(project)?);
+        let command =
+            cmd!(project.shell, "node --test {concurrency}").env("CHROMIUM_PATH", chromium);
         if self.files.is_empty() {
-            let command = command
-                .args(test_files(project, "tests/browser")?)
-                .env("PLAYGROUND_SHIPPED", "1")
-                .env("PLAYGROUND_DIST", self.site()?)
-                .env("PLAYGROUND_BINARY", self.binary()?);
-            return Ok(command.run()?);
+            return self.test_shipped_files(command, "tests/browser");
         }
         let files = self.files.iter().map(|name| format!("tests/browser/{name}.test.mjs"));
         for file in files.clone() {
@@ -190,12 +211,23 @@ impl<'a> Runner<'a> {
     fn manual(&self) -> Result<()> {
         let project = self.project;
         setup::npm_packages(project)?;
-        let files = test_files(project, "tests/manual")?;
-        let command = cmd!(project.shell, "node --test --test-concurrency=3 {files...}")
-            .env("CHROMIUM_PATH", setup::chromium(project)?)
+        let mut command = cmd!(project.shell, "node --test --test-concurrency=3");
+        if self.tier != Tier::Short {
+            command = command.env("CHROMIUM_PATH", setup::chromium(project)?);
+        }
+        self.test_shipped_files(command, "tests/manual")
+    }
+
+    /// Completes a command `node --test`, and runs it on the binary and pkg/ as they ship.
+    fn test_shipped_files(&self, command: Cmd<'_>, folder: &str) -> Result<()> {
+        let mut command = command
+            .args(node::selection(self.project, folder, self.tier)?)
             .env("PLAYGROUND_SHIPPED", "1")
-            .env("PLAYGROUND_DIST", self.site()?)
             .env("PLAYGROUND_BINARY", self.binary()?);
+        // The site needs mdBook, which can take minutes to install.
+        if self.tier != Tier::Short {
+            command = command.env("PLAYGROUND_DIST", self.site()?);
+        }
         Ok(command.run()?)
     }
 
@@ -244,14 +276,34 @@ fn once(cell: &OnceCell<PathBuf>, make: impl FnOnce() -> Result<PathBuf>) -> Res
     Ok(cell.get_or_init(|| path))
 }
 
-/// The tests of a folder, listed here because Node's own search in a folder changed between its versions.
-fn test_files(project: &Project, folder: &str) -> Result<Vec<PathBuf>> {
-    let mut files =
-        project.shell.read_dir(folder).with_context(|| format!("there is no folder {folder}/"))?;
-    files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
-    // No test at all must not look like a success.
-    if files.is_empty() {
-        bail!("{folder}/ holds no file named *.test.mjs");
+/// Ends the short tier's browser step on a machine without a browser. `ci` is the value of the variable `CI`.
+fn skip_browser(project: &Project, ci: Option<&str>) -> Result<Ending> {
+    let mut explanation = "These tests were skipped:\n".to_owned();
+    for (file, title) in node::short_tests(project, "tests/browser")? {
+        explanation += &format!("  {}: {title}\n", file.display());
     }
-    Ok(files)
+    explanation += setup::NO_CHROMIUM;
+    ensure!(
+        !matches!(ci, Some("true" | "1")),
+        "{explanation}\nWith CI=true, this skip is a failure."
+    );
+    Ok(Ending::Skipped(explanation))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_missing_browser_is_an_explained_skip_and_fails_in_ci() {
+        let project = Project::open().unwrap();
+        for ci in [None, Some("false")] {
+            let Ok(Ending::Skipped(text)) = skip_browser(&project, ci) else { panic!("{ci:?}") };
+            assert!(
+                text.contains("end-to-end.test.mjs: a newcomer") && text.contains("CHROMIUM_PATH")
+            );
+        }
+        let error = skip_browser(&project, Some("true")).unwrap_err().to_string();
+        assert!(error.contains("CHROMIUM_PATH") && error.ends_with("is a failure."), "{error}");
+    }
 }

@@ -180,6 +180,7 @@ fn check_correct<'a>(seed: u64, steps: impl Iterator<Item = &'a (Step, Vec<u64>)
 }
 
 #[test]
+#[ignore = "large"]
 fn correct_runs_hold_whole_in_part_and_with_any_clocks() {
     let mut compared = 0;
     for seed in 0..100 {

@@ -195,6 +195,7 @@ fn a_built_in_protocol_has_rules_changes_and_messages() {
 }
 
 #[test]
+#[ignore = "large"]
 fn traced_steps_are_the_real_ones_in_every_built_in_scenario() {
     let (mut handlers, mut violations) = (0, 0);
     for preset in presets::all().into_iter().filter(|it| it.id.starts_with("written/")) {

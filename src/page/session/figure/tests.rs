@@ -72,6 +72,7 @@ fn check(figure: &Figure, nodes: u16, kinds: usize, place: &str) {
 }
 
 #[test]
+#[ignore = "large"]
 fn every_figure_is_well_formed_and_does_not_depend_on_the_way() {
     let mut checked = 0;
     for preset in presets::all().into_iter().filter(|preset| !preset.id.starts_with("written/")) {

@@ -57,6 +57,7 @@ fn anomalies(world: &World) -> BTreeSet<String> {
 
 /// As Kleppmann's Hermitage finds for databases with these levels.
 #[test]
+#[ignore = "large"]
 fn over_all_interleavings_each_level_allows_the_anomalies_of_the_literature() {
     let first_safe = [("dirty read", 1), ("lost update", 2), ("read skew", 2), ("write skew", 3)];
     for (example, (name, first_safe)) in first_safe.into_iter().enumerate() {
@@ -69,6 +70,7 @@ fn over_all_interleavings_each_level_allows_the_anomalies_of_the_literature() {
 }
 
 #[test]
+#[ignore = "large"]
 fn random_transactions_satisfy_the_model_of_their_level_and_not_the_next() {
     use consistency::Model::{ReadCommitted, Serializable, SnapshotIsolation};
     for (level, strength) in [0, 1, 2, 3, 3].into_iter().enumerate() {

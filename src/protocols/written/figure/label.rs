@@ -196,6 +196,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "large"]
     fn built_in_examples_label_every_message_in_the_terms_of_the_field() {
         let mut all = Vec::new();
         for preset in presets::all().iter().filter(|it| it.id.starts_with("written/")) {

@@ -15,7 +15,7 @@ const PROGRAMS: [&str; 9] = [
     "def f(a: int, y=1):\n    while (a := a - 1) > 0:\n        print(a, {1}.union([y]))\n\
      def on_start():\n    x = [*'ab'[1::2], next((a for a in [1]), 0)]\n    del x[0::2]\n    \
      f(y='a'.replace('a', 'b'), a=3)\n",
-    include_str!("../../examples/lock.py"),
+    include_str!("../../../examples/lock.py"),
     "disk(x = [1, 2], y = {})\ndef on_start():\n    for a in range(3):\n        \
      my.x.append(my.x[-1:] * a)\n        my.y[a] = my.x\n    send(1, M(my.y))\n\
      def on_M(sender, a):\n    my.x = sorted(a) + list(a.items())\n",

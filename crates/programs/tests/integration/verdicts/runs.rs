@@ -7,7 +7,7 @@ use programs::host::{Stop, run};
 use programs::settings::Settings;
 use programs::workload::Workload;
 
-use crate::{ends, objects, python, recorded};
+use super::{ends, objects, python, recorded};
 
 /// A command line for a program of `cases.py`.
 fn case(options: &str, name: &str) -> String {

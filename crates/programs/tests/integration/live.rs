@@ -151,6 +151,7 @@ fn a_program_that_fails_is_told_and_the_others_go_on() {
 }
 
 #[test]
+#[ignore = "large"]
 fn a_replay_with_the_hosts_clock_repeats_every_event() {
     let raft = Settings::new(Workload::LinKv, javascript("raft.mjs"));
     let run = Watched::with(Settings { nodes: 3, loss_permille: 50, ..raft });

@@ -2,8 +2,6 @@
 
 mod assignments;
 mod bounds;
-#[path = "../common/mod.rs"]
-mod common;
 mod course;
 mod course_aids;
 mod designs;

@@ -1,9 +1,6 @@
 //! Each protocol against its own promises: sweeps, rules switched off, shipped scenarios, dead
 //! messages, settings, refusals.
 
-#[path = "../common/mod.rs"]
-mod common;
-
 /// A test for each rule: without it, `breaks` finds what it protects violated.
 macro_rules! without {
     ($breaks:expr; $($name:ident $rule:literal;)*) => {

@@ -1,8 +1,6 @@
 //! The command line, as people call it.
 
 mod bounds;
-#[path = "../common/command.rs"]
-mod command;
 mod commands;
 mod designs;
 mod explore;
@@ -14,12 +12,15 @@ mod modules;
 mod nodes;
 #[cfg(feature = "parallel")]
 mod parallel;
-#[path = "../common/sample.rs"]
-mod sample;
-#[path = "../common/scratch.rs"]
-mod scratch;
 mod tasks;
 mod why;
+
+/// Sends Ctrl-C to a process, by the shell's `kill`: a minimal system has no program of that name.
+#[cfg(target_os = "linux")]
+fn interrupt(process: impl std::fmt::Display) {
+    let line = format!("kill -INT {process}");
+    assert!(std::process::Command::new("sh").args(["-c", &line]).status().unwrap().success());
+}
 
 /// Waits for a condition in another process, and fails if it does not come within two minutes.
 #[cfg(target_os = "linux")]

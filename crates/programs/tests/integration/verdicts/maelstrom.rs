@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use programs::command::Ending::{Failed, Held};
 
-use crate::{command, ends, objects, recorded};
+use super::{command, ends, objects, recorded};
 
 /// A line of `test` for a program in Python: `env` is the first word of its command, and takes the others.
 fn test(options: &str, program: &str) -> String {

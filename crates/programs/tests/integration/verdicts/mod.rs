@@ -11,8 +11,7 @@ use clap::Parser;
 use programs::command::{self, Console, Ending, NodesArguments, TestArguments, TraceArguments};
 use serde_json::Value;
 
-#[path = "../python/mod.rs"]
-mod python;
+use crate::python;
 
 #[derive(Parser)]
 enum Command {

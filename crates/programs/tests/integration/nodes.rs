@@ -3,8 +3,6 @@
 //! They take the host's clock, so that nothing here depends on how fast this machine is.
 #![cfg(unix)]
 
-mod python;
-
 use std::ffi::OsString;
 use std::io::Write;
 use std::process::Command;
@@ -15,7 +13,7 @@ use programs::steps;
 use programs::trace::{Event, Kind};
 use programs::workload::Workload;
 
-use self::python::{folder, program as python};
+use crate::python::{folder, program as python};
 
 fn javascript(file: &str) -> Vec<OsString> {
     vec!["node".into(), folder("../../examples/nodes/javascript").join(file).into()]
@@ -80,6 +78,7 @@ fn correct_programs_hold() {
 }
 
 #[test]
+#[ignore = "large"]
 fn every_workload_tells_shared_state_from_what_each_keeps_alone() {
     for workload in Workload::ALL.iter().copied() {
         let mut central =
@@ -149,6 +148,7 @@ fn what_is_in_a_nodes_folder_survives_a_crash() {
 }
 
 #[test]
+#[ignore = "large"]
 fn a_raft_survives_crashes_and_lost_messages_the_same_way_each_time() {
     survives_faults_the_same_way_each_time(python("raft.py"));
 }
@@ -248,6 +248,7 @@ fn a_program_that_keeps_back_its_answer_is_told_the_likely_cause() {
 }
 
 #[test]
+#[ignore = "large"]
 fn programs_without_the_hosts_clock_run_in_real_time() {
     let broadcast = settings(Workload::Broadcast, python("broadcast.py"));
     let report = played(
@@ -282,6 +283,7 @@ fn examples_hold(program: impl Fn(&str) -> Vec<OsString>) {
 }
 
 #[test]
+#[ignore = "large"]
 fn the_examples_in_rust_hold() {
     // With these options their dependencies are those that the tests were built with.
     let options = "build --workspace --exclude xtask --locked --profile test --message-format json \
@@ -297,6 +299,7 @@ fn the_examples_in_rust_hold() {
 }
 
 #[test]
+#[ignore = "large"]
 fn the_examples_in_go_hold() {
     let out = concat!(env!("CARGO_TARGET_TMPDIR"), "/go/");
     let mut go = Command::new("go");

@@ -86,7 +86,7 @@ fn first_of(line: &str, words: &[&str]) -> Option<String> {
 
 /// This file names what it forbids.
 fn is_not_this(source: &Source) -> bool {
-    source.path != "tests/lints.rs"
+    source.path != "tests/lints/mod.rs"
 }
 
 #[test]
@@ -99,6 +99,26 @@ fn a_file_holds_one_idea() {
         .map(|(source, lines)| format!("{}: {lines} lines", source.path))
         .collect();
     assert!(long.is_empty(), "look for the second idea in\n{}", long.join("\n"));
+}
+
+#[test]
+fn a_crate_has_one_integration_binary() {
+    for source in sources() {
+        let parts: Vec<&str> = source.path.split('/').collect();
+        let (["tests", below @ ..] | ["crates", _, "tests", below @ ..]) = &parts[..] else {
+            continue;
+        };
+        let binary = match below {
+            [file] => file.strip_suffix(".rs"),
+            [folder, "main.rs"] => Some(*folder),
+            _ => None,
+        };
+        assert!(
+            matches!(binary, None | Some("integration")),
+            "make {} a module of `integration`",
+            source.path
+        );
+    }
 }
 
 #[test]

@@ -1,8 +1,6 @@
 //! Searches: their counts and ways, the runs they find, and that what they leave out changes nothing.
 
 mod against;
-#[path = "../common/allocator.rs"]
-mod allocator;
 mod chain;
 mod counts;
 mod designs;
@@ -16,8 +14,6 @@ mod modes;
 mod pbft;
 mod reductions;
 mod ring;
-#[path = "../common/sample.rs"]
-mod sample;
 mod slices;
 mod spin;
 mod symmetry;

@@ -118,10 +118,12 @@ fn every_history_of_two_transactions_is_judged_as_defined() {
     assert_eq!(compare_all(2), 625);
 }
 
-#[test]
-#[ignore = "takes a minute"]
-fn every_history_of_three_transactions_is_judged_as_defined() {
-    assert_eq!(compare_all(3), 54_756);
+mod long {
+    #[test]
+    #[ignore = "takes a minute"]
+    fn every_history_of_three_transactions_is_judged_as_defined() {
+        assert_eq!(super::compare_all(3), 54_756);
+    }
 }
 
 #[test]

@@ -1,8 +1,6 @@
 //! The checkers of consistency against their definitions, the map of models, and the anomalies that
 //! each model is known for.
 
-#[path = "../common/allocator.rs"]
-mod allocator;
 mod alphabet;
 mod anomalies;
 mod brute;
@@ -137,11 +135,11 @@ fn shapes(object: Object) -> Vec<Shape> {
 }
 
 /// This history with half as many moments, so that some calls and returns fall together.
-fn coarse(history: &History) -> History {
+fn coarse(history: &History, resolution: u64) -> History {
     let mut history = history.clone();
     for record in &mut history.records {
-        record.call /= 2;
-        record.returned = record.returned.map(|moment| moment / 2);
+        record.call /= resolution;
+        record.returned = record.returned.map(|moment| moment / resolution);
     }
     history
 }
@@ -154,7 +152,7 @@ fn against_brute_force(object: Object) {
             let changed = mutated(&plain, seed);
             let begun = (seed % 3 == 0).then(|| begun(&plain, object, seed));
             for history in [plain, changed].into_iter().chain(begun) {
-                compare(&coarse(&history), object, Model::Linearizable);
+                compare(&coarse(&history, 2), object, Model::Linearizable);
                 for model in compared(object) {
                     if let Some(holds) = compare(&history, object, model) {
                         *counts.entry((model, holds)).or_insert(0) += 1;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use language::{Done, Effect, Event, Message, Node, Program, Surroundings, Value, Verdict};
 
-const ELECTION: &str = include_str!("../examples/election.py");
-const LOCK: &str = include_str!("../examples/lock.py");
+const ELECTION: &str = include_str!("../../examples/election.py");
+const LOCK: &str = include_str!("../../examples/lock.py");
 
 /// Nodes, messages under way, and clients' answers.
 struct Cluster {

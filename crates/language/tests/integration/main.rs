@@ -1,0 +1,7 @@
+//! The integration tests of this crate, in one binary.
+
+mod bounds;
+mod designs;
+mod programs;
+mod python;
+mod refused;

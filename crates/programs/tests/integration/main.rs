@@ -1,0 +1,6 @@
+//! The integration tests of this crate, in one binary.
+
+mod live;
+mod nodes;
+mod python;
+mod verdicts;

@@ -1,0 +1,12 @@
+//! The integration tests, in one binary: each further binary would compile the shared code and link again.
+
+mod api;
+mod command;
+mod common;
+mod consistency;
+mod explore;
+mod history_files;
+mod lints;
+mod protocols;
+mod released;
+mod scenario;

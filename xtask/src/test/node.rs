@@ -1,0 +1,66 @@
+//! Selects the tests of a folder for Node's test runner.
+
+use anyhow::{Context, Result, ensure};
+use std::path::PathBuf;
+
+use super::tier::Tier;
+use crate::project::Project;
+
+/// The end of a title that puts a test of the browser or the manual into the short tier. Unlike an option of
+/// the test, a tag can be found without running the file, which would start a browser.
+const SHORT_TAG: &str = "@short";
+
+/// The tests of a folder, listed here because Node's own search in a folder changed between its versions.
+pub fn test_files(project: &Project, folder: &str) -> Result<Vec<PathBuf>> {
+    let mut files =
+        project.shell.read_dir(folder).with_context(|| format!("there is no folder {folder}/"))?;
+    files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
+    // No test at all must not look like a success.
+    ensure!(!files.is_empty(), "{folder}/ holds no file named *.test.mjs");
+    Ok(files)
+}
+
+/// The arguments of `node --test` for a tier of a folder whose short tests are tagged.
+pub fn selection(project: &Project, folder: &str, tier: Tier) -> Result<Vec<PathBuf>> {
+    if tier != Tier::Short {
+        return test_files(project, folder);
+    }
+    let mut arguments = vec![format!("--test-name-pattern={SHORT_TAG}$").into()];
+    arguments.extend(short_tests(project, folder)?.into_iter().map(|(file, _)| file));
+    arguments.dedup();
+    Ok(arguments)
+}
+
+/// The file and title of each tagged test.
+pub fn short_tests(project: &Project, folder: &str) -> Result<Vec<(PathBuf, String)>> {
+    let mut tests = Vec::new();
+    for file in test_files(project, folder)? {
+        let source = project.shell.read_file(&file)?;
+        let file = file.strip_prefix(&project.root)?;
+        tests.extend(
+            source.lines().filter_map(short_title).map(|title| (file.into(), title.into())),
+        );
+    }
+    ensure!(!tests.is_empty(), "no test of {folder}/ has a title that ends with {SHORT_TAG}");
+    Ok(tests)
+}
+
+fn short_title(line: &str) -> Option<&str> {
+    let (before, after) = line.split_once(SHORT_TAG)?;
+    let quote = after.chars().next().filter(|quote| "\"'`".contains(*quote))?;
+    Some(before.split_once(quote)?.1.trim_end())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_end_of_a_title_is_a_tag() {
+        assert_eq!(short_title(r#"test("a node's menu @short", () => {"#), Some("a node's menu"));
+        assert_eq!(short_title("  test(`in ${language} @short`, () => {"), Some("in ${language}"));
+        for line in [r#"test("plain", () => {"#, r#"test("@shortest", () => {"#, "// @short"] {
+            assert_eq!(short_title(line), None, "{line}");
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! The tiers of tests. Each test chooses its own where it is defined: see docs/building.md.
+
+/// The tests to run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tier {
+    /// No large test, and a sample of repeated cases.
+    Short,
+    /// The short tier, the large tests, and every repeated case.
+    All,
+    /// Only the Rust tests in modules named `long`.
+    Long,
+}
+
+impl Tier {
+    /// The environment variable that tests/common/tier.rs and tests/wasm/tier.mjs read, with its value.
+    pub fn variable(self) -> (&'static str, &'static str) {
+        ("PLAYGROUND_ALL", if self == Tier::Short { "0" } else { "1" })
+    }
+
+    /// The arguments of a Rust test binary.
+    pub fn harness_arguments(self) -> &'static [&'static str] {
+        match self {
+            Tier::Short => &[],
+            Tier::All => &["--include-ignored", "--skip", "::long::"],
+            Tier::Long => &["--ignored", "::long::"],
+        }
+    }
+}
