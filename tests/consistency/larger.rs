@@ -357,3 +357,27 @@ fn blind_writes_that_sessions_order_are_decided() {
         }
     }
 }
+
+/// In a short history, the general search would overrule a wrong refusal by the direct method.
+#[test]
+fn in_a_long_history_a_read_may_return_at_the_timestamp_of_its_write() {
+    let record = |client, command, answer, call| Record {
+        client,
+        session: client,
+        key: "x".into(),
+        command,
+        answer,
+        call,
+        returned: Some(call + 1),
+    };
+    let rounds = (0..30_000_u64).flat_map(|round| {
+        let value: Value = Some(round.to_string().into());
+        [
+            record(0, Command::Read, Answer::Found(value.clone()), 3 * round),
+            record(1, Command::Write(value), Answer::Done, 3 * round + 1),
+        ]
+    });
+    let history = History { records: rounds.collect(), ..History::default() };
+    let verdict = judge(&history, Object::Register, Model::Linearizable, Limits::default());
+    assert_eq!(verdict.holds(), Some(true));
+}

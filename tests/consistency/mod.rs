@@ -134,7 +134,7 @@ fn shapes(object: Object) -> Vec<Shape> {
     shapes
 }
 
-/// This history with half as many moments, so that some calls and returns fall together.
+/// This history with its timestamps divided by `resolution`, so that some calls and returns fall together.
 fn coarse(history: &History, resolution: u64) -> History {
     let mut history = history.clone();
     for record in &mut history.records {

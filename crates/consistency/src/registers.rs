@@ -76,7 +76,8 @@ pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
             cluster.returned = cluster.returned.min(ops[*read as usize].returned);
             cluster.called = cluster.called.max(ops[*read as usize].call);
         }
-        clusters.push(cluster);
+        // The initial value precedes every write, also a write at time 0.
+        clusters.insert(if write.is_none() { 0 } else { clusters.len() }, cluster);
     }
     let is_forward =
         |cluster: &Cluster| cluster.write.is_none() || cluster.returned < cluster.called;
@@ -91,11 +92,12 @@ pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
     }
     // The moment of each cluster: a backward one goes to the first moment of its zone that is in no
     // forward zone.
-    // A forward one comes after those of its moment.
+    // A forward one comes after those of its moment, unless it has the initial value.
     let mut moments: Vec<(u64, u32)> = Vec::with_capacity(clusters.len());
     for (place, cluster) in (0..).zip(&clusters) {
         if is_forward(cluster) {
-            moments.push((cluster.returned, FORWARD | place));
+            let rank = if cluster.write.is_none() { place } else { FORWARD | place };
+            moments.push((cluster.returned, rank));
             continue;
         }
         let after = forward.partition_point(|zone| zone.0 <= cluster.called);
