@@ -78,7 +78,7 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },
-    /// Run the short tier of the tests, or with `--all` every test and the linters.
+    /// Run the short tier of the tests, or with `--all` both tiers and the linters.
     Test(test::Options),
     /// Check formats, lints and types: rustfmt, oxfmt, tsc, oxlint, Ruff and Clippy.
     Lint,

@@ -24,7 +24,7 @@ use timing::Timing;
 /// The arguments of `cargo xtask test`.
 #[derive(Args)]
 pub struct Options {
-    /// Both tiers: the linters, and every test with all its cases.
+    /// The linters and both tiers of tests; not `--long` or `--packaging`.
     #[arg(long, conflicts_with_all = ["quick", "long", "packaging"])]
     all: bool,
     /// The linters, and the short tier of the native tests and of those in Node. With `--only`, the short
@@ -119,7 +119,7 @@ fn run_and_report(
     }
     for Outcome { step, result, .. } in outcomes {
         if let Err(error) = result {
-            bail!("{} failed. {}\n\n{error:#}", step.headline(), step.advice());
+            bail!("The step “{}” failed: {error:#}\n\n{}", step.headline(), step.advice());
         }
     }
     Ok(())

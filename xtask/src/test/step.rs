@@ -81,10 +81,14 @@ impl Step {
         match self {
             Step::Fmt => "Run `cargo fmt --all` and `npx oxfmt`.",
             Step::Clippy | Step::ClippyWasm => "Mend what clippy names above.",
-            Step::Oxlint => "Fix the reported lines; .oxlintrc.json has the rules.",
-            Step::Ruff => "Fix the reported lines; pyproject.toml has the rules.",
+            Step::Oxlint => "See “Linters” in docs/building.md.",
+            Step::Ruff => {
+                "See “Linters” in docs/building.md; `target/xtask/ruff-*/bin/ruff format FILE` formats."
+            }
             Step::Native => "Mend the test named above; docs/building.md says how to run it alone.",
-            Step::Pkg | Step::Rebuild => "Run `cargo xtask build` and commit pkg/.",
+            Step::Pkg | Step::Rebuild => {
+                "Run `cargo xtask build` (with `--page` if no Rust has changed) and commit pkg/."
+            }
             Step::Types => "Mend the types named above; www/jsconfig.json says what is checked.",
             Step::Wasm => {
                 "Mend the test named above; `PLAYGROUND_ALL=1 node --test FILE` runs its file alone."
@@ -97,7 +101,9 @@ impl Step {
                 "Mend what the command above complains of: what is installed is what Cargo.toml and \
                  package.json say, from the files that git would add."
             }
-            Step::Manual => "Mend the page named above, run `cargo xtask manual`, and commit pkg/.",
+            Step::Manual => {
+                "After a change to a document, run `cargo xtask manual` and commit pkg/."
+            }
             Step::Docs => {
                 "Mend what is named above; `cargo xtask test --only docs` runs this step alone."
             }
