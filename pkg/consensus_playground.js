@@ -2970,39 +2970,39 @@ export function wordingOf(english) {
 function __wbg_get_imports() {
     const import0 = {
         __proto__: null,
-        /* __wbg_Error_208446807d0d1e30 */ 24: function(arg0, arg1) {
+        __wbg_Error_208446807d0d1e30: function(arg0, arg1) {
             const ret = Error(getStringFromWasm0(arg0, arg1));
             return ret;
         },
-        /* __wbg___wbindgen_exports_b4867f6a7e493960 */ 28: function() {
+        __wbg___wbindgen_exports_b4867f6a7e493960: function() {
             const ret = wasm;
             return ret;
         },
-        /* __wbg___wbindgen_is_falsy_d864b623500ae65d */ 23: function(arg0) {
+        __wbg___wbindgen_is_falsy_d864b623500ae65d: function(arg0) {
             const ret = !arg0;
             return ret;
         },
-        /* __wbg___wbindgen_is_string_fc456fee5d3317de */ 25: function(arg0) {
+        __wbg___wbindgen_is_string_fc456fee5d3317de: function(arg0) {
             const ret = typeof(arg0) === 'string';
             return ret;
         },
-        /* __wbg___wbindgen_is_undefined_be5b34249ff1fc15 */ 27: function(arg0) {
+        __wbg___wbindgen_is_undefined_be5b34249ff1fc15: function(arg0) {
             const ret = arg0 === undefined;
             return ret;
         },
-        /* __wbg___wbindgen_number_get_934b640d0889af78 */ 20: function(arg0, arg1) {
+        __wbg___wbindgen_number_get_934b640d0889af78: function(arg0, arg1) {
             const obj = arg1;
             const ret = typeof(obj) === 'number' ? obj : undefined;
             getDataViewMemory0().setFloat64((arg0 >>> 0) + 8 * 1, isLikeNone(ret) ? 0 : ret, true);
             getDataViewMemory0().setInt32((arg0 >>> 0) + 4 * 0, !isLikeNone(ret), true);
         },
-        /* __wbg___wbindgen_reinit_2fe0d0b9c1cc3c21 */ 29: function() {
+        __wbg___wbindgen_reinit_2fe0d0b9c1cc3c21: function() {
             __wbg_reinit_scheduled = true;
         },
-        /* __wbg___wbindgen_rethrow_d953c34c2e20677f */ 22: function(arg0) {
+        __wbg___wbindgen_rethrow_d953c34c2e20677f: function(arg0) {
             throw arg0;
         },
-        /* __wbg___wbindgen_string_get_7ce8eee7fd327545 */ 26: function(arg0, arg1) {
+        __wbg___wbindgen_string_get_7ce8eee7fd327545: function(arg0, arg1) {
             const obj = arg1;
             const ret = typeof(obj) === 'string' ? obj : undefined;
             var ptr1 = isLikeNone(ret) ? 0 : passStringToWasm0(ret, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
@@ -3010,10 +3010,10 @@ function __wbg_get_imports() {
             getDataViewMemory0().setInt32((arg0 >>> 0) + 4 * 1, len1, true);
             getDataViewMemory0().setInt32((arg0 >>> 0) + 4 * 0, ptr1, true);
         },
-        /* __wbg___wbindgen_throw_4c88d8bf264fd984 */ 21: function(arg0, arg1) {
+        __wbg___wbindgen_throw_4c88d8bf264fd984: function(arg0, arg1) {
             throw new Error(getStringFromWasm0(arg0, arg1));
         },
-        /* __wbg_error_757e9472f8410341 */ 7: function(arg0, arg1) {
+        __wbg_error_757e9472f8410341: function(arg0, arg1) {
             let deferred0_0;
             let deferred0_1;
             try {
@@ -3025,99 +3025,99 @@ function __wbg_get_imports() {
                 wasm.__wbindgen_free(deferred0_0, deferred0_1, 1);
             }
         },
-        /* __wbg_from_eac91875c8a5ffa4 */ 9: function(arg0) {
+        __wbg_from_eac91875c8a5ffa4: function(arg0) {
             const ret = Array.from(arg0);
             return ret;
         },
-        /* __wbg_get_2080c49015e35254 */ 14: function() { return handleError(function (arg0, arg1) {
+        __wbg_get_2080c49015e35254: function() { return handleError(function (arg0, arg1) {
             const ret = Reflect.get(arg0, arg1);
             return ret;
         }, arguments); },
-        /* __wbg_get_unchecked_e6325ad374eff861 */ 3: function(arg0, arg1) {
+        __wbg_get_unchecked_e6325ad374eff861: function(arg0, arg1) {
             const ret = arg0[arg1 >>> 0];
             return ret;
         },
-        /* __wbg_isArray_bcf1376d0d732d08 */ 11: function(arg0) {
+        __wbg_isArray_bcf1376d0d732d08: function(arg0) {
             const ret = Array.isArray(arg0);
             return ret;
         },
-        /* __wbg_length_b03a0fabb109b1e9 */ 2: function(arg0) {
+        __wbg_length_b03a0fabb109b1e9: function(arg0) {
             const ret = arg0.length;
             return ret;
         },
-        /* __wbg_new_37eb45aaf5eeb820 */ 10: function() {
+        __wbg_new_37eb45aaf5eeb820: function() {
             const ret = new Array();
             return ret;
         },
-        /* __wbg_new_7075786089b89c5e */ 13: function() {
+        __wbg_new_7075786089b89c5e: function() {
             const ret = new Map();
             return ret;
         },
-        /* __wbg_new_bb74001155cb8ca8 */ 5: function() {
+        __wbg_new_bb74001155cb8ca8: function() {
             const ret = new Error();
             return ret;
         },
-        /* __wbg_new_cd4348290afae586 */ 8: function() {
+        __wbg_new_cd4348290afae586: function() {
             const ret = new Object();
             return ret;
         },
-        /* __wbg_new_from_slice_e0c60a796e12bb7c */ 12: function(arg0, arg1) {
+        __wbg_new_from_slice_e0c60a796e12bb7c: function(arg0, arg1) {
             const ret = new Int32Array(getArrayI32FromWasm0(arg0, arg1));
             return ret;
         },
-        /* __wbg_set_2793479888329cb6 */ 15: function() { return handleError(function (arg0, arg1, arg2) {
+        __wbg_set_2793479888329cb6: function() { return handleError(function (arg0, arg1, arg2) {
             const ret = Reflect.set(arg0, arg1, arg2);
             return ret;
         }, arguments); },
-        /* __wbg_set_8282f7e0d2d01336 */ 1: function(arg0, arg1, arg2) {
+        __wbg_set_8282f7e0d2d01336: function(arg0, arg1, arg2) {
             const ret = arg0.set(arg1, arg2);
             return ret;
         },
-        /* __wbg_set_d2d33b52458e984a */ 0: function(arg0, arg1, arg2) {
+        __wbg_set_d2d33b52458e984a: function(arg0, arg1, arg2) {
             arg0[arg1 >>> 0] = arg2;
         },
-        /* __wbg_set_e4b9a833d288759a */ 4: function(arg0, arg1, arg2) {
+        __wbg_set_e4b9a833d288759a: function(arg0, arg1, arg2) {
             arg0[arg1] = arg2;
         },
-        /* __wbg_stack_575c4e0918581b9c */ 6: function(arg0, arg1) {
+        __wbg_stack_575c4e0918581b9c: function(arg0, arg1) {
             const ret = arg1.stack;
             const ptr1 = passStringToWasm0(ret, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
             const len1 = WASM_VECTOR_LEN;
             getDataViewMemory0().setInt32((arg0 >>> 0) + 4 * 1, len1, true);
             getDataViewMemory0().setInt32((arg0 >>> 0) + 4 * 0, ptr1, true);
         },
-        /* __wbg_static_accessor_GLOBAL_THIS_003ee833af9699fc */ 16: function() {
+        __wbg_static_accessor_GLOBAL_THIS_003ee833af9699fc: function() {
             const ret = typeof globalThis === 'undefined' ? undefined : globalThis;
             return isLikeNone(ret) ? 0 : addToExternrefTable0(ret);
         },
-        /* __wbg_static_accessor_GLOBAL_e4293fb22cbe77da */ 18: function() {
+        __wbg_static_accessor_GLOBAL_e4293fb22cbe77da: function() {
             const ret = typeof global === 'undefined' ? undefined : global;
             return isLikeNone(ret) ? 0 : addToExternrefTable0(ret);
         },
-        /* __wbg_static_accessor_SELF_53bb20457401453d */ 17: function() {
+        __wbg_static_accessor_SELF_53bb20457401453d: function() {
             const ret = typeof self === 'undefined' ? undefined : self;
             return isLikeNone(ret) ? 0 : addToExternrefTable0(ret);
         },
-        /* __wbg_static_accessor_WINDOW_b5e0810bfecb7feb */ 19: function() {
+        __wbg_static_accessor_WINDOW_b5e0810bfecb7feb: function() {
             const ret = typeof window === 'undefined' ? undefined : window;
             return isLikeNone(ret) ? 0 : addToExternrefTable0(ret);
         },
-        /* __wbindgen_generic_0000000000000001 */ 31: function(arg0) {
+        __wbindgen_generic_0000000000000001: function(arg0) {
             // Cast intrinsic for `F64 -> Externref`.
             const ret = arg0;
             return ret;
         },
-        /* __wbindgen_generic_0000000000000002 */ 32: function(arg0, arg1) {
+        __wbindgen_generic_0000000000000002: function(arg0, arg1) {
             // Cast intrinsic for `Ref(String) -> Externref`.
             const ret = getStringFromWasm0(arg0, arg1);
             return ret;
         },
-        /* __wbindgen_generic_0000000000000003 */ 33: function(arg0) {
+        __wbindgen_generic_0000000000000003: function(arg0) {
             // Cast intrinsic for `U64 -> Externref`.
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        /* __wbindgen_init_externref_table */ 30: function() {
+        __wbindgen_init_externref_table: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
@@ -3128,7 +3128,7 @@ function __wbg_get_imports() {
     };
     return {
         __proto__: null,
-        "f68fa30f": import0,
+        "./consensus_playground_bg.js": import0,
     };
 }
 
