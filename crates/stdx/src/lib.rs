@@ -2,6 +2,7 @@
 
 pub mod added;
 pub mod compact_sort;
+pub mod conclusion;
 pub mod fingerprint_table;
 pub mod mermaid;
 pub mod meter;

@@ -97,6 +97,17 @@ pub fn listed(members: &[String]) -> String {
     Phrase::list(members).english()
 }
 
+/// A number with its noun in English, for text that is not translated: `1 seed`, `2 histories`.
+pub fn counted(count: impl Display, noun: &str) -> String {
+    let count = count.to_string();
+    match noun.strip_suffix('y').filter(|stem| !stem.ends_with(['a', 'e', 'o'])) {
+        _ if count == "1" => format!("1 {noun}"),
+        Some(stem) => format!("{count} {stem}ies"),
+        None if noun.ends_with(['s', 'x']) || noun.ends_with("sh") => format!("{count} {noun}es"),
+        None => format!("{count} {noun}s"),
+    }
+}
+
 /// The number of the hole that begins at this byte.
 const fn hole(template: &[u8], at: usize) -> Option<usize> {
     let is_hole = at + HOLE_BYTES <= template.len()

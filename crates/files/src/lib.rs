@@ -1,0 +1,15 @@
+//! The one classifier, reader and writer of files. [`classify`] is pure; only native targets read and write.
+
+mod diagnostic;
+mod kind;
+#[cfg(not(target_arch = "wasm32"))]
+mod read;
+#[cfg(not(target_arch = "wasm32"))]
+mod write;
+
+pub use diagnostic::{Diagnostic, Position};
+pub use kind::{Kind, classify};
+#[cfg(not(target_arch = "wasm32"))]
+pub use read::{Input, kind_of};
+#[cfg(not(target_arch = "wasm32"))]
+pub use write::{Output, Outputs};

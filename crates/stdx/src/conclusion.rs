@@ -1,0 +1,235 @@
+//! The result of any check: holds, violated or inconclusive, with reasons.
+//!
+//! A checker records what it saw in [`Findings`]. [`Findings::conclude`] is the only way to a [`Conclusion`],
+//! so a checker that records nothing is inconclusive.
+//!
+//! ```
+//! use stdx::conclusion::{Findings, Outcome};
+//!
+//! let mut findings = Findings::default();
+//! findings.evidence(0, "No violation in 0 runs.");
+//! assert_eq!(findings.conclude().outcome(), Outcome::Inconclusive);
+//! findings.evidence(20, "No violation in 20 runs.");
+//! assert_eq!(findings.conclude().to_string(), "holds: No violation in 20 runs.");
+//! findings.gap("limit", "The time limit was reached.");
+//! assert!(!findings.conclude().holds());
+//! ```
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+/// The kind of reason for a check without any evidence.
+pub const NOTHING_CHECKED: &str = "nothing-checked";
+/// The kind of reason for a check that a limit cut short.
+pub const LIMIT: &str = "limit";
+/// The kind of reason for a check that the user or the system stopped.
+pub const INTERRUPTED: &str = "interrupted";
+const EVIDENCE: &str = "evidence";
+
+/// The verdict of a [`Conclusion`], without its reasons.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Outcome {
+    /// The check was complete, could have failed, and did not.
+    Holds,
+    /// The check found a violation.
+    Violated,
+    /// The check found no violation, but was incomplete or could not have found one.
+    Inconclusive,
+}
+
+impl Outcome {
+    /// `holds`, `violated` or `inconclusive`.
+    pub fn word(self) -> &'static str {
+        match self {
+            Outcome::Holds => "holds",
+            Outcome::Violated => "violated",
+            Outcome::Inconclusive => "inconclusive",
+        }
+    }
+}
+
+/// One reason for a conclusion.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Reason {
+    /// A stable word for programs, such as `limit`.
+    pub kind: String,
+    /// A sentence for people.
+    pub text: String,
+}
+
+/// The observations of a check.
+#[derive(Clone, Debug, Default)]
+pub struct Findings {
+    checked: u64,
+    evidence: Vec<Reason>,
+    gaps: Vec<Reason>,
+    violations: Vec<Reason>,
+}
+
+impl Findings {
+    /// Records `count` cases, such as states or reads, that could have failed. Zero cases are no evidence.
+    pub fn evidence(&mut self, count: u64, text: impl Into<String>) -> &mut Self {
+        if count > 0 {
+            self.checked = self.checked.saturating_add(count);
+            self.evidence.push(Reason { kind: EVIDENCE.to_owned(), text: text.into() });
+        }
+        self
+    }
+
+    /// Records a part of the check that was not made.
+    pub fn gap(&mut self, kind: &str, text: impl Into<String>) -> &mut Self {
+        self.gaps.push(Reason { kind: kind.to_owned(), text: text.into() });
+        self
+    }
+
+    /// Records a violation.
+    pub fn violation(&mut self, kind: &str, text: impl Into<String>) -> &mut Self {
+        self.violations.push(Reason { kind: kind.to_owned(), text: text.into() });
+        self
+    }
+
+    /// Records the conclusion of a part of the check. The whole holds only if every part does.
+    pub fn include(&mut self, part: &Conclusion) -> &mut Self {
+        self.checked = self.checked.saturating_add(part.checked);
+        self.reasons_for(part.verdict).extend_from_slice(&part.reasons);
+        self
+    }
+
+    fn reasons_for(&mut self, outcome: Outcome) -> &mut Vec<Reason> {
+        match outcome {
+            Outcome::Holds => &mut self.evidence,
+            Outcome::Violated => &mut self.violations,
+            Outcome::Inconclusive => &mut self.gaps,
+        }
+    }
+
+    /// A violation outweighs a gap, and a gap outweighs any evidence.
+    pub fn conclude(&self) -> Conclusion {
+        let (verdict, reasons) = if !self.violations.is_empty() {
+            (Outcome::Violated, &self.violations)
+        } else if !self.gaps.is_empty() {
+            (Outcome::Inconclusive, &self.gaps)
+        } else if self.checked > 0 && !self.evidence.is_empty() {
+            (Outcome::Holds, &self.evidence)
+        } else {
+            return Conclusion::inconclusive(NOTHING_CHECKED, "There was nothing to check.");
+        };
+        let summary = reasons[0].text.clone();
+        Conclusion { verdict, summary, checked: self.checked, reasons: reasons.clone() }
+    }
+}
+
+/// A verdict with its reasons. It prints as one line, and serialises as the field `conclusion` of `--json`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "Serialised")]
+#[must_use]
+pub struct Conclusion {
+    verdict: Outcome,
+    summary: String,
+    checked: u64,
+    reasons: Vec<Reason>,
+}
+
+impl Conclusion {
+    /// The conclusion from one violation.
+    pub fn violated(kind: &str, text: impl Into<String>) -> Self {
+        Findings::default().violation(kind, text).conclude()
+    }
+
+    /// The conclusion from one gap.
+    pub fn inconclusive(kind: &str, text: impl Into<String>) -> Self {
+        Findings::default().gap(kind, text).conclude()
+    }
+
+    /// The conclusion of a check with these parts; inconclusive if there are none.
+    pub fn of_all<'a>(parts: impl IntoIterator<Item = &'a Conclusion>) -> Self {
+        parts.into_iter().fold(&mut Findings::default(), Findings::include).conclude()
+    }
+
+    /// Replaces the summary, where the first reason does not speak for the others.
+    pub fn with_summary(self, summary: impl Into<String>) -> Self {
+        Conclusion { summary: summary.into(), ..self }
+    }
+
+    /// The verdict.
+    pub fn outcome(&self) -> Outcome {
+        self.verdict
+    }
+
+    /// True for [`Outcome::Holds`].
+    pub fn holds(&self) -> bool {
+        self.verdict == Outcome::Holds
+    }
+
+    /// True for [`Outcome::Violated`].
+    pub fn is_violated(&self) -> bool {
+        self.verdict == Outcome::Violated
+    }
+
+    /// The main reason, as a sentence.
+    pub fn summary(&self) -> &str {
+        &self.summary
+    }
+
+    /// The evidence, the violations or the gaps, according to the verdict. Never empty.
+    pub fn reasons(&self) -> &[Reason] {
+        &self.reasons
+    }
+}
+
+impl fmt::Display for Conclusion {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{}: {}", self.verdict.word(), self.summary)
+    }
+}
+
+/// A conclusion from another process. It is concluded again, so that it too needs evidence to hold.
+#[derive(Deserialize)]
+struct Serialised {
+    verdict: Outcome,
+    summary: String,
+    checked: u64,
+    reasons: Vec<Reason>,
+}
+
+impl From<Serialised> for Conclusion {
+    fn from(Serialised { verdict, summary, checked, reasons }: Serialised) -> Self {
+        let mut findings = Findings { checked, ..Findings::default() };
+        *findings.reasons_for(verdict) = reasons;
+        let conclusion = findings.conclude();
+        if conclusion.verdict == verdict { conclusion.with_summary(summary) } else { conclusion }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_worst_part_decides_in_any_order() {
+        let ranked = [
+            Findings::default().evidence(1, "A state.").conclude(),
+            Conclusion::inconclusive(LIMIT, "A limit."),
+            Conclusion::violated("invariant", "Two leaders."),
+        ];
+        for (one, other) in (0..3).flat_map(|one| (0..3).map(move |other| (one, other))) {
+            let whole = Conclusion::of_all([&ranked[one], &ranked[other]]);
+            assert_eq!(whole.to_string(), ranked[one.max(other)].to_string());
+        }
+    }
+
+    #[test]
+    fn nothing_holds_without_evidence() {
+        let reasons = vec![Reason { kind: EVIDENCE.to_owned(), text: "Fine.".to_owned() }];
+        let claimed =
+            Serialised { verdict: Outcome::Holds, summary: String::new(), checked: 0, reasons };
+        let zero = Findings::default().evidence(0, "Fine.").conclude();
+        for conclusion in [Conclusion::of_all([]), zero, claimed.into()] {
+            assert_eq!(conclusion.to_string(), "inconclusive: There was nothing to check.");
+        }
+    }
+}
