@@ -45,6 +45,8 @@ pub mod explore;
 #[doc(hidden)]
 pub mod history;
 #[doc(hidden)]
+pub mod input;
+#[doc(hidden)]
 pub mod lazy_modules;
 #[doc(hidden)]
 pub mod model;

@@ -4,7 +4,7 @@
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
-use super::BadInput;
+use crate::cli::Diagnostic;
 
 /// The variable that is set in a child.
 const MARK: &str = "CONSENSUS_PLAYGROUND_CHILD";
@@ -36,7 +36,7 @@ pub(super) fn lacked_memory(Output { status, stderr, .. }: &Output) -> bool {
 ///
 /// # Errors
 /// The child ran out of memory; the message ends with the advice.
-pub(super) fn with_memory_guard(advice: &str) -> Result<(), BadInput> {
+pub(super) fn with_memory_guard(advice: &str) -> Result<(), Diagnostic> {
     if is_child() {
         return Ok(());
     }
@@ -45,11 +45,15 @@ pub(super) fn with_memory_guard(advice: &str) -> Result<(), BadInput> {
     });
     let Ok(ended) = ended else { return Ok(()) };
     if lacked_memory(&ended) {
-        return Err(BadInput(format!("the check ran out of memory, and has no verdict; {advice}")));
+        return Err(Diagnostic::new(format!(
+            "the check ran out of memory, and has no verdict; {advice}"
+        )));
     }
     let _ = std::io::stderr().write_all(&ended.stderr);
     match ended.status.code() {
         Some(code) => std::process::exit(code),
-        None => Err(BadInput(format!("the check has no verdict: it ended by {}", ended.status))),
+        None => {
+            Err(Diagnostic::new(format!("the check has no verdict: it ended by {}", ended.status)))
+        }
     }
 }

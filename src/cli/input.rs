@@ -10,23 +10,23 @@ use consensus_playground::scenario::presets::{self, Preset};
 use consensus_playground::scenario::{Scenario, program, text};
 use stdx::text_file;
 
-use super::{BadInput, modules, names, terminal};
+use crate::cli::{Diagnostic, modules, names, output};
 
 /// Reads a scenario from a file, or from standard input where the file is `-`. A name that no file has may be
 /// that of a shipped scenario.
-pub(super) fn scenario(file: &Path) -> Result<Scenario, BadInput> {
+pub(super) fn scenario(file: &Path) -> Result<Scenario, Diagnostic> {
     scenario_with_lines(file).map(|(scenario, _)| scenario)
 }
 
 /// As [`scenario`], with the line of each step.
-pub(super) fn scenario_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), BadInput> {
+pub(super) fn scenario_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), Diagnostic> {
     if modules::is_module(file) {
         return Ok((modules::scenario(file)?, Vec::new()));
     }
     let source = match shipped(file) {
         Some(preset) => preset.text.to_owned(),
         None => read(file, TEXT_BYTES_MAX, "a scenario")
-            .map_err(|BadInput(error)| BadInput(error + &perhaps(file)))?,
+            .map_err(|Diagnostic { message: error, .. }| Diagnostic::new(error + &perhaps(file)))?,
     };
     let read = match is_program(file) {
         true => program::read(&source).map(|scenario| (scenario, Vec::new())),
@@ -37,8 +37,8 @@ pub(super) fn scenario_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), B
         let mut lines = errors.iter().map(|error| format!("{}: {error}", file.display()));
         // Bad input is one line, so all but the last are printed here.
         let last = lines.next_back().unwrap_or_default();
-        lines.for_each(|line| terminal::complain(&format!("error: {line}")));
-        BadInput(last)
+        lines.for_each(|line| output::complain(&format!("error: {line}")));
+        Diagnostic::new(last)
     })
 }
 
@@ -80,11 +80,11 @@ fn perhaps(file: &Path) -> String {
 }
 
 /// Reads a file up to a limit.
-pub(super) fn bytes(file: &Path, limit: u64) -> Result<Vec<u8>, BadInput> {
+pub(super) fn bytes(file: &Path, limit: u64) -> Result<Vec<u8>, Diagnostic> {
     let name = file.display();
     let bad = |error: Error| match error.kind() {
-        ErrorKind::NotFound => BadInput(format!("{name}: there is no such file")),
-        _ => BadInput(format!("{name}: {error}")),
+        ErrorKind::NotFound => Diagnostic::new(format!("{name}: there is no such file")),
+        _ => Diagnostic::new(format!("{name}: {error}")),
     };
     let mut bytes = Vec::new();
     if file == Path::new("-") {
@@ -97,16 +97,16 @@ pub(super) fn bytes(file: &Path, limit: u64) -> Result<Vec<u8>, BadInput> {
 }
 
 /// Reads a text of at most so many bytes; `what` says what it holds.
-pub(super) fn read(file: &Path, most: usize, what: &str) -> Result<String, BadInput> {
+pub(super) fn read(file: &Path, most: usize, what: &str) -> Result<String, Diagnostic> {
     // UTF-16 takes two bytes for what is one in UTF-8. One more is enough to know that it is too long.
     let limit = 2 * most as u64 + 3;
     let (name, bytes) = (file.display(), bytes(file, limit)?);
-    let too_long = || BadInput(format!("{name}: {what} has at most {most} bytes"));
+    let too_long = || Diagnostic::new(format!("{name}: {what} has at most {most} bytes"));
     if bytes.len() as u64 == limit {
         return Err(too_long());
     }
     let text = text_file::decode(bytes).map_err(|line| {
-        BadInput(format!("{name}: line {line}: expected UTF-8 text; save the file as UTF-8"))
+        Diagnostic::new(format!("{name}: line {line}: expected UTF-8 text; save the file as UTF-8"))
     })?;
     if text.len() > most { Err(too_long()) } else { Ok(text) }
 }

@@ -1,32 +1,16 @@
 //! The command line: its commands, and its messages about errors.
 
-mod asked;
 mod caveats;
-mod check;
 mod child;
-mod connection;
-mod explore;
-mod find;
-mod history;
+mod commands;
 mod input;
-#[cfg(unix)]
-mod live;
-mod manual;
 mod memory;
 mod modules;
 mod names;
-mod nodes;
-#[cfg(feature = "parallel")]
-mod parallel;
-mod picture;
-mod run;
-mod serve;
-mod site;
-mod sweep;
-mod task;
-mod terminal;
-mod watch;
-mod why;
+mod output;
+mod progress;
+mod report;
+mod server;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -34,6 +18,14 @@ use std::process::ExitCode;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use clap_complete::CompleteEnv;
+use files::Diagnostic;
+use stdx::conclusion::Conclusion;
+
+use self::commands::{
+    check, explore, explore::arguments as asked, history, manual, nodes, run, sweep, why,
+};
+use self::output::say;
+use self::server::site;
 
 /// See, break and understand the protocols that keep copies of data consistent.
 #[derive(Parser)]
@@ -139,14 +131,10 @@ enum Command {
 const ENDS: &str = "It ends with 0 if all held, 1 if an expectation or an invariant failed, 2 for bad input, \
     and 3 if a limit was reached first or Ctrl-C ended a search.";
 
-/// Prints a line, as text: what a terminal would obey in it is shown.
-macro_rules! say {
-    ($($part:tt)*) => { $crate::cli::terminal::say_line(&format!($($part)*)) };
-}
-pub(crate) use say;
-
 /// The end of a command.
-enum Ending {
+pub enum Ending {
+    /// The command checked something. `main` prints the verdict.
+    Concluded(Conclusion),
     /// All held.
     Held,
     /// An expectation or invariant failed; it has been said.
@@ -157,15 +145,6 @@ enum Ending {
     Limited,
 }
 
-/// Bad input: one line that says what and where.
-struct BadInput(String);
-
-impl From<String> for BadInput {
-    fn from(message: String) -> Self {
-        BadInput(message)
-    }
-}
-
 /// All commands, with what goes for each of them.
 fn command() -> clap::Command {
     Arguments::command().after_help(ENDS).mut_subcommands(|command| {
@@ -173,7 +152,7 @@ fn command() -> clap::Command {
             Some(_) => command,
             None => command.after_help(ENDS),
         };
-        names::completed(modules::with_option(command))
+        names::completed(output::with_options(modules::with_option(command)))
     })
 }
 
@@ -186,6 +165,7 @@ pub fn main() -> ExitCode {
             Ok(parsed) => parsed,
             Err(error) => return usage(&error),
         };
+    output::configure(&matches);
     let result = modules::add_named(&matches).and_then(|()| match arguments.command {
         None => run_server(&arguments.serve),
         Some(Command::Serve(serve)) => run_server(&serve),
@@ -207,21 +187,27 @@ pub fn main() -> ExitCode {
         Some(Command::Completions { shell }) => names::completions(shell, &command()),
     });
     match result {
+        Ok(Ending::Concluded(conclusion)) => {
+            report::verdict(&conclusion);
+            ExitCode::from(report::status(
+                matches.subcommand_name().unwrap_or_default(),
+                &conclusion,
+            ))
+        }
         Ok(Ending::Held) => ExitCode::SUCCESS,
         Ok(Ending::Failed) => ExitCode::from(1),
         Ok(Ending::Undecided) => ExitCode::from(2),
         Ok(Ending::Limited) => ExitCode::from(3),
-        Err(BadInput(message)) => {
-            let pointer = matches.subcommand_name().and_then(|it| manual::pointer(it, &message));
-            terminal::complain(&format!("error: {message}{}", pointer.unwrap_or_default()));
+        Err(error) => {
+            report::error(&error);
             ExitCode::from(2)
         }
     }
 }
 
-fn run_server(arguments: &ServeArguments) -> Result<Ending, BadInput> {
+fn run_server(arguments: &ServeArguments) -> Result<Ending, Diagnostic> {
     let site = if arguments.sources { site::Site::of_sources() } else { site::Site::new() };
-    serve::serve(site, arguments.port, "", arguments.open)
+    server::serve(site, arguments.port, "", arguments.open)
 }
 
 /// Help and version go to standard output; anything else is bad input, told in one line.
@@ -242,7 +228,7 @@ fn usage(error: &clap::Error) -> ExitCode {
             }
             let meant =
                 meant(error).map_or(String::new(), |name| format!("; did you mean {name}?"));
-            terminal::complain(&format!("{message}{meant} (try --help)"));
+            output::complain(&format!("{message}{meant} (try --help)"));
             ExitCode::from(2)
         }
     }

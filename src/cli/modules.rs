@@ -7,7 +7,7 @@ use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use consensus_playground::protocols::wasm;
 use consensus_playground::scenario::Scenario;
 
-use super::{BadInput, input};
+use crate::cli::{Diagnostic, input};
 
 const OPTION: &str = "module";
 
@@ -25,7 +25,7 @@ pub(super) fn with_option(command: Command) -> Command {
 }
 
 /// Adds the files of `--module`.
-pub(super) fn add_named(matches: &ArgMatches) -> Result<(), BadInput> {
+pub(super) fn add_named(matches: &ArgMatches) -> Result<(), Diagnostic> {
     let files = matches.subcommand().and_then(|(_, it)| it.try_get_many::<PathBuf>(OPTION).ok()?);
     files.into_iter().flatten().try_for_each(|file| scenario(file).map(drop))
 }
@@ -37,10 +37,12 @@ pub(super) fn is_module(file: &Path) -> bool {
 }
 
 /// The empty scenario of the module in a file.
-pub(super) fn scenario(file: &Path) -> Result<Scenario, BadInput> {
+pub(super) fn scenario(file: &Path) -> Result<Scenario, Diagnostic> {
     FILES.lock().unwrap_or_else(PoisonError::into_inner).push(file.to_owned());
     let added = wasm::add_module(&input::bytes(file, wasm::FILE_BYTES_MAX as u64 + 1)?);
-    added.map(Scenario::defined).map_err(|why| BadInput(format!("{}: {why}", file.display())))
+    added
+        .map(Scenario::defined)
+        .map_err(|why| Diagnostic::new(format!("{}: {why}", file.display())))
 }
 
 /// The options that give another command the same modules, each after a space.

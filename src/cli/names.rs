@@ -15,7 +15,7 @@ use consensus_playground::protocols::{self, REGISTRY, wasm};
 use consensus_playground::scenario::{presets, text};
 use serde_json::json;
 
-use super::{BadInput, Ending, say};
+use crate::cli::{Diagnostic, Ending, say};
 
 /// The name of the variable by which a shell asks for completions.
 pub(super) const ASKS: &str = "COMPLETE";
@@ -33,7 +33,7 @@ pub(super) enum Shell {
 }
 
 /// Lists the shipped scenarios of one protocol or of all.
-pub(super) fn list(protocol: Option<&str>, as_json: bool) -> Result<Ending, BadInput> {
+pub(super) fn list(protocol: Option<&str>, as_json: bool) -> Result<Ending, Diagnostic> {
     // The scenarios of modules are named after the built-in one.
     let protocol = protocol.map(|name| if name == wasm::ID { wasm::BUILT_IN } else { name });
     if let Some(name) = protocol.filter(|name| *name != wasm::BUILT_IN)
@@ -76,7 +76,7 @@ pub(super) fn near<'a>(word: &str, names: &[&'a str]) -> Option<&'a str> {
 }
 
 /// Prints what makes a shell ask this program how a line may go on.
-pub(super) fn completions(shell: Shell, command: &Command) -> Result<Ending, BadInput> {
+pub(super) fn completions(shell: Shell, command: &Command) -> Result<Ending, Diagnostic> {
     let shells = Shells::builtins();
     let name = shell.to_possible_value().map_or(String::new(), |value| value.get_name().to_owned());
     let shell = shells.completer(&name).ok_or_else(|| format!("{name} is not supported"))?;
@@ -88,7 +88,7 @@ pub(super) fn completions(shell: Shell, command: &Command) -> Result<Ending, Bad
     let (name, program) = (command.get_name(), program.to_string_lossy());
     shell
         .write_registration(ASKS, name, name, &program, &mut stdout())
-        .map_err(|error| BadInput(error.to_string()))?;
+        .map_err(|error| Diagnostic::new(error.to_string()))?;
     Ok(Ending::Held)
 }
 

@@ -1,0 +1,72 @@
+//! `explore --until`: searches within larger and larger budgets, for as long as there is time.
+
+use std::time::{Duration, Instant};
+
+use consensus_playground::explore::Progress;
+use consensus_playground::model::budget::{Budget, MOST};
+use serde_json::json;
+
+use super::arguments::{Asked, ExploreArguments};
+use super::{Explored, search_worlds};
+use crate::cli::Diagnostic;
+
+/// The end of the searches where a larger budget adds no states.
+pub(super) const SATURATED: &str = "saturated";
+/// Their end where the budget is empty, or has the most of each kind.
+pub(super) const LARGEST: &str = "largest budget";
+
+/// The result for the first budget with a finding, or else for the largest that was exhausted.
+pub(super) fn explore(
+    arguments: &ExploreArguments,
+    asked: &Asked,
+    time: Duration,
+) -> Result<Explored, Diagnostic> {
+    let (deadline, given) = (Instant::now() + time, asked.request.plan.budget);
+    let kinds = given.numbers().filter(|number| *number > 0).count();
+    let mut budget = Budget::of_numbers(&given.numbers().map(|it| it.min(1)).collect::<Vec<_>>());
+    let (mut levels, mut largest, mut unchanged) = (Vec::new(), None::<Explored>, 0);
+    let mut exhausted = None;
+    let (mut result, end) = loop {
+        let explored = search_worlds(arguments, asked, budget, Some(deadline))?;
+        let (end, distinct) = (explored.value["result"].clone(), explored.distinct);
+        levels.push(json!({ "budget": budget.to_string(), "result": end, "distinct": distinct }));
+        if explored.progress != Progress::Exhausted {
+            break (
+                largest.filter(|_| explored.progress != Progress::Found).unwrap_or(explored),
+                end,
+            );
+        }
+        exhausted = Some(budget.to_string());
+        let is_beyond = budget.numbers().zip(given.numbers()).any(|(now, given)| now > given);
+        let is_same = largest.is_some_and(|last| last.distinct == distinct);
+        unchanged = if is_beyond && is_same { unchanged + 1 } else { 0 };
+        budget = match raised(budget, given) {
+            None => break (explored, json!(LARGEST)),
+            Some(_) if unchanged == kinds => break (explored, json!(SATURATED)),
+            Some(_) if Instant::now() >= deadline => break (explored, json!(super::TIME_REACHED)),
+            Some(next) => next,
+        };
+        largest = Some(explored);
+    };
+    result.value["until"] = json!({ "exhausted": exhausted, "end": end, "levels": levels });
+    Ok(result)
+}
+
+/// One more of the kind that is least ahead of the given budget. A kind that it lacks is an assumption of
+/// the user, and stays at zero.
+fn raised(budget: Budget, given: Budget) -> Option<Budget> {
+    let mut numbers: Vec<u8> = budget.numbers().collect();
+    let open = numbers.iter_mut().zip(given.numbers()).filter(|(now, _)| (1..MOST).contains(*now));
+    *open.min_by_key(|(now, given)| i16::from(**now) - i16::from(*given))?.0 += 1;
+    Some(Budget::of_numbers(&numbers))
+}
+
+/// Reads a time such as `500ms`, `60s`, `5m` or `2h`; a number alone is seconds.
+pub(in crate::cli) fn duration(text: &str) -> Result<Duration, &'static str> {
+    let units = [("ms", 1), ("s", 1_000), ("m", 60_000), ("h", 3_600_000), ("", 1_000)];
+    let read = |(unit, ms): (&str, u64)| {
+        Some(u64::from(text.strip_suffix(unit)?.parse::<u32>().ok()?) * ms)
+    };
+    let ms = units.into_iter().find_map(read).filter(|ms| *ms > 0);
+    ms.map(Duration::from_millis).ok_or("expected a time such as 60s, 5m or 2h")
+}

@@ -1,0 +1,206 @@
+//! `history --html`: verdicts as one page that needs nothing else.
+//!
+//! A lane for each client, operations as bars, open ones fading out; points where operations take
+//! effect; what could not be ordered in red. Nothing in it comes from elsewhere, and whatever the
+//! file says is escaped.
+
+use std::fmt::Write;
+
+use consistency::history_files::{
+    AnomalyView, DRAWN_MAX, DrawnBar, Left, PictureView, Recorded, client_name, escaped, label,
+    short, shown,
+};
+use consistency::{Model, Order, Verdict};
+
+/// The most operations that cannot be ordered and still have a picture of their own.
+const CULPRITS_MAX: usize = 60;
+/// The most lines of an order that are written out.
+const LISTED_MAX: usize = 3_000;
+
+/// One verdict on one history.
+pub(super) struct Judged<'a> {
+    /// The name of the file.
+    pub(super) name: &'a str,
+    /// The history in it.
+    pub(super) recorded: &'a Recorded,
+    /// A line of it in words.
+    pub(super) line: Box<dyn Fn(u32) -> String + 'a>,
+    /// The guarantee asked for, where it is a model.
+    pub(super) model: Option<Model>,
+    /// The verdict.
+    pub(super) verdict: &'a Verdict,
+    /// The anomaly of transactions that it is.
+    pub(super) anomaly: Option<AnomalyView>,
+    /// The verdict in a sentence, and what the history is.
+    pub(super) sentence: String,
+    pub(super) facts: String,
+}
+
+/// The whole page.
+pub(super) fn page(judged: &[Judged<'_>]) -> String {
+    let mut html = String::from(
+        "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n\
+         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>",
+    );
+    let title = match judged {
+        [only] => only.name.to_owned(),
+        _ => format!("{} verdicts on histories", judged.len()),
+    };
+    html += &escaped(&title);
+    html += "</title>\n<style>\n";
+    html += include_str!("style.css");
+    html += include_str!("../../../../../www/features/history/cycle.css");
+    html += "</style>\n<body>\n";
+    let _ = writeln!(html, "<h1>{}</h1>", escaped(&title));
+    html += "<p class=\"key\"><span>operation</span><span class=\"of-point\">takes effect</span>\
+             <span class=\"of-open\">never returned</span><span class=\"of-unplaced\">not reached</span>\
+             <span class=\"of-culprit\">cannot be ordered</span></p>\n";
+    fades(&mut html);
+    for one in judged {
+        section(&mut html, one, judged.len() > 1);
+    }
+    html += "<script>\n";
+    html += include_str!("script.js");
+    html += "</script>\n</body>\n</html>\n";
+    html
+}
+
+/// One verdict: the sentence, the picture, the order.
+fn section(html: &mut String, judged: &Judged<'_>, has_title: bool) {
+    let Judged { recorded, verdict, line, .. } = judged;
+    html.push_str("<section>\n");
+    if has_title {
+        let _ = writeln!(html, "<h2>{}</h2>", escaped(judged.name));
+    }
+    let class = match verdict.holds() {
+        Some(true) => "holds",
+        Some(false) => "broken",
+        None => "",
+    };
+    let _ = writeln!(html, "<p class=\"{class}\">{}</p>", escaped(&judged.sentence));
+    let _ = writeln!(html, "<p class=\"soft\">{}</p>", escaped(&judged.facts));
+    if let Some(info) = judged.model.map(Model::info) {
+        let _ = writeln!(
+            html,
+            "<p class=\"soft\">{}: {} ({})</p>",
+            info.title,
+            escaped(info.definition),
+            escaped(info.source)
+        );
+    }
+    if let Some(anomaly) = &judged.anomaly {
+        let also = anomaly.also.map_or(String::new(), |also| format!(" ({also})"));
+        let (name, excludes) = (&anomaly.name, anomaly.excludes.join(", "));
+        let _ = writeln!(html, "<p class=\"soft\">{name}{also} excludes {excludes}.</p>");
+        *html += &anomaly.cycle(recorded, line).markup;
+    }
+    let (orders, culprits): (&[Order], &[u32]) = match verdict {
+        Verdict::Holds(orders) => (orders, &[]),
+        Verdict::Violated(violation) => {
+            (std::slice::from_ref(&violation.longest), &violation.culprits)
+        }
+        Verdict::GaveUp(_) | Verdict::NotApplicable(_) => (&[], &[]),
+    };
+    // One order explains all operations, or there is one for each session.
+    let order = match orders {
+        [order] => &order.records[..],
+        _ => &[],
+    };
+    let (shown, left) = shown(recorded, judged.model.unwrap_or(Model::Serializable), culprits);
+    let is_ordered = !order.is_empty();
+    let few: Vec<usize> = culprits.iter().map(|place| *place as usize).collect();
+    if (1..=CULPRITS_MAX).contains(&few.len()) && few.len() < shown.len() {
+        // The culprits fit on one screen; the whole history seldom does.
+        html.push_str("<p class=\"soft\">These alone cannot be ordered:</p>\n");
+        draw(html, &PictureView::of(recorded, &few, &[], culprits), is_ordered, line);
+        html.push_str("<p class=\"soft\">Their position in the history:</p>\n");
+    }
+    if let Some(left_out) = left_out(&left, shown.len()) {
+        let _ = writeln!(html, "<p class=\"soft\">{}</p>", escaped(&left_out));
+    }
+    draw(html, &PictureView::of(recorded, &shown, order, culprits), is_ordered, line);
+    let is_broken = verdict.holds() == Some(false);
+    for order in orders.iter().filter(|order| !order.records.is_empty()) {
+        listed(html, recorded, order, is_broken);
+    }
+    html.push_str("</section>\n");
+}
+
+/// The gradients with which open operations fade out, for all pictures of the page.
+fn fades(html: &mut String) {
+    html.push_str("<svg class=\"fades\" aria-hidden=\"true\"><defs>");
+    for suffix in ["", "-soft", "-bad"] {
+        let _ = write!(
+            html,
+            "<linearGradient id=\"fade{suffix}\"><stop class=\"from{suffix}\" offset=\"0.3\"/>\
+             <stop class=\"to{suffix}\" offset=\"1\"/></linearGradient>"
+        );
+    }
+    html.push_str("</defs></svg>\n");
+}
+
+/// A picture, with a line below it for the operation under the pointer.
+fn draw(html: &mut String, picture: &PictureView, is_ordered: bool, line: &dyn Fn(u32) -> String) {
+    let describe = |bar: &DrawnBar| {
+        let mut text = format!("client {}: {}", picture.lanes[bar.lane], bar.text);
+        if bar.line > 0 {
+            let _ = write!(text, " · called on {}", line(bar.line));
+        }
+        if bar.open {
+            text += " · never returned: it may have taken effect at any later time, or never";
+        }
+        if let Some(number) = bar.number {
+            let _ = write!(text, " · number {number} in the order");
+        }
+        if bar.culprit {
+            text += " · one of those that cannot be ordered";
+        }
+        Some(text)
+    };
+    let _ = writeln!(
+        html,
+        "<div class=\"picture\" tabindex=\"0\" role=\"group\" \
+         aria-label=\"Operations of each client over time\">\n{}</div>\n\
+         <p class=\"said soft\" aria-live=\"polite\">Point at an operation or tap it to read it in full.</p>",
+        picture.markup(is_ordered, &describe)
+    );
+}
+
+/// A sentence about the operations that are not drawn.
+fn left_out(left: &Left, drawn: usize) -> Option<String> {
+    Some(match left {
+        Left::Nothing => return None,
+        Left::OtherKeys(key) => format!(
+            "Drawn are the {drawn} operations on “{key}”: other keys do not affect the violation."
+        ),
+        Left::Far { from, of } => {
+            format!("Drawn are {DRAWN_MAX} of {of} operations, from number {from} on.")
+        }
+    })
+}
+
+/// An order in words.
+fn listed(html: &mut String, recorded: &Recorded, order: &Order, is_broken: bool) {
+    let count = order.records.len();
+    let what = match (is_broken, order.viewer) {
+        (true, _) => format!("The longest order that could be made: {count} operations"),
+        (false, None) => format!("An order that explains all answers: {count} operations"),
+        (false, Some((client, session))) => {
+            let session = if session == 0 { String::new() } else { format!(", session {session}") };
+            format!(
+                "What client {}{session} sees: {count} operations",
+                client_name(recorded, client)
+            )
+        }
+    };
+    let _ = writeln!(html, "<details><summary>{}</summary>\n<ol>", escaped(&what));
+    for place in order.records.iter().take(LISTED_MAX) {
+        let record = &recorded.history.records[*place as usize];
+        let (who, what) = (client_name(recorded, record.client), label(record));
+        let _ = writeln!(html, "<li>{}: {}</li>", escaped(&who), escaped(&short(&what, 160)));
+    }
+    if count > LISTED_MAX {
+        let _ = writeln!(html, "<li>… {} more</li>", count - LISTED_MAX);
+    }
+    html.push_str("</ol></details>\n");
+}

@@ -1,0 +1,117 @@
+//! Connections that end when nothing has moved on them for a while, so that those who forget theirs do not
+//! keep others out.
+
+use std::io::{Error, ErrorKind, Result};
+use std::net::SocketAddr;
+use std::pin::Pin;
+use std::task::{Context, Poll, ready};
+use std::time::Duration;
+
+use axum::serve::Listener;
+use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::time::{Instant, Sleep, sleep};
+
+/// A listener whose connections end after so long without a byte in either direction. While the system has no
+/// room for another one, it waits and tries again.
+pub struct Patient {
+    pub listener: TcpListener,
+    pub idle: Duration,
+}
+
+impl Listener for Patient {
+    type Io = Connection;
+    type Addr = SocketAddr;
+
+    async fn accept(&mut self) -> (Connection, SocketAddr) {
+        let (stream, address) = Listener::accept(&mut self.listener).await;
+        let end = Box::pin(sleep(self.idle));
+        (Connection { stream, idle: self.idle, end }, address)
+    }
+
+    fn local_addr(&self) -> Result<SocketAddr> {
+        self.listener.local_addr()
+    }
+}
+
+/// A connection, and when it ends if nothing moves.
+pub struct Connection {
+    stream: TcpStream,
+    idle: Duration,
+    end: Pin<Box<Sleep>>,
+}
+
+impl Connection {
+    /// Passes on what the stream said, unless it has said nothing for too long.
+    fn watched<T>(&mut self, context: &mut Context<'_>, said: Poll<Result<T>>) -> Poll<Result<T>> {
+        if said.is_ready() {
+            self.end.as_mut().reset(Instant::now() + self.idle);
+            return said;
+        }
+        ready!(self.end.as_mut().poll(context));
+        Poll::Ready(Err(Error::from(ErrorKind::TimedOut)))
+    }
+}
+
+impl AsyncRead for Connection {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        buffer: &mut ReadBuf<'_>,
+    ) -> Poll<Result<()>> {
+        let said = Pin::new(&mut self.stream).poll_read(context, buffer);
+        self.watched(context, said)
+    }
+}
+
+impl AsyncWrite for Connection {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<Result<usize>> {
+        let said = Pin::new(&mut self.stream).poll_write(context, bytes);
+        self.watched(context, said)
+    }
+
+    fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Result<()>> {
+        Pin::new(&mut self.stream).poll_flush(context)
+    }
+
+    fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Result<()>> {
+        Pin::new(&mut self.stream).poll_shutdown(context)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::{Read, Write};
+    use std::net::TcpStream;
+
+    use axum::Router;
+    use tokio::runtime::Builder;
+
+    use super::*;
+
+    /// An end that comes so long after it should is none.
+    const TOO_LONG: Duration = Duration::from_secs(20);
+
+    #[test]
+    fn idle_connections_end_before_a_request_and_after_one() {
+        let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
+        let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
+        let address = listener.local_addr().unwrap();
+        let listener = Patient { listener, idle: Duration::from_millis(100) };
+        let app = Router::new().fallback(async || "answer");
+        runtime.spawn(async move { axum::serve(listener, app).await });
+        for request in ["", "GET / HT", "GET / HTTP/1.1\r\nHost: a\r\n\r\n"] {
+            let mut stream = TcpStream::connect(address).unwrap();
+            stream.set_read_timeout(Some(TOO_LONG)).unwrap();
+            stream.write_all(request.as_bytes()).unwrap();
+            let mut answer = String::new();
+            let end = stream.read_to_string(&mut answer);
+            assert!(end.is_ok(), "{request:?} keeps its connection: {end:?}");
+            assert_eq!(answer.contains("answer"), request.ends_with('\n'), "{answer}");
+        }
+    }
+}
