@@ -181,9 +181,9 @@ pub fn main() -> ExitCode {
         Some(Command::History(arguments)) => history::history(&arguments),
         Some(Command::Check(arguments)) => check::check(&arguments),
         Some(Command::Explore(arguments)) => explore::explore(&arguments).map(Ending::from),
-        Some(Command::Nodes(arguments)) => nodes::nodes(&arguments),
-        Some(Command::Test(arguments)) => nodes::test(&arguments),
-        Some(Command::Trace(arguments)) => nodes::trace(&arguments),
+        Some(Command::Nodes(arguments)) => nodes::execute(&arguments),
+        Some(Command::Test(arguments)) => commands::test::execute(&arguments),
+        Some(Command::Trace(arguments)) => commands::trace::execute(&arguments),
         Some(Command::Completions { shell }) => names::completions(shell, &command()),
     });
     match result {

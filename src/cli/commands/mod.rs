@@ -7,4 +7,6 @@ pub(super) mod manual;
 pub(super) mod nodes;
 pub(super) mod run;
 pub(super) mod sweep;
+pub(super) mod test;
+pub(super) mod trace;
 pub(super) mod why;

@@ -2,7 +2,7 @@
 
 use std::sync::atomic::Ordering;
 
-use programs::command::{self, Console, NodesArguments, TestArguments, TraceArguments};
+use programs::command::{self, Console, NodesArguments};
 
 use crate::cli::progress::{ProgressLine, listen};
 use crate::cli::{Diagnostic, Ending, say};
@@ -18,7 +18,7 @@ impl From<command::Ending> for Ending {
 }
 
 /// Runs programs as nodes, on a page where somebody watches.
-pub fn nodes(arguments: &NodesArguments) -> Result<Ending, Diagnostic> {
+pub fn execute(arguments: &NodesArguments) -> Result<Ending, Diagnostic> {
     #[cfg(unix)]
     if arguments.is_live(std::io::IsTerminal::is_terminal(&std::io::stdout())) {
         let interrupted = listen();
@@ -40,13 +40,8 @@ pub fn nodes(arguments: &NodesArguments) -> Result<Ending, Diagnostic> {
     at_the_terminal(|console| command::nodes(arguments, console))
 }
 
-/// Runs a command line of Maelstrom.
-pub fn test(arguments: &TestArguments) -> Result<Ending, Diagnostic> {
-    at_the_terminal(|console| command::test(arguments, console))
-}
-
 /// Runs a command that nobody watches on a page.
-fn at_the_terminal(
+pub fn at_the_terminal(
     run: impl FnOnce(&mut Console<'_>) -> Result<command::Ending, String>,
 ) -> Result<Ending, Diagnostic> {
     let (mut told, interrupted) = (ProgressLine::new(), listen());
@@ -58,9 +53,4 @@ fn at_the_terminal(
         audience: None,
     });
     Ok(ending?.into())
-}
-
-/// Prints a recorded run.
-pub fn trace(arguments: &TraceArguments) -> Result<Ending, Diagnostic> {
-    Ok(command::trace(arguments, &mut |line| say!("{line}"))?.into())
 }
