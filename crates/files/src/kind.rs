@@ -1,5 +1,19 @@
 //! The kind of an input, from its content and its name.
 
+mod code;
+mod data;
+mod link;
+#[cfg(test)]
+mod tests;
+
+use stdx::text_file;
+
+pub use code::{has_task_directive, opens_scenario};
+pub use link::is_packed_run;
+
+/// The part of an input that decides its kind.
+pub(crate) const HEAD_BYTES: usize = 1 << 18;
+
 /// What an input holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -32,7 +46,7 @@ pub enum Kind {
     Link,
     /// The page that `history --html` writes.
     Report,
-    /// An SVG picture.
+    /// An SVG picture that the playground drew.
     Picture,
     /// Anything else.
     Unknown,
@@ -62,25 +76,76 @@ impl Kind {
     }
 }
 
-/// Classifies an input by its name, which may be empty, and the start of its content.
+/// Classifies an input by the start of its content, which may be cut anywhere. The name, which may be empty,
+/// decides only if the content is ambiguous or damaged.
 pub fn classify(name: &str, head: &[u8]) -> Kind {
-    let text = String::from_utf8_lossy(&head[..head.len().min(1 << 16)]);
-    let mut lines = text.lines().map(str::trim);
-    let first = lines.find(|line| !line.is_empty() && !line.starts_with('#')).unwrap_or_default();
-    match name.rsplit('.').next().unwrap_or_default() {
-        _ if head.starts_with(b"\0asm") => Kind::Module,
-        _ if first.starts_with("{\"history\"") => Kind::History,
-        _ if first.starts_with("{\"trace\"") => Kind::Recording,
-        _ if first.starts_with("<svg") => Kind::Picture,
-        _ if first.starts_with("protocol ") => Kind::Scenario,
-        _ if first.starts_with("chapter ") => Kind::Chapter,
-        _ if text.starts_with("<!doctype html>\n<html lang=\"en\">\n<meta") => Kind::Report,
-        "wasm" => Kind::Module,
-        "md" | "html" | "rst" => Kind::Document,
-        "py" if text.contains("#: task") => Kind::Task,
-        "py" => Kind::Source,
-        "edn" | "csv" | "json" | "jsonl" => Kind::ForeignHistory,
-        _ if text.starts_with("v1.") || text.contains("#v1.") => Kind::Link,
-        _ => Kind::Unknown,
+    if head.starts_with(b"\0asm") {
+        return Kind::Module;
     }
+    let decoded = text_file::decode_lossy(&head[..head.len().min(HEAD_BYTES)]);
+    let text = text_file::plain(&decoded);
+    let named = by_name(name);
+    let found = markup(text.trim_start())
+        .or_else(|| code::kind(&text, named))
+        .or_else(|| data::kind(text.trim_start(), named))
+        .or_else(|| link::is_one_link(&text, named).then_some(Kind::Link))
+        .or(named);
+    match found {
+        Some(Kind::Source) if has_task_directive(&text) => Kind::Task,
+        Some(kind) => kind,
+        None if is_document(&text) => Kind::Document,
+        None => Kind::Unknown,
+    }
+}
+
+/// Never the kind of an output: a name alone must not let the writer replace a file.
+fn by_name(name: &str) -> Option<Kind> {
+    let name = name.to_ascii_lowercase();
+    let (_, extension) = name.strip_suffix(".gz").unwrap_or(&name).rsplit_once('.')?;
+    Some(match extension {
+        "py" => Kind::Source,
+        "wasm" => Kind::Module,
+        "scenario" => Kind::Scenario,
+        "edn" | "jsonl" | "ndjson" => Kind::ForeignHistory,
+        "md" | "markdown" | "mdx" | "qmd" | "html" | "htm" | "xhtml" | "rst" | "rest" => {
+            Kind::Document
+        }
+        _ => return None,
+    })
+}
+
+/// Recognises HTML and SVG. Released outputs name no generator, so their markup identifies them.
+fn markup(text: &str) -> Option<Kind> {
+    let has_line = |start: &str, part: &str| {
+        text.lines().any(|line| line.starts_with(start) && line.contains(part))
+    };
+    if text.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\" ") {
+        let tag = text.lines().next()?;
+        let is_ours = tag.contains("\"round\" paint-order=\"stroke\" role=\"img\" font-family=")
+            || tag.contains("\" role=\"img\" aria-labelledby=\"title description\" lang=");
+        return is_ours.then_some(Kind::Picture);
+    }
+    let start: String = text.chars().take(14).map(|c| c.to_ascii_lowercase()).collect();
+    if start != "<!doctype html" && !start.starts_with("<html") {
+        return None;
+    }
+    let is_report = has_line("<p class=\"key\"><span>operation</span>", "of-culprit")
+        || has_line("<body><", " is-report\"") && text.contains(".history-foot");
+    let is_replay = has_line("<meta http-equiv=", "default-src 'none'")
+        && has_line("<span class=\"quiet\" id=\"where\">", "");
+    Some(match (is_report, is_replay) {
+        (true, _) => Kind::Report,
+        (_, true) => Kind::Replay,
+        _ => Kind::Document,
+    })
+}
+
+fn is_document(text: &str) -> bool {
+    const SIGNS: [&str; 7] =
+        ["```", "~~~", "<consensus-playground", "<pre", "<code", ":: consensus", "](http"];
+    let is_block = |line: &str| line.starts_with([' ', '\t']) && opens_scenario(line);
+    !text.contains('\0')
+        && (SIGNS.iter().any(|sign| text.contains(sign))
+            || text.lines().any(is_block)
+            || text.split_whitespace().any(link::has_link))
 }

@@ -8,7 +8,7 @@ mod read;
 mod write;
 
 pub use diagnostic::{Diagnostic, Position};
-pub use kind::{Kind, classify};
+pub use kind::{Kind, classify, has_task_directive, is_packed_run, opens_scenario};
 #[cfg(not(target_arch = "wasm32"))]
 pub use read::{Input, kind_of};
 #[cfg(not(target_arch = "wasm32"))]

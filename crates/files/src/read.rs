@@ -10,7 +10,7 @@ use stdx::text_file;
 use crate::{Diagnostic, Kind, classify};
 
 /// The part of an input that is read before its kind, and so its limit, is known.
-const HEAD_BYTES: u64 = 1 << 18;
+const HEAD_BYTES: u64 = crate::kind::HEAD_BYTES as u64;
 pub(crate) const GZIP: &[u8] = b"\x1f\x8b";
 const OTHER_COMPRESSIONS: [(&[u8], &str); 5] = [
     (b"PK\x03\x04", "zip"),
@@ -55,7 +55,7 @@ impl Input {
                 format!("{name}: expected text or gzip, found {method}; unpack it first").into()
             );
         }
-        let kind = classify(name.strip_suffix(".gz").unwrap_or(&name), &head);
+        let kind = classify(&name, &head);
         Ok(Input { name, kind, head, rest })
     }
 

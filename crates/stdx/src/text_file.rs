@@ -11,13 +11,9 @@ const MARK: char = '\u{feff}';
 /// # Errors
 /// The line, from 1, on which it is neither UTF-8 nor UTF-16.
 pub fn decode(bytes: Vec<u8>) -> Result<String, u32> {
-    let text = match bytes.as_slice() {
-        [0xff, 0xfe, units @ ..] => wide(units, u16::from_le_bytes)?,
-        [0xfe, 0xff, units @ ..] => wide(units, u16::from_be_bytes)?,
-        // No text begins with a zero, and what is read here begins with letters and signs of ASCII.
-        [first, 0, ..] if *first != 0 => wide(&bytes, u16::from_le_bytes)?,
-        [0, second, ..] if *second != 0 => wide(&bytes, u16::from_be_bytes)?,
-        _ => String::from_utf8(bytes).map_err(|error| {
+    let text = match utf16(&bytes) {
+        Some((units, unit)) => wide(units, unit)?,
+        None => String::from_utf8(bytes).map_err(|error| {
             let good = &error.as_bytes()[..error.utf8_error().valid_up_to()];
             line_after(good.iter().map(|byte| char::from(*byte)))
         })?,
@@ -28,7 +24,28 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, u32> {
     })
 }
 
-fn wide(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, u32> {
+/// The text in bytes that may be damaged or cut anywhere; U+FFFD replaces undecodable parts.
+pub fn decode_lossy(bytes: &[u8]) -> Cow<'_, str> {
+    let Some((units, unit)) = utf16(bytes) else { return String::from_utf8_lossy(bytes) };
+    let units: Vec<u16> = units.as_chunks().0.iter().map(|pair| unit(*pair)).collect();
+    String::from_utf16_lossy(&units).into()
+}
+
+type ByteOrder = fn([u8; 2]) -> u16;
+
+/// The bytes after the byte-order mark and their order, if the text is UTF-16.
+fn utf16(bytes: &[u8]) -> Option<(&[u8], ByteOrder)> {
+    match bytes {
+        [0xff, 0xfe, units @ ..] => Some((units, u16::from_le_bytes)),
+        [0xfe, 0xff, units @ ..] => Some((units, u16::from_be_bytes)),
+        // No text begins with a zero, and every format begins with ASCII.
+        [1..=255, 0, ..] => Some((bytes, u16::from_le_bytes)),
+        [0, 1..=255, ..] => Some((bytes, u16::from_be_bytes)),
+        _ => None,
+    }
+}
+
+fn wide(bytes: &[u8], unit: ByteOrder) -> Result<String, u32> {
     let (pairs, rest) = bytes.as_chunks::<2>();
     let mut text = String::with_capacity(bytes.len() / 2);
     for decoded in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {

@@ -38,13 +38,7 @@ pub fn error<T>(line: u32, message: String) -> Parsed<T> {
 
 /// True if a protocol's text is a task, or what is left of one.
 pub fn is_task(source: &str) -> bool {
-    text_file::plain(source).lines().filter_map(|line| directive(0, line)).any(|line| {
-        match line.keyword {
-            "task" | "checksum" | "reach" => true,
-            "solution" | "answer" => line.value.is_empty(),
-            _ => false,
-        }
-    })
+    files::has_task_directive(&text_file::plain(source))
 }
 
 fn directive(number: u32, line: &str) -> Option<Directive<'_>> {
