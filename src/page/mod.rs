@@ -6,6 +6,8 @@ mod bands;
 mod fields;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod history;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod input;
 pub mod qr;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod search;

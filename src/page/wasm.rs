@@ -11,6 +11,7 @@ mod course;
 mod design;
 mod editing;
 mod explorer;
+mod input;
 mod judging;
 mod lanes;
 mod modules;
@@ -93,8 +94,9 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 10] =
-    ["more", "judge", "explore", "course", "why", "qr", "bands", "lanes", "design", "code"];
+const PARTS: [&str; 11] = [
+    "more", "judge", "explore", "course", "why", "qr", "bands", "lanes", "design", "code", "input",
+];
 
 /// Tells that the code that judges histories is there from now on.
 #[wasm_bindgen(js_name = judgeLoaded)]

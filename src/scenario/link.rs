@@ -38,16 +38,19 @@ use super::bounds::LINK_CHARS_MAX;
 use super::{Scenario, text};
 
 mod actions;
+pub(crate) mod address;
 mod content;
 mod error;
 mod expectations;
 mod pack;
 mod query;
+pub(crate) mod script;
 mod steps;
 mod strip;
 
 pub use error::LinkError;
 pub use query::{from_query, to_query};
+pub(crate) use strip::is_versioned;
 
 use pack::{Read, Reader, Writer};
 use stdx::worded;
@@ -104,8 +107,8 @@ pub fn encode(link: &Link) -> String {
 }
 
 /// Unpacks a link as people paste it: bare, behind `#`, or in a whole address; percent-encoded
-/// once or twice; in brackets or at the end of a sentence; with padding; with `+` and `/` for `-`
-/// and `_`.
+/// up to three times; in brackets or in a sentence; wrapped over lines; with padding or tracking
+/// parameters; with `+` and `/` for `-` and `_`.
 ///
 /// # Errors
 /// A link that was cut off or altered anywhere, or that does not hold a valid scenario.
@@ -154,20 +157,23 @@ fn body(link: &str) -> Result<&str, LinkError> {
     }
 }
 
+/// The length that the start of a link declares for the whole of it.
+fn declared_chars(link: &str) -> Option<usize> {
+    // Four characters are three bytes, and three bytes hold the length of any link.
+    let head = URL_SAFE_NO_PAD.decode(link.strip_prefix(PREFIX)?.get(..4)?).ok()?;
+    let mut reader = Reader::new(&head);
+    let length = reader.number("the length", LINK_CHARS_MAX as u64).ok()? as usize;
+    let bytes = head.len() - reader.rest().len() + length;
+    Some(PREFIX.len() + base64::encoded_len(bytes, false)? + CHECKSUM_CHARS)
+}
+
 /// The payload behind its length, once length and checksum agree with it.
 fn checked_payload(link: &str, body: &str) -> Result<Vec<u8>, LinkError> {
-    // Four characters are three bytes, and three bytes hold the length of any link.
-    let (Some(head), true) = (body.get(..4), body.len() > CHECKSUM_CHARS) else {
+    if body.len() <= CHECKSUM_CHARS {
         return Err(LinkError::Truncated { missing: None });
-    };
-    let chars_due = URL_SAFE_NO_PAD.decode(head).ok().and_then(|head| {
-        let mut reader = Reader::new(&head);
-        let length = reader.number("the length", LINK_CHARS_MAX as u64).ok()? as usize;
-        let bytes = head.len() - reader.rest().len() + length;
-        Some(PREFIX.len() + base64::encoded_len(bytes, false)? + CHECKSUM_CHARS)
-    });
-    if let Some(missing) = chars_due.and_then(|due| due.checked_sub(link.len())).filter(|m| *m > 0)
-    {
+    }
+    if let Some(due) = declared_chars(link).filter(|due| *due > link.len()) {
+        let missing = due - link.len();
         return Err(LinkError::Truncated { missing: Some(missing) });
     }
     let (text, found) = link.split_at(link.len() - CHECKSUM_CHARS);

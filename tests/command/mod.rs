@@ -3,6 +3,7 @@
 mod bounds;
 mod commands;
 mod designs;
+mod documents;
 mod explore;
 mod glossary;
 mod histories;

@@ -204,8 +204,8 @@ fn each_error_is_told_from_the_others() {
     assert_eq!(code(&format!("{link}A")), "altered");
     assert_eq!(code(&format!("v1.{}", "A".repeat(bounds::LINK_CHARS_MAX))), "too-long");
     assert_eq!(code(&"%".repeat(10 * bounds::LINK_CHARS_MAX)), "too-long");
-    let broken = format!("{} {}", &link[..9], &link[9..]);
-    assert_eq!(decode(&broken), Err(LinkError::BadCharacter { place: 10, character: ' ' }));
+    let broken = format!("{}!{}", &link[..9], &link[9..]);
+    assert_eq!(decode(&broken), Err(LinkError::BadCharacter { place: 10, character: '!' }));
     let message = decode(&link[..link.len() - 12]).unwrap_err().to_string();
     assert_eq!(message, "the link is cut off: 12 characters are missing, copy it whole");
 }

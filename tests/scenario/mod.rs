@@ -10,6 +10,7 @@ mod expectations;
 mod faults;
 mod fuzz;
 mod guarantees;
+mod inputs;
 mod links;
 mod mixed_rules;
 mod promises;

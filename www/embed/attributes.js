@@ -150,7 +150,7 @@ function readSource(get, complain) {
       if (found !== null) complain(name, found, "with-protocol");
     }
     const fragment = scenario.slice(scenario.indexOf("#") + 1);
-    if (/^v\d+\.\S*$/.test(fragment)) return { kind: "link", link: fragment };
+    if (/^v\d+\./.test(fragment) && !/^\s*protocol\s/m.test(scenario)) return { kind: "link", link: fragment };
     if (/\n/.test(scenario) || /^protocol\s/.test(scenario)) return { kind: "text", text: `${scenario}\n` };
     if (/^[\w-]+\/[\w-]+$/.test(scenario)) return { kind: "built-in", id: scenario };
     return complain("scenario", scenario);

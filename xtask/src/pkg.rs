@@ -168,6 +168,7 @@ const PARTS: &[Part] = &[
         ],
     },
     Part { id: "code", exports: &["playground_code"] },
+    Part { id: "input", exports: &["fileKind", "repairedAddress", "routeOf"] },
 ];
 
 /// File names, with `/` after a folder, and their bytes.

@@ -9,6 +9,7 @@
 //! reader of that text, so names, ranges and errors are the same in both.
 
 use super::LinkError;
+use super::address::is_tracker;
 use super::strip::percent_decode;
 use crate::scenario::print::print_workload;
 use crate::scenario::{Pace, Scenario, default_config, text};
@@ -20,7 +21,7 @@ use stdx::worded;
 const QUERY_BYTES_MAX: usize = 8000;
 
 /// Parameters that say nothing about the scenario.
-const IGNORED: &[&str] = &["lang", "theme", "scenario", "embed", "view", "gallery"];
+const IGNORED: &[&str] = &["lang", "theme", "scenario", "embed", "view", "gallery", "why"];
 
 /// The meaning of a parameter.
 enum Meaning {
@@ -47,7 +48,7 @@ enum Meaning {
 /// | `ordered` | `yes` or `no` |
 /// | `retry`, `give-up` | how long clients wait, in milliseconds |
 ///
-/// `lang`, `theme`, `scenario`, `embed` and `utm_…` are left to others. `Ok(None)` where there is
+/// `lang`, `theme`, `scenario`, `embed` and trackers are left to others. `Ok(None)` where there is
 /// no `protocol`.
 ///
 /// # Errors
@@ -63,7 +64,7 @@ pub fn from_query(query: &str) -> Result<Option<Scenario>, LinkError> {
         .filter(|part| !part.is_empty())
         .map(|part| part.split_once('=').unwrap_or((part, "")))
         .map(|(name, value)| (decoded(name), decoded(value)))
-        .filter(|(name, _)| !IGNORED.contains(&name.as_str()) && !name.starts_with("utm_"))
+        .filter(|(name, _)| !IGNORED.contains(&name.as_str()) && !is_tracker(name))
         .collect();
     // Without a protocol the parameters are somebody else's, and none of them is wrong.
     let Some((_, protocol)) = parameters.iter().find(|(name, _)| name == "protocol") else {

@@ -1,30 +1,59 @@
 //! From what people paste to the bare link. Chats, mails and documents wrap links in brackets, end
 //! sentences with them and percent-encode them, once or twice; none of that is a mistake.
 
-/// The link in `text`, from its `v` on, in the alphabet of links as far as that can be had by
-/// taking away what others put around it. What is left is still to be judged.
+use super::declared_chars;
+
+/// The link in `text`, from its `v` on. Its length and checksum are still to be verified, which makes
+/// these repairs safe.
 pub(super) fn strip(text: &str) -> String {
-    let mut text = text.trim().to_owned();
-    // Some programs encode what is encoded already, hence twice.
-    for _ in 0..2 {
-        if text.contains('%') {
-            text = percent_decode(&text);
-        }
-    }
-    let fragment = match text.rfind("#v").or_else(|| text.rfind('#')) {
-        Some(place) => &text[place + 1..],
-        None => &text,
-    };
+    let text = fully_decoded(text);
     let is_link = |c: char| c.is_ascii_alphanumeric() || "-_+/".contains(c);
-    fragment
-        .trim_matches(|c: char| !is_link(c))
-        .chars()
-        .map(|c| match c {
-            '+' => '-',
-            '/' => '_',
-            c => c,
-        })
-        .collect()
+    let fragment = fragment_of(&text).trim_matches(|c| !is_link(c));
+    let mut link = unwrapped(fragment).replace('+', "-").replace('/', "_");
+    // Text after the declared end is not part of the link, if anything separates the two.
+    if let Some(due) = declared_chars(&link)
+        && link.get(..due).is_some_and(str::is_ascii)
+        && let Some((last, _)) = unwrapped_chars(fragment).nth(due - 1)
+        && !fragment[last + 1..]
+            .starts_with(|c: char| c.is_ascii_alphanumeric() || "-_".contains(c))
+    {
+        link.truncate(due);
+    }
+    link
+}
+
+/// The part of an address that holds a link or a script, without appended parameters.
+pub(super) fn fragment_of(text: &str) -> &str {
+    let mut parts = text.rsplit('#');
+    let fragment = parts.clone().find(|part| is_versioned(part)).or(parts.next());
+    fragment.unwrap_or_default().split(['?', '&']).find(|part| !part.is_empty()).unwrap_or_default()
+}
+
+/// True if a text begins like `v1.` or `s1.`.
+pub(crate) fn is_versioned(text: &str) -> bool {
+    let version = text.strip_prefix(['v', 's']).unwrap_or_default();
+    let rest = version.trim_start_matches(|c: char| c.is_ascii_digit());
+    rest.len() < version.len() && rest.starts_with('.')
+}
+
+/// The text without line breaks and their quotation marks, spaces, invisible characters and backslashes.
+pub(super) fn unwrapped(text: &str) -> String {
+    unwrapped_chars(text).map(|(_, c)| c).collect()
+}
+
+fn unwrapped_chars(text: &str) -> impl Iterator<Item = (usize, char)> {
+    let mut is_gap = false;
+    text.char_indices().filter(move |&(_, c)| {
+        is_gap = c.is_whitespace()
+            || matches!(c, '\\' | '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
+            || is_gap && c == '>';
+        !is_gap
+    })
+}
+
+/// Each program that passes a link on may encode it again.
+pub(super) fn fully_decoded(text: &str) -> String {
+    (0..3).fold(text.to_owned(), |text, _| percent_decode(&text))
 }
 
 /// Replaces each `%` and two hexadecimal digits by the byte they stand for; any other `%` stays.

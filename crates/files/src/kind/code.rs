@@ -2,11 +2,12 @@
 
 use super::Kind;
 
-/// The usual first words of a scenario's lines. They only weigh a text against prose, so the list may be incomplete.
+/// The usual first words of a scenario's lines. They only weigh a text against prose, so some may be absent.
 const KEYWORDS: &str = "protocol title about nodes clients seed pace open-at budget network link waiting \
     workload set without disk note expect run at step settle wait deliver drop duplicate delay timeout crash \
     restart pause resume cut heal partition clock rule invoke command action choose";
-const SOURCE_STARTS: [&str; 6] = ["def ", "cluster(", "disk(", "memory(", "message(", "ghost("];
+const SOURCE_STARTS: [&str; 7] =
+    ["def ", "class ", "cluster(", "disk(", "memory(", "message(", "ghost("];
 const LINES_MAX: usize = 40;
 
 pub(super) fn kind(text: &str, named: Option<Kind>) -> Option<Kind> {
@@ -109,7 +110,8 @@ fn is_source(text: &str, lines: &[&str], has_fence: bool) -> bool {
     let has_definition =
         text.lines().any(|line| SOURCE_STARTS.iter().any(|start| line.starts_with(start)));
     match lines.first() {
-        Some(first) if first.starts_with("\"\"\"") => has_definition,
+        _ if text.starts_with("#!") => text.lines().take(1).any(|line| line.contains("python")),
+        Some(first) if first.starts_with("\"\"\"") => has_definition || text.contains("import "),
         _ if has_fence => false,
         _ if text.starts_with("#:") && has_task_directive(text) => true,
         // Either of the first two lines may hold the mistake.

@@ -76,7 +76,7 @@ fn is_edn_history(text: &str) -> bool {
         && (text.contains(":type :") || text.contains(":process "))
 }
 
-/// CSV or TSV with the fields of our histories, or of Jepsen's. Excel may name the separator in a line before.
+/// CSV or TSV with the fields of our histories, or of Jepsen's. Excel may first name the separator.
 fn is_table(text: &str) -> bool {
     let header = text.lines().find(|line| !line.starts_with("sep=")).unwrap_or_default();
     let has = |name: &&str| {

@@ -2,7 +2,7 @@
 
 use super::Kind;
 
-const PARAMETERS: [&str; 4] = ["scenario=", "protocol=", "lesson=", "consistency="];
+const PARAMETERS: [&str; 5] = ["ready=", "scenario=", "protocol=", "lesson=", "consistency="];
 const PAGES: [&str; 2] = ["/compare.html", "/consistency.html"];
 
 /// True if the text after a `#` is a share link, even a damaged one, and not an anchor such as `v1.2.0`.
@@ -48,7 +48,9 @@ pub(super) fn has_link(word: &str) -> bool {
     let word = decoded(word);
     let is_script = |fragment| {
         payload(fragment, 's').is_some_and(|script| {
-            script.is_empty() || script.starts_with(char::is_alphabetic) && script.contains('-')
+            script.is_empty()
+                || script == "end"
+                || script.starts_with(char::is_alphabetic) && script.contains('-')
         })
     };
     let is_ours = |part: &str| PARAMETERS.iter().any(|name| part.starts_with(name));

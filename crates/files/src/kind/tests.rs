@@ -1,3 +1,5 @@
+//! The kinds of clear, damaged and misleading contents.
+
 use super::Kind::*;
 use super::*;
 

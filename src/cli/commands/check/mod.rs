@@ -21,8 +21,9 @@ use std::time::Duration;
 
 use clap::{Args, value_parser};
 use consensus_playground::course::{self, assignment};
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{Scenario, TextError, presets, program, text, transcript};
+use consensus_playground::input::check_address;
+use consensus_playground::scenario::link::Link;
+use consensus_playground::scenario::{Scenario, TextError, program, text, transcript};
 use consensus_playground::timeline::Timeline;
 use serde_json::json;
 
@@ -120,8 +121,8 @@ fn is_source(file: &Path, text: &str) -> bool {
             && !is_prose(file)
             && !text.contains("```")
             && !is_chapter(text)
-            && !find::is_scenario(text)
-            && find::claims(text).is_empty()
+            && !files::opens_scenario(text)
+            && find::claims(&file.to_string_lossy(), text).is_empty()
 }
 
 fn is_prose(file: &Path) -> bool {
@@ -130,22 +131,23 @@ fn is_prose(file: &Path) -> bool {
 
 /// The claims of a document; a scenario's text is one.
 fn claims(file: &Path, text: &str) -> Vec<Found> {
-    if is_prose(file) || !find::is_scenario(text) {
-        return find::claims(text);
+    if is_prose(file) || !files::opens_scenario(text) {
+        return find::claims(&file.to_string_lossy(), text);
     }
-    vec![Found { line: 0, claim: Claim::Text { text: text.to_owned(), is_block: true } }]
+    vec![Found { line: 0, column: 1, claim: Claim::Text { text: text.to_owned(), is_block: true } }]
 }
 
 /// The source code in a link or a scenario's text, if it has any.
 fn source_in(claim: &Claim) -> Result<Option<String>, String> {
     let scenario = match claim {
-        Claim::Link(found) => {
-            link::decode(found).map_err(|error| format!("the link: {error}"))?.scenario
-        }
+        Claim::Address(address) => match check_address(address)? {
+            Some(link) => link.scenario,
+            None => return Ok(None),
+        },
         Claim::Text { text: source, .. } => {
             text::parse(source).map_err(|error| error.to_string())?
         }
-        Claim::Preset(_) | Claim::Query(_) => return Ok(None),
+        Claim::Mistake(_) => return Ok(None),
     };
     Ok(scenario
         .config
@@ -175,7 +177,7 @@ impl Report<'_> {
             return self.complain(complaints);
         }
         self.shown += found.len();
-        for Found { line, claim } in &found {
+        for Found { line, claim, .. } in &found {
             match source_in(claim) {
                 Ok(Some(source)) if assignment::is_task(&source) => self.task(&source, Some(*line)),
                 _ => self.complain(complaints(*line, claim)),
@@ -302,12 +304,9 @@ fn complaints(line: usize, claim: &Claim) -> Vec<Complaint> {
             Err(first) if *is_block => errors(source, first, line),
             Err(error) => bad(line, error.to_string()),
         },
-        Claim::Preset(id) => match presets::find(id) {
-            Some(_) => Vec::new(),
-            None => bad(line, format!("there is no scenario “{id}”")),
-        },
-        Claim::Link(found) => match link::decode(found) {
-            Ok(Link { scenario, recorded }) => {
+        Claim::Mistake(message) => bad(line, message.clone()),
+        Claim::Address(address) => match check_address(address) {
+            Ok(Some(Link { scenario, recorded })) => {
                 let (report, end) = transcript::report_with_end(&scenario);
                 let complaint = |message| Complaint { line, message, is_bad: false };
                 let mut found: Vec<Complaint> =
@@ -321,12 +320,8 @@ fn complaints(line: usize, claim: &Claim) -> Vec<Complaint> {
                 }
                 found
             }
-            Err(error) => bad(line, format!("the link: {error}")),
-        },
-        Claim::Query(query) => match link::from_query(query) {
-            Ok(Some(scenario)) => failures(&scenario, |_| line),
             Ok(None) => Vec::new(),
-            Err(error) => bad(line, format!("the address: {error}")),
+            Err(error) => bad(line, error),
         },
     }
 }

@@ -1,0 +1,60 @@
+//! The claims of one `<consensus-playground>` element.
+
+use consensus_playground::input::embed::{self, ATTRIBUTES};
+
+use super::Claim;
+
+/// The global attributes of HTML, and those of frameworks that have no prefix.
+const GLOBAL: &str = "accesskey autocapitalize autofocus class classname contenteditable dir draggable \
+    exportparts hidden id inert is itemid itemprop itemref itemscope itemtype key markdown nonce \
+    part popover ref role slot spellcheck style suppresshydrationwarning tabindex title translate xmlns";
+const PREFIXES: [&str; 7] = ["data-", "aria-", "on", "v-", "x-", "hx-", "ng-"];
+
+pub(super) fn claims(mut attributes: Vec<(String, String)>) -> Vec<Claim> {
+    let written = attributes.len();
+    // HTML splits an expression in braces at its spaces, and takes the pieces for attributes.
+    let has_pieces =
+        attributes.iter().any(|(_, value)| value.starts_with('{') && !value.ends_with('}'));
+    attributes.retain(|(name, value)| {
+        !is_computed(value) && (ATTRIBUTES.contains(&&**name) || !has_pieces && !is_foreign(name))
+    });
+    let mut claims: Vec<Claim> =
+        embed::mistakes(&attributes).into_iter().map(Claim::Mistake).collect();
+    // A script can give a run to an element that has an id or a binding.
+    let needs_run = claims.is_empty() && written > 0 && written == attributes.len();
+    attributes.retain(|attribute| embed::mistakes(std::slice::from_ref(attribute)).is_empty());
+    let missing = "the element shows nothing; expected `scenario`, `protocol` or `consistency`";
+    claims.extend(run(&attributes).or(needs_run.then(|| Claim::Mistake(missing.to_owned()))));
+    claims
+}
+
+fn run(attributes: &[(String, String)]) -> Option<Claim> {
+    let get =
+        |name: &str| attributes.iter().find(|(other, _)| other == name).map(|(_, value)| value);
+    let filled = |name: &str| get(name).filter(|value| !value.is_empty());
+    let text = |text| Claim::Text { text, is_block: false };
+    if let Some(script) = get("consistency") {
+        return Some(Claim::Address(format!("consistency.html#{}", script.rsplit('#').next()?)));
+    }
+    if let Some(scenario) = filled("scenario") {
+        return Some(
+            embed::scenario_address(scenario)
+                .map_or_else(|| text(format!("{scenario}\n")), Claim::Address),
+        );
+    }
+    let line = |name| filled(name).map(|value| format!("{name} {value}\n"));
+    filled("protocol")
+        .map(|_| text(["protocol", "nodes", "seed"].into_iter().filter_map(line).collect()))
+}
+
+fn is_foreign(name: &str) -> bool {
+    GLOBAL.split(' ').any(|global| global == name)
+        || PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+        || !name.starts_with(|c: char| c.is_ascii_alphabetic())
+        || name.contains([':', '.'])
+}
+
+/// True for a value that a template fills in, or that is shortened to talk about it.
+fn is_computed(value: &str) -> bool {
+    !value.contains('\n') && ["{", "<%", "<?", "…"].iter().any(|sign| value.contains(sign))
+}

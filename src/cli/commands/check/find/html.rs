@@ -1,0 +1,95 @@
+//! Finds code blocks and embedded runs in HTML, and blanks them so that their links are not found again.
+
+use std::collections::BTreeMap;
+
+use html5gum::emitters::default::DefaultEmitter;
+use html5gum::{HtmlString, Spanned, Token, Tokenizer};
+
+use super::{Found, Lines, blank, element};
+
+const CLASS: &str = "language-consensus";
+const ELEMENT: &str = "consensus-playground";
+
+/// `<code class="language-consensus">…</code>`, and other code that is a scenario.
+pub(super) fn take_code(rest: &mut String, lines: &Lines<'_>, found: &mut Vec<Found>) {
+    for (open, close) in [("<pre", "</pre>"), ("<code", "</code>")] {
+        let mut from = 0;
+        while let Some(end) = rest[from..].find(close).map(|at| from + at) {
+            let before = from;
+            from = end + close.len();
+            // The last one before the end: others are only talked about.
+            let Some(start) = rest[before..end].rfind(open).map(|at| before + at) else { continue };
+            let Some(Code { text, place, is_ours }) = code(&rest[start..end]) else { continue };
+            if is_ours || text.trim_end().contains('\n') && files::opens_scenario(&text) {
+                // Its first line stands where the block begins.
+                let line = lines.at(start + place) - 1;
+                found.push(lines.block_after(line, text));
+                blank(rest, start..from);
+            }
+        }
+    }
+}
+
+/// The contents of an element for code.
+struct Code {
+    /// Without the tags that colour it.
+    text: String,
+    /// Its offset.
+    place: usize,
+    /// True if it is said to be a scenario.
+    is_ours: bool,
+}
+
+fn code(html: &str) -> Option<Code> {
+    let mut found: Option<Code> = None;
+    for token in tokens(html) {
+        match token {
+            Token::StartTag(tag) => {
+                let class = attribute(&tag.attributes, "class").unwrap_or_default();
+                let is_ours = class.split_whitespace().any(|one| one == CLASS);
+                let code = found.get_or_insert(Code { text: String::new(), place: 0, is_ours });
+                code.is_ours |= is_ours;
+                if code.text.is_empty() {
+                    code.place = tag.span.end;
+                }
+            }
+            Token::String(part) => found.as_mut()?.text += &String::from_utf8_lossy(&part),
+            _ => {}
+        }
+    }
+    found
+}
+
+fn tokens(html: &str) -> impl Iterator<Item = Token<usize>> {
+    let tokenizer = Tokenizer::new_with_emitter(html, DefaultEmitter::<usize>::new_with_span());
+    tokenizer.flatten()
+}
+
+type Attributes = BTreeMap<HtmlString, Spanned<HtmlString, usize>>;
+
+fn attribute(attributes: &Attributes, name: &str) -> Option<String> {
+    let value = attributes.get(name.as_bytes())?;
+    Some(String::from_utf8_lossy(value).trim().to_owned())
+}
+
+pub(super) fn take_elements(rest: &mut String, lines: &Lines<'_>, found: &mut Vec<Found>) {
+    let (lower, opening) = (rest.to_ascii_lowercase(), format!("<{ELEMENT}"));
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim().to_owned();
+    let mut from = 0;
+    while let Some(start) = lower[from..].find(&opening).map(|at| from + at) {
+        let is_tag = |token: &Token<usize>| !matches!(token, Token::Error(_));
+        let Some(Token::StartTag(tag)) = tokens(&rest[start..]).find(is_tag) else { break };
+        if text(&tag.name) != ELEMENT {
+            from = start + opening.len();
+            continue;
+        }
+        from = start + tag.span.end;
+        let attributes = tag.attributes.iter().map(|(name, value)| (text(name), text(value)));
+        found.extend(
+            element::claims(attributes.collect())
+                .into_iter()
+                .map(|claim| lines.found_at(start, claim)),
+        );
+        blank(rest, start..from);
+    }
+}

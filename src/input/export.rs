@@ -1,0 +1,39 @@
+//! Finds the run in the files that the Share panel saves.
+
+use serde::Deserialize;
+use stdx::{text_file, worded};
+
+use super::target::Target;
+
+const VERSION: u32 = 1;
+
+#[derive(Deserialize)]
+struct Export {
+    version: u32,
+    link: Option<String>,
+    scenario: Option<String>,
+}
+
+pub(super) fn in_json(text: &str) -> Result<Target, String> {
+    let export: Export = serde_json::from_str(&text_file::plain(text))
+        .map_err(|error| worded!("the exported run is damaged: {0}", error))?;
+    if export.version != VERSION {
+        return Err(worded!(
+            "the exported run has version {0}, expected {1}",
+            export.version,
+            VERSION
+        ));
+    }
+    // Only the link has the step and the fingerprints. A very long run has none.
+    let target = export.link.map(Target::Packed).or(export.scenario.map(Target::Text));
+    target
+        .ok_or_else(|| worded!("the exported run has neither `{0}` nor `{1}`", "link", "scenario"))
+}
+
+/// The address in a replay. Its other texts are escaped, so its first link is the right one.
+pub(super) fn in_replay(html: &str) -> Result<&str, String> {
+    let address = html.split_once("<a href=\"").and_then(|(_, rest)| rest.split('"').next());
+    address.ok_or_else(|| {
+        worded!("this replay has pictures but no link; export the run as {0}", "JSON")
+    })
+}

@@ -1,0 +1,94 @@
+//! Decides how the page opens a file or a damaged address.
+
+use files::Kind;
+
+use crate::input::target::Target;
+use crate::scenario::link::address::Address;
+
+/// The kinds that the page treats alike share a word.
+pub fn word(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Scenario => "scenario",
+        Kind::Source => "source",
+        Kind::Task => "task",
+        Kind::Module => "module",
+        Kind::History | Kind::ForeignHistory => "history",
+        Kind::Recording | Kind::ForeignRecording => "recording",
+        Kind::Link | Kind::Export | Kind::Replay => "run",
+        Kind::Chapter => "chapter",
+        Kind::Document => "document",
+        Kind::Report => "report",
+        Kind::Picture => "picture",
+        _ => "unknown",
+    }
+}
+
+pub fn repaired(address: &str) -> String {
+    query_and_fragment(&Address::parse(address))
+}
+
+fn query_and_fragment(address: &Address) -> String {
+    let sign = if address.fragment.is_empty() { "" } else { "#" };
+    format!("{}{sign}{}", address.query(&|_| true), address.fragment)
+}
+
+/// The way to open a file's run, and the value to open; `None` for a document without exactly one link. A
+/// `page` is always one of this site, whichever host the link names.
+pub fn route(kind: Kind, mut text: &str) -> Result<Option<(&'static str, String)>, String> {
+    if kind == Kind::Document {
+        let is_link = |word: &&str| {
+            word.contains("://") && files::classify("", word.as_bytes()) == Kind::Link
+        };
+        let mut links = text.split([' ', '\t', '\r', '\n', '"', '<', '>']).filter(is_link);
+        let (Some(only), None) = (links.next(), links.next()) else { return Ok(None) };
+        text = only;
+    }
+    let (target, address) = Target::in_file(kind, text)?;
+    let shown =
+        address.query(&|name| ["at", "step", "view", "why"].contains(&name)).replace('?', "&");
+    Ok(Some(match target {
+        Target::Packed(_) if address.get("with").is_some() => {
+            ("page", format!("compare.html{}", query_and_fragment(&address)))
+        }
+        Target::Packed(link) => ("link", link),
+        Target::Text(text) => ("text", text),
+        Target::BuiltIn(id) => ("query", format!("?scenario={id}{shown}")),
+        Target::Lesson(id) => ("query", format!("?lesson={id}{shown}")),
+        Target::Setup(query) => ("query", query),
+        Target::Script(script) => ("page", format!("consistency.html#{script}")),
+        Target::Comparison(id) if id.is_empty() => ("page", "compare.html".to_owned()),
+        Target::Comparison(id) => ("page", format!("compare.html?ready={id}")),
+    }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_repair_keeps_free_text_and_invalid_values() {
+        assert_eq!(repaired("?scenario=a/b&amp;at=20).?utm_source=x#_=_"), "?scenario=a/b&at=20");
+        for kept in [
+            "?scenario=protocol%20raft%0Anote%20Why%3F",
+            "?scenario=a/b&at=-1",
+            "?protocol=raft&loss=5%25",
+        ] {
+            assert_eq!(repaired(kept), kept);
+        }
+    }
+
+    #[test]
+    fn a_link_in_a_file_opens_on_this_site() {
+        for (text, kind_word, way, value) in [
+            ("https://a.org/embed/?scenario=a/b&at=2&loop", "run", "query", "?scenario=a/b&at=2"),
+            ("https://a.org/consistency.html#s1.end", "run", "page", "consistency.html#s1.end"),
+            ("See https://a.org/?lesson=copies.", "document", "query", "?lesson=copies"),
+        ] {
+            let kind = files::classify("", text.as_bytes());
+            assert_eq!(
+                (word(kind), route(kind, text)),
+                (kind_word, Ok(Some((way, value.to_owned()))))
+            );
+        }
+    }
+}
