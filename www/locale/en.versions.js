@@ -14,7 +14,7 @@ export default {
   "versions.old": "old version",
   "versions.uncommitted": "uncommitted",
   "versions.rolledBack": "rolled back",
-  "versions.checker": "History checker",
+  "versions.checker": "Schedule check",
   "versions.none": "no anomaly so far",
   "versions.serializable": "serializable",
 };

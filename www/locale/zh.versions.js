@@ -15,7 +15,7 @@ export default {
   "versions.old": "旧版本",
   "versions.uncommitted": "未提交",
   "versions.rolledBack": "已回滚",
-  "versions.checker": "历史检查器",
+  "versions.checker": "调度检查",
   "versions.none": "暂无异常",
   "versions.serializable": "可串行化",
 };

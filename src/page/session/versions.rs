@@ -1,5 +1,8 @@
 //! The figure of transactions on a multi-version store, and the same interleaving at each isolation level.
 
+mod dependencies;
+#[cfg(test)]
+mod every_schedule;
 #[cfg(test)]
 mod tests;
 mod verdict;

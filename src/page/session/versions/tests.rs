@@ -9,29 +9,30 @@ use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::scenario::presets;
 
-fn start(header: &str) -> World {
+pub(super) fn start(header: &str) -> World {
     let scenario = text::parse(&format!("protocol written isolation\n{header}\n")).unwrap();
     scenario.entry().world(scenario.config.clone()).unwrap()
 }
 
-fn after(world: &World, action: &crate::model::action::ActionKind) -> World {
+pub(super) fn after(world: &World, action: &crate::model::action::ActionKind) -> World {
     let mut next = world.clone();
     next.apply(&action.clone().at(0)).unwrap();
     next
 }
 
-/// True if running the committed transactions in this order gives what they read.
+/// True if running the committed transactions in this order gives what they read and left behind.
 fn explains(order: [u8; 3], steps: &[ScheduleStep]) -> bool {
     let own = |t| steps.iter().filter(move |it| it.transaction == t);
-    let committed =
-        order.into_iter().filter(|t| *t == 0 || own(*t).any(|it| it.kind == StepKind::Commit));
+    let is_committed = |t: &u8| *t == 0 || own(*t).any(|it| it.kind == StepKind::Commit);
+    let writes =
+        steps.iter().filter(|it| it.kind == StepKind::Write && is_committed(&it.transaction));
     let mut rows = BTreeMap::new();
-    committed.flat_map(own).all(|step| {
+    order.into_iter().filter(is_committed).flat_map(own).all(|step| {
         if step.kind == StepKind::Write {
             rows.insert(&step.key, &step.value);
         }
         step.kind != StepKind::Read || rows[&step.key] == &step.value
-    })
+    }) && rows == writes.map(|it| (&it.key, &it.value)).collect()
 }
 
 /// The checker's name for the anomaly of a finished run. Trying both serial orders must agree with it.
@@ -39,12 +40,8 @@ fn anomaly(world: &World) -> Option<String> {
     let steps = world.schedule().unwrap().unwrap().steps;
     let verdict = ScheduleVerdict::of(&steps);
     assert!(world.violations().is_empty(), "{steps:?}");
-    let expected = if explains([0, 1, 2], &steps) || explains([0, 2, 1], &steps) {
-        CellState::Settled
-    } else {
-        CellState::Bad
-    };
-    assert_eq!(verdict.state, expected, "{steps:?}");
+    let is_serial = explains([0, 1, 2], &steps) || explains([0, 2, 1], &steps);
+    assert_eq!(verdict.state != CellState::Bad, is_serial, "{steps:?}");
     (verdict.state == CellState::Bad).then_some(verdict.name)
 }
 
@@ -133,5 +130,34 @@ fn a_malformed_or_empty_schedule_gets_no_verdict() {
         let session =
             Session::from_text(&format!("protocol written\nprogram\n{source}\n")).unwrap();
         assert!(session.history().is_err(), "{steps}");
+    }
+}
+
+/// The verdict on steps such as `w1 x 5`, `r2 x 5`, `c1` and `a2`.
+fn verdict_on(text: &str) -> ScheduleVerdict {
+    use StepKind::{Abort, Commit, Read, Write};
+    let step = |text: &str| {
+        let word = |index| text.split(' ').nth(index).unwrap_or_default().to_owned();
+        let kind = [Read, Write, Commit, Abort]["rwca".find(&text[..1]).unwrap()];
+        ScheduleStep {
+            transaction: text[1..2].parse().unwrap(),
+            kind,
+            key: word(1),
+            value: word(2),
+        }
+    };
+    ScheduleVerdict::of(&text.split(", ").map(step).collect::<Vec<_>>())
+}
+
+#[test]
+fn schedules_of_other_stores_are_checked_by_their_order_of_versions() {
+    for (steps, name) in [
+        ("w1 x 1, w2 x 2, w2 y 2, w1 y 1, c1, c2", "dirty write"),
+        ("r1 x, w2 x 2, c2, w1 x 1, c1", "lost update"),
+        ("r1 x, w2 x 2, c2, a1, r1 x 2, w1 x 1, c1", "no anomaly"),
+        ("r1 x, w2 x 2, w2 y 2, c2, w3 y 3, w3 z 3, c3, w1 z 1, c1", "not serializable"),
+        ("w0 x 0, w2 x 0, c2, r1 x 0, w1 x 1, c1", ""),
+    ] {
+        assert_eq!(verdict_on(steps).name, name, "{steps}");
     }
 }

@@ -192,10 +192,12 @@ def always_isolation(everyone):
             rivals = [other for other in done[:done.index(t)] if other not in earlier] if t in done else []
             if set(writes(rivals, schedule)) & set(writes([t], schedule)):
                 return "Two concurrent transactions have written the same row, and both have committed."
-    orders = [done, [0] + done[:0:-1]]
+    # With two transactions, the newest version of each row gives the order of its versions.
+    newest = {key: value for t, kind, key, value in schedule if kind == "write" and t in done}
+    orders = [order for order in (done, [0] + done[:0:-1]) if writes(order, schedule) == newest]
     is_serial = any(all(sees(t, order[:at], schedule) for at, t in enumerate(order)) for order in orders)
     if level in (LOCKING, SSI) and not is_serial:
-        return "No serial order of the committed transactions gives the values that they read."
+        return "No serial order of the committed transactions gives the same reads and versions."
     return True
 
 def always_no_deadlock(everyone):
