@@ -129,7 +129,7 @@ test("one's own programs are seen live, held, changed and judged", async (contex
     .getByText(/^Passed\. All 3 nodes hold/)
     .waitFor();
   assert.equal(await run.ended, 0, run.lines.join("\n"));
-  assert.ok(run.lines.some((line) => line.startsWith("= held: all 3 nodes hold")));
+  assert.ok(run.lines.some((line) => line.startsWith("holds: All 3 nodes hold")));
   await page.getByText("The command has ended.").waitFor();
   // The recording stays.
   await button("One event back").click();

@@ -10,6 +10,7 @@ mod histories;
 mod input;
 mod known_designs;
 mod modules;
+mod node_files;
 mod nodes;
 #[cfg(feature = "parallel")]
 mod parallel;

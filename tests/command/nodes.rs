@@ -5,7 +5,7 @@ use crate::common::command::{complains, ends, lacks_node};
 use crate::common::scratch::Scratch;
 
 #[test]
-fn a_run_is_recorded_and_told() {
+fn a_run_is_recorded_and_printed() {
     if lacks_node("recording a program") {
         return;
     }
@@ -13,9 +13,9 @@ fn a_run_is_recorded_and_told() {
     let program = ["--", "node", "examples/nodes/javascript/echo.mjs"];
     let options = ["nodes", "-w", "echo", "--time-limit", "1", "--record", record.path()];
     let output = ends(0, &[&options[..], &program[..]].concat(), None);
-    assert!(output.starts_with("= held: all "), "{output}");
-    let told = ends(0, &["trace", record.path()], None);
-    assert!(told.contains("c1 -> n0 {") && told.contains("= held: all "), "{told}");
+    assert!(output.contains("\nholds: All "), "{output}");
+    let printed = ends(0, &["trace", record.path()], None);
+    assert!(printed.contains("c1 -> n0 {") && printed.contains("holds: All "), "{printed}");
     assert!(ends(0, &["trace", record.path(), "--mermaid"], None).starts_with("sequenceDiagram\n"));
 }
 
@@ -23,15 +23,11 @@ fn a_run_is_recorded_and_told() {
 fn the_exit_code_tells_a_failure_from_bad_input() {
     let output =
         ends(1, &["nodes", "-w", "echo", "--", "sh", "-c", "echo my last words >&2; exit 7"], None);
-    assert!(output.contains("= FAILED n0 ended with exit code 7\n"), "{output}");
+    assert!(output.ends_with("violated: n0 ended with exit code 7.\n"), "{output}");
     assert!(output.contains("  | my last words\n"), "{output}");
     assert!(complains(&["nodes", "-w", "echo"], b"").contains("expected a program after `--`"));
     let missing = complains(&["nodes", "-w", "echo", "--", "/no/such/program"], b"");
     assert!(missing.starts_with("error: /no/such/program cannot be started: "), "{missing}");
-    assert!(
-        complains(&["trace", "README.md"], b"")
-            .contains("README.md: line 1: expected the first line")
-    );
 }
 
 #[test]
@@ -47,9 +43,12 @@ fn under_the_name_maelstrom_it_takes_maelstroms_command_line() {
     let line = "test -w echo --bin node examples/nodes/javascript/echo.mjs --nodes n1 --time-limit 60 \
         --time-limit 0.5 --log-stderr";
     let output = std::process::Command::new(maelstrom).args(line.split(' ')).output().unwrap();
-    let told = String::from_utf8(output.stdout).unwrap();
-    assert_eq!(output.status.code(), Some(0), "{told}");
-    assert!(told.contains("= held: all ") && told.ends_with("Everything looks good!\n"), "{told}");
+    let printed = String::from_utf8(output.stdout).unwrap();
+    assert_eq!(output.status.code(), Some(0), "{printed}");
+    assert!(
+        printed.contains("holds: All ") && printed.ends_with("Everything looks good!\n"),
+        "{printed}"
+    );
     assert!(complains(&["test", "-w", "echo"], b"").contains("--bin"));
 }
 
@@ -65,7 +64,7 @@ fn a_trace_of_etcd_is_judged() {
     let two = Scratch::new("two.ndjson", (leader(1) + &leader(2)).as_bytes());
     assert!(
         ends(1, &["trace", two.path()], None)
-            .contains("= FAILED Election Safety is violated on line 2")
+            .contains("violated: Election Safety is violated on line 2")
     );
 }
 

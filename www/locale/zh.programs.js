@@ -116,6 +116,9 @@ export default {
   "reason.trace.no-time": "{node} 请求唤醒，却没有给出有效的时间：{found}。",
   "reason.trace.no-message":
     "{node} 写出的一行不是消息：{line}。消息是含 src、dest 和 body 的 JSON，body 中须有 type；其他内容应写到标准错误。",
+  "reason.trace.no-sender": "{node} 发出的 {kind} 的 src 是 {src}；应为“{node}”，即 init 中的 node_id。",
+  "reason.trace.envelope-field":
+    "{node} 的消息在 body 之外带有 {field}：{value}；Maelstrom 只允许 src、dest 和整数 id。",
   "reason.trace.no-address": "{node} 把 {kind} 发往不存在的“{to}”；应发往节点、c1 这样的客户端，或 {services}。",
   "reason.trace.no-lines": "{node} 没有在 {seconds} 秒内答复 {kind}。它什么也没有写出：是否在每行之后刷新了输出？",
   "reason.trace.other-lines":
@@ -135,6 +138,7 @@ export default {
   "reason.trace.other-request": "{kind} 不是这种负载的请求，因此没有检查它的答复。",
   "reason.trace.unsent": "没有发出过 {kind}，因此没有检查它。",
   "reason.trace.no-success": "没有一个 {kind} 成功（共发出 {count} 个），因此无法检查它。",
+  "reason.trace.no-cut": "步骤中的分区没有隔开任何两个节点。",
   "reason.trace.no-fault": "要求了 --nemesis {fault}，但运行中没有出现这种故障。",
   "reason.trace.alone": "没有发生分区：分区至少需要两个节点。",
   "reason.trace.idle-partition": "没有消息跨越分区发送，因此节点从未遇到分区。",

@@ -1,6 +1,7 @@
 //! The figures of a run, counted as Maelstrom counts them: exercises are graded by these.
 
 use serde_json::{Map, Value, json};
+use stdx::wording::counted;
 
 use crate::host::Run;
 use crate::workload::{Operation, Outcome, StableLatencies, Workload, of_clients};
@@ -55,8 +56,8 @@ pub(crate) fn fields(workload: Workload, run: &Run) -> Value {
     })
 }
 
-/// The figures in words, a few lines.
-pub(crate) fn lines(run: &Run) -> Vec<String> {
+/// The figures in words. Exercises are graded by the first line, so it needs no `--verbose`.
+pub(crate) fn lines(run: &Run, is_verbose: bool) -> Vec<String> {
     let Run { report, faults, lost, .. } = run;
     let [done, refused, open] = outcomes(report.operations.iter());
     let between = match ratio(report.between, report.operations.len()) {
@@ -64,9 +65,10 @@ pub(crate) fn lines(run: &Run) -> Vec<String> {
         _ => String::new(),
     };
     let mut lines = vec![format!(
-        "  {done} requests done, {refused} refused, {open} without an answer{between}"
+        "  {} done, {refused} refused, {open} without an answer{between}",
+        counted(done, "request")
     )];
-    if *faults > 0 || *lost > 0 {
+    if is_verbose {
         lines.push(format!("  faults injected: {faults}; messages lost: {lost}"));
     }
     let clock = match report.is_repeatable {
@@ -82,6 +84,8 @@ pub(crate) fn lines(run: &Run) -> Vec<String> {
         }
         _ => String::new(),
     };
-    lines.push(format!("  {:.1} s of {clock}{late}", report.duration as f64 / 1e6));
+    if is_verbose || !late.is_empty() {
+        lines.push(format!("  {:.1} s of {clock}{late}", report.duration as f64 / 1e6));
+    }
     lines
 }

@@ -4,12 +4,15 @@
 #![cfg_attr(not(unix), allow(dead_code, unused_imports))]
 
 pub mod command;
+#[cfg(unix)]
+mod executable;
 mod faults;
 #[cfg(unix)]
 mod figures;
 #[cfg(unix)]
 pub mod host;
 mod options;
+mod outputs;
 #[cfg(unix)]
 mod runs;
 mod sentence;

@@ -114,7 +114,8 @@ impl Services {
                 answer
             }
         };
-        if body.field("msg_id").is_u64() {
+        // The protocol asks for an integer, but Maelstrom's services return any id.
+        if !body.field("msg_id").is_null() {
             answer["in_reply_to"] = body.field("msg_id").clone();
         }
         Body::new(answer)

@@ -1,6 +1,7 @@
 //! Recorded runs of distributed systems: one format (`trace`), readers for the formats of others, and
 //! sequence diagrams. The command `trace` and the page both use it; docs/programs.md is the manual.
 
+mod conclusion;
 pub mod message;
 pub mod picture;
 mod raft;
@@ -10,3 +11,5 @@ pub mod trace;
 mod wasm;
 
 pub use stdx::mermaid;
+
+pub use conclusion::conclude;

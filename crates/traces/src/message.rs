@@ -143,7 +143,9 @@ impl Message {
     /// The end of a sentence about that program: what is wrong with its line, and what was expected.
     pub fn read(line: &str) -> Result<Self, String> {
         let shown = shortened(line);
-        let Ok(read) = serde_json::from_str::<Line>(line) else {
+        // Serde would also fill the fields from an array.
+        let is_object = line.trim_start().starts_with('{');
+        let (Ok(read), true) = (serde_json::from_str::<Line>(line), is_object) else {
             let is_json = serde_json::from_str::<Value>(line).is_ok();
             return Err(if is_json {
                 format!("wrote a line that is no message: {shown}; expected src, dest and body")
@@ -204,6 +206,7 @@ mod tests {
     fn a_wrong_line_is_told_with_what_was_expected() {
         let wrong = |line: &str| Message::read(line).unwrap_err();
         assert!(wrong("hello").contains("no JSON: “hello”; standard output is for messages"));
+        assert!(wrong(r#"["n0","c1",{"type":"a"}]"#).contains("no message"));
         assert!(wrong("[1]").contains("no message: “[1]”; expected src, dest and body"));
         assert!(wrong(r#"{"src":"n0","body":{}}"#).contains("without `dest`"));
         assert!(wrong(r#"{"src":"n0","dest":"n1","body":{}}"#).contains("no `type`"));

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
+use stdx::conclusion::Outcome;
+
 use crate::mermaid::Diagram;
 use crate::message::Name;
 use crate::trace::{Event, Kind, NOTE, Trace};
@@ -34,8 +36,12 @@ fn list(names: &[Name]) -> String {
 
 /// A sentence of a verdict, behind its result.
 pub fn verdict(holds: Option<bool>, sentence: &str) -> String {
-    let result = holds.map_or("not decided:", |holds| if holds { "held:" } else { "FAILED" });
-    format!("= {result} {sentence}")
+    let outcome = match holds {
+        Some(true) => Outcome::Holds,
+        Some(false) => Outcome::Violated,
+        None => Outcome::Inconclusive,
+    };
+    format!("{}: {sentence}", outcome.word())
 }
 
 /// The words for an event, and for the message that it is about.
@@ -69,7 +75,7 @@ fn words(event: &Event, said: Option<&Event>) -> Option<String> {
         Kind::Release => "messages between nodes arrive again".to_owned(),
         Kind::Call => format!("{node} sends {} a request: {}", text(&event.to), body(event)),
         Kind::Return if event.body.is_none() => format!("{node} gives up: {why}"),
-        Kind::Return => format!("{node} is told: {}", body(event)),
+        Kind::Return => format!("{node} gets the answer: {}", body(event)),
         Kind::Cut => sides("cut"),
         Kind::Heal => sides("heal"),
         Kind::Crash => format!("crash {node}"),
@@ -87,7 +93,7 @@ fn words(event: &Event, said: Option<&Event>) -> Option<String> {
         | Kind::Late
         | Kind::Replay
         | Kind::Differs
-        | Kind::Replayed => format!("= {}", event.text.as_deref().unwrap_or_default()),
+        | Kind::Replayed => format!("note: {}", event.text.as_deref().unwrap_or_default()),
         Kind::Step => format!("> {}", event.text.as_deref().unwrap_or_default()),
         Kind::Pace | Kind::Other => return None,
     })

@@ -200,15 +200,21 @@ impl Event {
     }
 
     /// The event with a sentence: `template`, with each `{name}` replaced by its value.
+    /// `{name|one node|all # nodes}` chooses the singular or the plural, with the value in place of `#`.
     pub fn saying(self, key: &str, template: &str, values: &[(&str, &dyn Display)]) -> Self {
         let values: BTreeMap<String, String> =
             values.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
         // In one pass: a value may hold braces of its own.
         let mut pieces = template.split('{');
         let mut text = pieces.next().unwrap_or_default().to_owned();
+        let filled = |hole: &str| {
+            let mut parts = hole.split('|');
+            let value = values.get(parts.next()?)?;
+            Some(parts.nth(usize::from(value != "1")).unwrap_or("#").replace('#', value))
+        };
         for piece in pieces {
-            match piece.split_once('}').and_then(|(name, rest)| Some((values.get(name)?, rest))) {
-                Some((value, rest)) => text.extend([value, rest]),
+            match piece.split_once('}').and_then(|(hole, rest)| Some((filled(hole)?, rest))) {
+                Some((value, rest)) => text.extend([&value, rest]),
                 None => text.extend(["{", piece]),
             }
         }
@@ -297,8 +303,10 @@ pub fn read(from: impl BufRead) -> Result<Trace, String> {
         if events.len() == EVENTS_MAX {
             return Err(wrong(number, &format!("a recorded run has at most {EVENTS_MAX} events")));
         }
-        let event = serde_json::from_str(&line)
-            .map_err(|error| wrong(number, &format!("expected an event: {error}")))?;
+        let event = serde_json::from_str(&line).map_err(|error| {
+            let error = error.to_string().replace(" at line 1 column ", " at column ");
+            wrong(number, &format!("expected an event: {error}"))
+        })?;
         events.push(event);
     }
     Ok(Trace { header, events })
@@ -349,6 +357,15 @@ mod tests {
         let said =
             Event::new(0.0, Kind::Remark).saying("", "{a} {b} {c", &[("a", &"{b}"), ("b", &2)]);
         assert_eq!(said.text.unwrap(), "{b} 2 {c");
+    }
+
+    #[test]
+    fn a_count_chooses_the_singular_or_the_plural() {
+        for (count, text) in [(1, "a node"), (0, "0 nodes"), (11, "11 nodes")] {
+            let event =
+                Event::new(0.0, Kind::Remark).saying("", "{n|a node|# nodes}", &[("n", &count)]);
+            assert_eq!(event.text.unwrap(), text);
+        }
     }
 
     #[test]

@@ -1,56 +1,65 @@
-//! `nodes`, `test` and `trace`: people's own programs as nodes, and what was recorded of them.
+//! `nodes`: runs the user's programs as nodes.
 
+use std::cell::RefCell;
 use std::sync::atomic::Ordering;
 
-use programs::command::{self, Console, NodesArguments};
+use programs::command::{Completion, Console, NodesArguments, Plan};
 
+use crate::cli::output::{self, say};
 use crate::cli::progress::{ProgressLine, listen};
-use crate::cli::{Diagnostic, Ending, say};
+use crate::cli::{Diagnostic, Ending, report};
 
-impl From<command::Ending> for Ending {
-    fn from(ending: command::Ending) -> Self {
-        match ending {
-            command::Ending::Held => Ending::Held,
-            command::Ending::Failed => Ending::Failed,
-            command::Ending::Undecided => Ending::Limited,
+pub fn execute(arguments: &NodesArguments) -> Result<Ending, Diagnostic> {
+    let plan = arguments.plan()?;
+    #[cfg(unix)]
+    {
+        let is_terminal = std::io::IsTerminal::is_terminal(&std::io::stdout());
+        if arguments.is_live(is_terminal && !output::mode().is_quiet) {
+            return run_on_page(plan, !arguments.no_open);
         }
     }
+    run_in_terminal(plan)
 }
 
-/// Runs programs as nodes, on a page where somebody watches.
-pub fn execute(arguments: &NodesArguments) -> Result<Ending, Diagnostic> {
-    #[cfg(unix)]
-    if arguments.is_live(std::io::IsTerminal::is_terminal(&std::io::stdout())) {
-        let interrupted = listen();
-        // Bad input is told before any page opens.
-        arguments.settings()?;
-        let live = crate::cli::server::live::Live::open(!arguments.no_open)?;
-        say!("The run is at {} (Ctrl-C stops it)", live.address());
-        let mut show = |line: String| live.show(line);
-        let mut console = Console {
-            say: &mut |line| say!("{line}"),
-            progress: &mut |_| {},
-            is_stopped: &|| interrupted.load(Ordering::Relaxed),
-            audience: Some(command::Audience { orders: live.orders(), show: &mut show }),
-        };
-        let ending = command::nodes(arguments, &mut console);
-        live.close();
-        return Ok(ending?.into());
-    }
-    at_the_terminal(|console| command::nodes(arguments, console))
-}
-
-/// Runs a command that nobody watches on a page.
-pub fn at_the_terminal(
-    run: impl FnOnce(&mut Console<'_>) -> Result<command::Ending, String>,
-) -> Result<Ending, Diagnostic> {
-    let (mut told, interrupted) = (ProgressLine::new(), listen());
-    let ending = run(&mut Console {
+#[cfg(unix)]
+fn run_on_page(plan: Plan, opens_browser: bool) -> Result<Ending, Diagnostic> {
+    let interrupted = listen();
+    let live = crate::cli::server::live::Live::open(opens_browser)?;
+    // Also with `--quiet`: the run cannot be ended and checked without its page.
+    output::raw(format_args!("The run is at {} (Ctrl-C stops it)\n", live.address()));
+    let show = &mut |line| live.show(line);
+    let completion = plan.verbose(output::mode().is_verbose).run(&mut Console {
         say: &mut |line| say!("{line}"),
-        progress: &mut |far| told.tell(|_| far.to_owned()),
+        progress: &mut |_| {},
+        is_stopped: &|| interrupted.load(Ordering::Relaxed),
+        audience: Some(programs::command::Audience { orders: live.orders(), show }),
+    });
+    live.close();
+    finish(completion?)
+}
+
+pub fn run_in_terminal(plan: Plan) -> Result<Ending, Diagnostic> {
+    let (progress, interrupted) = (RefCell::new(ProgressLine::new()), listen());
+    let completion = plan.verbose(output::mode().is_verbose).run(&mut Console {
+        say: &mut |line| {
+            progress.borrow().wipe();
+            say!("{line}");
+        },
+        progress: &mut |text| progress.borrow_mut().tell(|_| text.to_owned()),
         is_stopped: &|| interrupted.load(Ordering::Relaxed),
         #[cfg(unix)]
         audience: None,
     });
-    Ok(ending?.into())
+    progress.borrow().wipe();
+    finish(completion?)
+}
+
+/// A write error decides the exit status, but does not hide the verdict.
+fn finish(
+    Completion { conclusion, mut write_errors, .. }: Completion,
+) -> Result<Ending, Diagnostic> {
+    let Some(last) = write_errors.pop() else { return Ok(Ending::Concluded(conclusion)) };
+    report::verdict(&conclusion);
+    write_errors.iter().for_each(report::error);
+    Err(last)
 }

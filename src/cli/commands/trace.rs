@@ -1,9 +1,10 @@
 //! `trace`: prints a recorded run.
 
-use programs::command::{self, TraceArguments};
+use programs::command::TraceArguments;
 
-use crate::cli::{Diagnostic, Ending, say};
+use crate::cli::output::say;
+use crate::cli::{Diagnostic, Ending};
 
 pub fn execute(arguments: &TraceArguments) -> Result<Ending, Diagnostic> {
-    Ok(command::trace(arguments, &mut |line| say!("{line}"))?.into())
+    arguments.print(&mut |line| say!("{line}")).map(Ending::Concluded)
 }

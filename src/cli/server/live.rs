@@ -1,7 +1,6 @@
-//! The page of a run of people's own programs: it is told what happens, and says what shall.
+//! The server of `nodes --live`: it sends the events of a run to a page, and receives the page's orders.
 //!
-//! It is answered on this machine alone, and only to the page that the command opened, which has a token in
-//! its address. No request can name a program.
+//! It listens on localhost, and requires the token from the page's address. No request can name a program.
 
 use std::net::Ipv4Addr;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -25,14 +24,14 @@ use super::site::Site;
 /// The header in which the page sends its token.
 const TOKEN: &str = "x-playground-token";
 
-/// A question for news is answered after so long, news or not.
-const PATIENCE: Duration = Duration::from_secs(20);
+/// A long poll returns after this time, even without events.
+const POLL_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The run ends when its page has been closed for so long; a reload is quicker.
-const GONE: Duration = Duration::from_secs(15);
+const CLOSED_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// The last lines wait so long for a page that reads them.
-const LAST_WORDS: Duration = Duration::from_secs(3);
+/// The time that a page gets to fetch the last lines.
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The most bytes of an answer: more come with the next.
 const ANSWER_BYTES_MAX: usize = 4 << 20;
@@ -42,35 +41,35 @@ const ORDER_BYTES_MAX: usize = 5 << 20;
 
 /// A page, and the run that it shows.
 pub struct Live {
-    desk: Arc<Desk>,
+    shared: Arc<Shared>,
     orders: Receiver<Asked>,
     address: String,
     runtime: Runtime,
 }
 
-/// All that requests need.
-struct Desk {
+/// The state that the run shares with the request handlers.
+struct Shared {
     site: &'static Site,
-    /// The names under which the page may be asked for.
+    /// The accepted values of the header `Host`.
     hosts: [String; 2],
     token: String,
     lines: Mutex<Vec<String>>,
     /// The number of lines.
     count: watch::Sender<usize>,
-    /// The number of those that the page has.
+    /// The number of lines that the page has fetched.
     read: AtomicUsize,
     orders: Sender<Asked>,
-    /// The number of pages that wait for news, and when one last did.
+    /// The number of open long polls, and the time of the latest.
     present: Mutex<(usize, Option<Instant>)>,
 }
 
-/// Takes what a lock guards, whatever became of others who held it.
-fn held<T>(lock: &Mutex<T>) -> MutexGuard<'_, T> {
+/// Ignores poisoning: a panic in one request must not end the run.
+fn locked<T>(lock: &Mutex<T>) -> MutexGuard<'_, T> {
     lock.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Live {
-    /// Serves the page on a free port, and opens it in the browser if that is wished.
+    /// Serves the page on a free port, and optionally opens it in the browser.
     pub fn open(opens: bool) -> Result<Self, String> {
         let cannot = |what: &str, error: &dyn std::fmt::Display| format!("{what}: {error}");
         let runtime = tokio::runtime::Builder::new_multi_thread()
@@ -88,7 +87,7 @@ impl Live {
         let port = listener.local_addr().map_err(|error| cannot("no port", &error))?.port();
         let address = format!("http://127.0.0.1:{port}/programs.html#live={token}");
         let (sender, orders) = channel();
-        let desk = Arc::new(Desk {
+        let shared = Arc::new(Shared {
             site: Box::leak(Box::new(Site::new())),
             hosts: [format!("127.0.0.1:{port}"), format!("localhost:{port}")],
             token,
@@ -98,15 +97,15 @@ impl Live {
             orders: sender,
             present: Mutex::default(),
         });
-        let app = Router::new().fallback(answer).with_state(Arc::clone(&desk));
+        let app = Router::new().fallback(answer).with_state(Arc::clone(&shared));
         runtime.spawn(async move { axum::serve(listener, app).await });
-        runtime.spawn(end_when_alone(Arc::clone(&desk)));
+        runtime.spawn(end_when_closed(Arc::clone(&shared)));
         if opens && let Err(error) = open::that_detached(&address) {
-            crate::cli::output::complain(&format!(
-                "No browser could be opened ({error}): open the address yourself."
+            crate::cli::report::warning(&format!(
+                "no browser could be opened ({error}); open the address yourself"
             ));
         }
-        Ok(Live { desk, orders, address, runtime })
+        Ok(Live { shared, orders, address, runtime })
     }
 
     /// The address of the page, with its token.
@@ -114,25 +113,25 @@ impl Live {
         &self.address
     }
 
-    /// The wishes of the page.
+    /// The orders from the page.
     pub fn orders(&self) -> &Receiver<Asked> {
         &self.orders
     }
 
-    /// Tells the page a line of the recording.
+    /// Sends the page a line of the recording.
     pub fn show(&self, line: String) {
-        let mut lines = held(&self.desk.lines);
+        let mut lines = locked(&self.shared.lines);
         lines.push(line);
-        self.desk.count.send_replace(lines.len());
+        self.shared.count.send_replace(lines.len());
     }
 
     /// Ends the page's server, once the page knows how the run ended.
     pub fn close(self) {
         let begun = Instant::now();
-        let count = held(&self.desk.lines).len();
-        while held(&self.desk.present).1.is_some()
-            && self.desk.read.load(Ordering::Relaxed) < count
-            && begun.elapsed() < LAST_WORDS
+        let count = locked(&self.shared.lines).len();
+        while locked(&self.shared.present).1.is_some()
+            && self.shared.read.load(Ordering::Relaxed) < count
+            && begun.elapsed() < DRAIN_TIMEOUT
         {
             std::thread::sleep(Duration::from_millis(20));
         }
@@ -142,14 +141,14 @@ impl Live {
 }
 
 /// Ends the run when its page is closed: nobody would see what the programs do.
-async fn end_when_alone(desk: Arc<Desk>) {
+async fn end_when_closed(shared: Arc<Shared>) {
     loop {
         sleep(Duration::from_secs(1)).await;
-        let (pages, last) = *held(&desk.present);
-        if pages == 0 && last.is_some_and(|last| last.elapsed() > GONE) {
+        let (pages, last) = *locked(&shared.present);
+        if pages == 0 && last.is_some_and(|last| last.elapsed() > CLOSED_TIMEOUT) {
             let order = Order::new(Deed::End);
             // Nobody takes orders when the run is over.
-            let _ = desk.orders.send(Asked { order, answer: Box::new(|_| {}) });
+            let _ = shared.orders.send(Asked { order, answer: Box::new(|_| {}) });
             return;
         }
     }
@@ -165,11 +164,11 @@ fn plain(status: StatusCode, text: impl Into<Body>) -> Response<Body> {
     response.body(text.into()).unwrap_or_default()
 }
 
-async fn answer(State(desk): State<Arc<Desk>>, request: Request) -> Response<Body> {
+async fn answer(State(shared): State<Arc<Shared>>, request: Request) -> Response<Body> {
     let Some(path) = request.uri().path().strip_prefix("/live/") else {
-        return file(desk.site, &request);
+        return file(shared.site, &request);
     };
-    if !desk.knows(request.headers()) {
+    if !shared.is_authorised(request.headers()) {
         return plain(
             StatusCode::FORBIDDEN,
             "Only the page that the command opened is answered.\n",
@@ -177,33 +176,35 @@ async fn answer(State(desk): State<Arc<Desk>>, request: Request) -> Response<Bod
     }
     let from = path.strip_prefix("events/").and_then(|from| from.parse().ok());
     match (request.method(), from) {
-        (&Method::GET, Some(from)) => desk.news(from).await,
-        (&Method::POST, None) if path == "orders" => desk.obey(request.into_body()).await,
+        (&Method::GET, Some(from)) => shared.events(from).await,
+        (&Method::POST, None) if path == "orders" => {
+            shared.forward_order(request.into_body()).await
+        }
         _ => plain(StatusCode::NOT_FOUND, "There is no such thing.\n"),
     }
 }
 
-/// A page that waits for news; it is gone when its request is.
-struct Presence<'a>(&'a Desk);
+/// Counts a long poll until its request is dropped.
+struct Presence<'a>(&'a Shared);
 
 impl<'a> Presence<'a> {
-    fn new(desk: &'a Desk) -> Self {
-        let mut present = held(&desk.present);
+    fn new(shared: &'a Shared) -> Self {
+        let mut present = locked(&shared.present);
         *present = (present.0 + 1, Some(Instant::now()));
-        Presence(desk)
+        Presence(shared)
     }
 }
 
 impl Drop for Presence<'_> {
     fn drop(&mut self) {
-        let mut present = held(&self.0.present);
+        let mut present = locked(&self.0.present);
         *present = (present.0.saturating_sub(1), Some(Instant::now()));
     }
 }
 
-impl Desk {
+impl Shared {
     /// True if a request comes from the page that the command opened, and from no other in the browser.
-    fn knows(&self, headers: &HeaderMap) -> bool {
+    fn is_authorised(&self, headers: &HeaderMap) -> bool {
         let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
         let host = text("host").unwrap_or_default();
         let is_own = text("origin").is_none_or(|origin| origin == format!("http://{host}"));
@@ -211,13 +212,13 @@ impl Desk {
     }
 
     /// The lines from this one on, as soon as there are any.
-    async fn news(&self, from: usize) -> Response<Body> {
+    async fn events(&self, from: usize) -> Response<Body> {
         let _presence = Presence::new(self);
         self.read.fetch_max(from, Ordering::Relaxed);
         let mut count = self.count.subscribe();
-        // Nothing new is an answer, too: the page asks again.
-        let _ = timeout(PATIENCE, count.wait_for(|count| *count > from)).await;
-        let lines = held(&self.lines);
+        // After an empty response the page polls again.
+        let _ = timeout(POLL_TIMEOUT, count.wait_for(|count| *count > from)).await;
+        let lines = locked(&self.lines);
         let mut text = String::new();
         for line in lines.get(from..).unwrap_or_default() {
             if text.len() + line.len() > ANSWER_BYTES_MAX && !text.is_empty() {
@@ -229,8 +230,8 @@ impl Desk {
         plain(StatusCode::OK, text)
     }
 
-    /// Hands an order to the run, and tells what became of it.
-    async fn obey(&self, body: Body) -> Response<Body> {
+    /// Hands an order to the run, and returns the result.
+    async fn forward_order(&self, body: Body) -> Response<Body> {
         let Ok(bytes) = to_bytes(body, ORDER_BYTES_MAX).await else {
             return plain(StatusCode::PAYLOAD_TOO_LARGE, "An order has at most 5 MB.\n");
         };
@@ -242,10 +243,10 @@ impl Desk {
             }
         };
         let (sender, answer) = oneshot::channel();
-        // Whoever asked may be gone when the answer comes.
-        let tell = |said| drop(sender.send(said));
+        // The page may be closed when the answer comes.
+        let reply = |result| drop(sender.send(result));
         // An order that nobody takes drops its sender, and so answers itself.
-        let _ = self.orders.send(Asked { order, answer: Box::new(tell) });
+        let _ = self.orders.send(Asked { order, answer: Box::new(reply) });
         match answer.await {
             Ok(Ok(())) => plain(StatusCode::OK, ""),
             Ok(Err(why)) => plain(StatusCode::BAD_REQUEST, why),

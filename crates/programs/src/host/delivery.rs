@@ -145,7 +145,7 @@ impl Host<'_> {
         Ok(())
     }
 
-    /// Tells of an answer that only Maelstrom refuses: as a mistake where its rules count, else as an oddity.
+    /// Checks an answer by Maelstrom's stricter rules.
     fn look_as_maelstrom(&mut self, node: usize, operation: usize) -> Result<(), Stop> {
         let asked = &self.clients.operations[operation];
         if asked.kind() == "init" {
@@ -157,6 +157,15 @@ impl Host<'_> {
                 sentence!("topology-refused", "{node} refused `topology`; expected `topology_ok`")
             }),
         };
+        self.refuse_as_maelstrom(node, refused)
+    }
+
+    /// Reports a message that only Maelstrom refuses: as a mistake where its rules count, else as an oddity.
+    pub(super) fn refuse_as_maelstrom(
+        &mut self,
+        node: usize,
+        refused: Option<Sentence>,
+    ) -> Result<(), Stop> {
         match refused {
             Some(what) if self.options.is_maelstrom => return Err(self.fault(node, what)),
             Some(what) => {

@@ -3,12 +3,14 @@
 use std::collections::VecDeque;
 
 use serde_json::{Value, json};
+use stdx::conclusion::{Conclusion, Findings};
 
 use super::play::STEP_PATIENCE;
 use super::{Clock, Host, Stop, operator};
 use crate::faults::Fault;
 use crate::message::Name;
 use crate::sentence::{Sentence, sentence};
+use crate::steps::Step;
 use crate::trace::{Event, Kind, NOTE};
 use crate::workload::{Ends, Judgement, Operation, Outcome, Workload, available};
 
@@ -215,6 +217,15 @@ impl Host<'_> {
                 }
             }));
         }
+        let mut steps = self.settings.steps.iter().flat_map(|line| &line.steps);
+        if steps.any(|step| matches!(step, Step::Partition(_) | Step::Cut(..)))
+            && !self.injected.contains(&Fault::Partition)
+        {
+            judgement.doubt(Some(sentence!(
+                "no-cut",
+                "the partitions in the steps separate no two nodes."
+            )));
+        }
         // A program may need no message there, so this is no reason for doubt.
         if self.injected.contains(&Fault::Partition) && self.lost_by_cut == 0 {
             judgement.notes.push(sentence!(
@@ -226,14 +237,17 @@ impl Host<'_> {
             let count = self.between;
             judgement.doubt(Some(sentence!(
                 "no-loss",
-                "--loss was asked for, but none of the {count} messages between nodes was lost.",
+                "--loss was asked for, but no message between nodes was lost ({count} sent).",
                 count
             )));
         }
     }
 
-    /// Records how it ended; the notes in English.
-    pub(super) fn tell_end(&mut self, played: &Result<Judgement, Stop>) -> Vec<String> {
+    /// Records the verdict, and returns it with the notes in English.
+    pub(super) fn conclude(
+        &mut self,
+        played: &Result<Judgement, Stop>,
+    ) -> (Conclusion, Vec<String>) {
         let stop = |text: &String| {
             self.stops.iter().find(|stop| stop.sentences[0].text() == *text).cloned()
         };
@@ -243,17 +257,23 @@ impl Host<'_> {
             Err(Stop::Limit(why)) => stop(why),
             // A replay interrupts the run before it, which has not ended by that.
             Err(Stop::Interrupted) if !(self.is_stopped)() => None,
-            Err(Stop::Interrupted | Stop::Input(_)) => {
-                Some(Judgement::new(None, sentence!("stopped", "stopped before the end")))
-            }
+            Err(Stop::Interrupted | Stop::Input(_)) => Some(Judgement::new(
+                None,
+                sentence!("stopped", "the run was stopped before its end"),
+            )),
         };
-        let Some(Judgement { holds, sentences, notes }) = judgement else { return Vec::new() };
+        let Some(Judgement { holds, sentences, notes }) = judgement else {
+            return (Findings::default().conclude(), Vec::new());
+        };
+        let mut events = Vec::new();
         for (sentences, why) in [(&sentences, None), (&notes, Some(NOTE.to_owned()))] {
             for sentence in sentences {
                 let event = Event { holds, why: why.clone(), ..self.event(Kind::Verdict) };
-                self.record(sentence.said_by(event));
+                events.push(sentence.said_by(event));
             }
         }
-        notes.iter().map(Sentence::text).collect()
+        let conclusion = traces::conclude(&events);
+        events.into_iter().for_each(|event| self.record(event));
+        (conclusion, notes.iter().map(Sentence::text).collect())
     }
 }

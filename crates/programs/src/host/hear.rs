@@ -5,13 +5,11 @@ use std::time::{Duration, Instant};
 use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use serde_json::Value;
 
-use super::delivery::Oddity;
 use super::network::Due;
 use super::process::{Output, Process};
-use super::{CLOCK, Clock, Host, LAST_LINES, LOOK_EVERY, PATIENCE, Stop, is_client};
+use super::{CLOCK, Clock, Host, LAST_LINES, LOOK_EVERY, PATIENCE, Stop};
 use crate::message::{Body, Message, shortened};
 use crate::sentence::sentence;
-use crate::services::SERVICES;
 use crate::trace::{Event, Kind};
 
 /// The most lines of a program that are kept until its turn ends.
@@ -157,38 +155,11 @@ impl Host<'_> {
                 sentence!("no-message", "{node} {what}", what, line = shortened(&line)),
             )
         })?;
-        let (kind, name) = (message.body.kind(), self.nodes[node].name.clone());
         if &*message.dest == CLOCK && matches!(self.clock, Clock::Host(_)) {
             return self.plan_wake(node, &message);
         }
-        if message.src != name {
-            let (src, body) = (&message.src, shortened(message.body.text()));
-            self.remark(
-                node,
-                Oddity::OtherName,
-                &format!("speaks under the name of {src}: {body}"),
-            );
-        }
-        let is_known = is_client(&message.dest)
-            || SERVICES.contains(&&*message.dest)
-            || self.nodes.iter().any(|node| node.name == message.dest);
-        if !is_known {
-            let nodes = match self.options.names.as_slice() {
-                [first, .., last] => format!("{first} to {last}"),
-                _ => name.to_string(),
-            };
-            let what = sentence!(
-                "no-address",
-                "{node} sent `{kind}` to “{to}”, which there is not; expected {nodes}, a client such as c1, \
-                 or {services}",
-                kind,
-                nodes,
-                to = message.dest,
-                services = SERVICES.join(", ")
-            );
-            return Err(self.fault(node, what));
-        }
-        self.say(name, message)
+        self.check_envelope(node, &line, &message)?;
+        self.say(self.nodes[node].name.clone(), message)
     }
 
     pub(super) fn hear_log(&mut self, node: usize, mut line: String) {

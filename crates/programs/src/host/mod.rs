@@ -5,6 +5,7 @@
 
 mod clients;
 mod delivery;
+mod envelope;
 mod finish;
 mod hear;
 mod live;
@@ -202,7 +203,7 @@ fn led(
         Err(stop) => return Run::unbegun(stop),
     };
     let played = lead(&mut host).and_then(|()| host.finish());
-    let notes = host.tell_end(&played);
+    let (conclusion, notes) = host.conclude(&played);
     host.clients.operations.retain(Operation::is_of_workload);
     let report = Report {
         verdict: played.as_ref().ok().map(Judgement::verdict),
@@ -214,7 +215,7 @@ fn led(
         duration: host.time(),
         operations: std::mem::take(&mut host.clients.operations),
     };
-    Run { report, notes, faults: host.injected.len(), lost: host.lost }
+    Run { report, conclusion, notes, faults: host.injected.len(), lost: host.lost }
 }
 
 /// The host's own client at a node, which sends `init`, `topology` and the last requests. Each node has one,

@@ -278,15 +278,16 @@ pub(super) struct Keeper {
     shell: Child,
 }
 
-/// The last line names the groups that live, and the argument is the folder of the run.
-const KEEP: &str = "while read -r line; do groups=$line; done; \
-    for group in $groups; do kill -s KILL -- \"-$group\" 2>/dev/null; done; rm -rf -- \"$0\"";
+/// The last line names the groups that live, and `RUN_FOLDER` is the folder of the run.
+const KEEP: &str = "trap '' HUP INT TERM; while read -r line; do groups=$line; done; \
+    for group in $groups; do kill -s KILL -- \"-$group\" 2>/dev/null; done; rm -rf -- \"$RUN_FOLDER\"";
 
 impl Keeper {
     /// Starts it for a run whose folder goes with it.
     pub(super) fn start(folder: &Path) -> io::Result<Self> {
         let mut shell = Command::new("/bin/sh");
-        shell.args(["-c", KEEP]).arg(folder);
+        // As an argument, the folder's name would make `pkill -f consensus-playground` kill the shell too.
+        shell.args(["-c", KEEP]).env("RUN_FOLDER", folder);
         shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
         Ok(Keeper { shell: shell.process_group(0).spawn()? })
     }

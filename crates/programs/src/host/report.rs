@@ -1,5 +1,7 @@
 //! The result of a run.
 
+use stdx::conclusion::{Conclusion, Findings};
+
 use crate::message::Name;
 use crate::workload::{Operation, Verdict};
 
@@ -51,6 +53,7 @@ pub struct Report {
 /// The result of a run, with what the released `Report` has no fields for.
 pub(crate) struct Run {
     pub report: Report,
+    pub conclusion: Conclusion,
     /// What was not checked, and hints.
     pub notes: Vec<String>,
     /// The number of partitions, crashes and pauses.
@@ -72,6 +75,12 @@ impl Run {
             late: 0,
             duration: 0,
         };
-        Run { report, notes: Vec::new(), faults: 0, lost: 0 }
+        Run {
+            report,
+            conclusion: Findings::default().conclude(),
+            notes: Vec::new(),
+            faults: 0,
+            lost: 0,
+        }
     }
 }

@@ -162,8 +162,8 @@ pub(super) fn set(workload: Workload, operations: &[Operation]) -> Judgement {
     let latencies = StableLatencies::among(&elements);
     let passed = sentence!(
         "spread",
-        "all {nodes} nodes hold all {count} acknowledged values; reads found each within {median} ms \
-         (median), {most} ms (most)",
+        "{nodes|the node holds|all # nodes hold} {count|the acknowledged value|all # acknowledged values}; \
+         reads found each within {median} ms (median), {most} ms (most)",
         nodes = held.len(),
         count = elements.values().filter(|element| element.acknowledged.is_some()).count(),
         median = latencies.quantile(0.5).unwrap_or_default(),
@@ -243,7 +243,7 @@ pub(super) fn counter(operations: &[Operation]) -> Judgement {
     };
     let passed = sentence!(
         "summed",
-        "all {nodes} nodes know the sum of {count} additions, {sum}",
+        "{nodes|the node knows|all # nodes know} the sum of {count|1 addition|# additions}, {sum}",
         nodes = reads.len(),
         count = adds().filter(|one| one.answer().is_some()).count(),
         sum

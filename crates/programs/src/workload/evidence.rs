@@ -47,14 +47,14 @@ pub(crate) fn available(operations: &[Operation], part: f64) -> Option<Sentence>
     let sentence = match first.outcome {
         Outcome::Failed(code) => sentence!(
             "unavailable-refused",
-            "{count} of {all} requests did not succeed; the first, {kind} of {client} to {node} at {at} ms, \
-             was refused with error {code}.",
+            "{count} of {all|1 request|# requests} did not succeed; the first, {kind} of {client} to \
+             {node} at {at} ms, was refused with error {code}.",
             code
         ),
         _ => sentence!(
             "unavailable-silent",
-            "{count} of {all} requests did not succeed; the first, {kind} of {client} to {node} at {at} ms, \
-             was not answered."
+            "{count} of {all|1 request|# requests} did not succeed; the first, {kind} of {client} to \
+             {node} at {at} ms, was not answered."
         ),
     };
     Some(first.named_in(sentence).with("count", &count).with("all", &all))

@@ -245,12 +245,17 @@ fn culprits(violation: &Violation, history: &History, operations: &[Operation]) 
 fn judgement(found: Found, model: &str, count: usize) -> Judgement {
     let holds = found.holds();
     let sentence = match found {
-        Found::Holds(_) => sentence!("consistent", "{count} operations are {model}"),
+        Found::Holds(_) => {
+            sentence!("consistent", "{count|1 operation is|# operations are} {model}")
+        }
         Found::Violated(violation) => {
             explained(sentence!("inconsistent", "not {model}: {why}"), &violation.explanation)
         }
         Found::GaveUp(why) | Found::NotApplicable(why) => explained(
-            sentence!("unclear", "undecided whether {count} operations are {model}: {why}."),
+            sentence!(
+                "unclear",
+                "it is unknown whether {count|1 operation is|# operations are} {model}: {why}."
+            ),
             why,
         ),
     };

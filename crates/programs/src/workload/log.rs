@@ -218,7 +218,8 @@ pub(super) fn judge(operations: &[Operation]) -> Judgement {
     wrong.extend(unseen.first().map(|entry| {
         entry.named_in(sentence!(
             "unseen",
-            "{count} of {all} acknowledged messages were never seen by a poll; the first is {message}, \
+            "{count} of {all|1 acknowledged message|# acknowledged messages} {count|was|were} never seen \
+             by a poll; the first is {message}, \
              which {client} sent to {key} at {at} ms and {node} gave the offset {offset}.",
             count = unseen.len(),
             all
@@ -227,7 +228,7 @@ pub(super) fn judge(operations: &[Operation]) -> Judgement {
     let count = operations.iter().filter(|one| one.kind() == "poll" && one.answer().is_some());
     let held = sentence!(
         "polled",
-        "{count} polls found all {all} acknowledged messages, in order",
+        "{count|1 poll|# polls} found {all|the acknowledged message|all # acknowledged messages}, in order",
         count = count.count(),
         all
     );

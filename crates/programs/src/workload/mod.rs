@@ -217,7 +217,7 @@ impl Workload {
     /// That no consistency model speaks of this workload.
     pub fn history(self, operations: &[Operation]) -> Result<String, String> {
         judged::written(self, operations).ok_or_else(|| {
-            format!("--history: {} has no history that `history` checks", self.name())
+            format!("--history: {} writes no history; use --record instead", self.name())
         })
     }
 

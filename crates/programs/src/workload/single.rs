@@ -28,7 +28,11 @@ pub(super) fn echo(operations: &[Operation]) -> Judgement {
         Some(one.named_in(sentence).with("asked", &shortened(&one.request["echo"].to_string())))
     };
     let count = operations.len();
-    let held = sentence!("echoed", "all {count} answers repeat their requests", count);
+    let held = sentence!(
+        "echoed",
+        "{count|the only answer repeats its request|all # answers repeat their requests}",
+        count
+    );
     Judgement::of(operations.iter().filter_map(wrong).collect(), held)
 }
 

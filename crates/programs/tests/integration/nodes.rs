@@ -190,7 +190,11 @@ fn what_no_node_may_do_is_told_at_once() {
             "prints",
             "n0 wrote a line that is no JSON: “got a message”; standard output is for messages",
         ),
-        ("strays", "n0 sent `echo` to “n7”, which there is not; expected n0, a client such as c1"),
+        (
+            "strays",
+            "n0 sent `echo` to “n7”, which does not exist; expected n0, a client such as c1",
+        ),
+        ("forges", "n0 sent `echo_ok` with the `src` “n1”; expected “n0”"),
         ("mistypes", "n0 answered `echo` with `echo`; expected `echo_ok` or `error`"),
         ("omits", "n0 answered `echo` without `echo`"),
     ] {
@@ -220,6 +224,7 @@ fn what_is_strange_is_remarked() {
         command.push(what.into());
         let mut remarks = Vec::new();
         let settings = Settings {
+            nodes: 2,
             patience_ms: 50,
             recovery_ms: 0,
             duration_ms: 300,

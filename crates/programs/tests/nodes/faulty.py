@@ -29,6 +29,10 @@ for line in sys.stdin:
         say(me, client, **answer)
     elif what == "forges":
         say("n1", client, **answer, echo=body["echo"])
+    elif "=" in what:
+        field, value = what.split("=")
+        envelope = {"src": me, "dest": client, field: json.loads(value)}
+        print(json.dumps({**envelope, "body": {**answer, "echo": body["echo"]}}), flush=True)
     elif what == "mutters":
         say(me, client, type="echo_ok", echo=body["echo"])
     elif what == "lags":

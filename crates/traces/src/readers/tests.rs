@@ -14,7 +14,11 @@ fn told(text: &str, expression: Option<&str>) -> Vec<String> {
     picture::lines(&trace, 0.0..=f64::INFINITY, &mut |line| lines.push(line[12..].to_owned()));
     lines
         .iter()
-        .filter(|line| line.starts_with([' ', '=']))
+        .filter(|line| {
+            [" ", "holds:", "violated:", "inconclusive:", "note:"]
+                .iter()
+                .any(|start| line.starts_with(start))
+        })
         .map(|line| line.trim().into())
         .collect()
 }
@@ -42,7 +46,7 @@ fn etcd_messages_are_matched_though_clocks_differ() {
     assert_eq!(lines[..2], ["arrives: 1 -> 2 MsgVote", lost]);
     assert!(lines[2].contains("violates none of the five properties"), "{lines:?}");
     text += &etcd(5.0, "BecomeLeader", "3", "StateLeader", None);
-    let broken = "= FAILED Election Safety is violated on line 6: nodes 1 and 3 both lead term 2.";
+    let broken = "violated: Election Safety is violated on line 6: nodes 1 and 3 both lead term 2.";
     assert_eq!(told(&text, None)[2], broken);
     let error = read(&text.replace("\"log\":0,", ""), None).unwrap_err();
     assert!(error.starts_with("line 2: expected an event of etcd/raft: missing field `log`"));
@@ -81,12 +85,12 @@ fn ccf_is_read_with_old_and_new_names() {
     for step in [&old as &dyn Fn(&str, &str) -> Value, &new] {
         let lines = steps.map(|(function, id)| json!({ "msg": step(function, id) }).to_string());
         let broken =
-            "= FAILED Election Safety is violated on line 4: nodes 0 and 1 both lead term 3.";
+            "violated: Election Safety is violated on line 4: nodes 0 and 1 both lead term 3.";
         assert_eq!(told(&lines.join("\n"), None), ["arrives: 0 -> 1 request_vote", broken]);
         assert!(
-            told(&lines[..3].join("\n"), None)[1].starts_with("= held: No term has two leaders")
+            told(&lines[..3].join("\n"), None)[1].starts_with("holds: No term has two leaders")
         );
-        assert!(told(&lines[..2].join("\n"), None)[1].starts_with("= not decided: No node leads"));
+        assert!(told(&lines[..2].join("\n"), None)[1].starts_with("inconclusive: No node leads"));
     }
 }
 
@@ -132,7 +136,7 @@ fn wrong_logs_are_told_with_their_line() {
 #[test]
 fn a_trace_without_a_leader_is_no_pass() {
     let text = etcd(1.0, "BecomeFollower", "1", "StateFollower", None);
-    assert!(told(&text, None)[0].starts_with("= not decided: No node leads"));
+    assert!(told(&text, None)[0].starts_with("inconclusive: No node leads"));
 }
 
 #[test]

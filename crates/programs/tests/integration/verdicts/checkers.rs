@@ -104,7 +104,8 @@ fn a_counter_may_be_stale_but_makes_nothing_up() {
     for (value, holds) in [(-2, false), (-1, true), (0, true), (3, true), (4, false)] {
         let adds = [add(3, json!({})), add(-1, Value::Null), add(5, json!(11))];
         let all = [&adds[..], &[read("n1", value), read("n1!", 3)]].concat();
-        let words = if holds { "know the sum" } else { "the additions make only -1 to 3" };
+        let words =
+            if holds { "knows the sum of 1 addition," } else { "the additions make only -1 to 3" };
         judged(Workload::PnCounter, all.into(), Some(holds), words);
     }
 }
@@ -116,8 +117,8 @@ fn a_log_holds_what_was_sent_once_and_in_order() {
     let at = |offset: u64| json!({ "offset": offset });
     for (second, found, holds, words) in [
         (at(9), json!([[5, 1], [9, 2]]), Some(true), "found all 2 acknowledged"),
-        (Value::Null, json!([[5, 1], [9, 2]]), Some(true), "found all 1 acknowledged"),
-        (at(9), json!([[5, 1]]), Some(false), "1 of 2 acknowledged messages were never seen"),
+        (Value::Null, json!([[5, 1], [9, 2]]), Some(true), "1 poll found the acknowledged"),
+        (at(9), json!([[5, 1]]), Some(false), "1 of 2 acknowledged messages was never seen"),
         (at(9), Value::Null, Some(false), "2 of 2 acknowledged messages were never seen"),
         (at(9), json!([[9, 2]]), Some(false), "found 9, but not 5, which holds 1"),
         (at(5), json!([[5, 1]]), Some(false), "offset 5 of k holds 1 for c1 and 2 for c1"),

@@ -3,6 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use programs::command::Ending::{Failed, Held};
+use programs::message::Body;
+use programs::services::{SERVICES, Services};
+use serde_json::json;
 
 use super::{command, ends, objects, recorded};
 
@@ -114,4 +117,38 @@ fn an_argument_without_effect_is_named() {
     let printed = ends(Failed, "test -w echo --bin false --key-count 3 –-nemesis partition", "");
     assert!(printed.contains("--key-count has no effect on echo"), "{printed}");
     assert!(printed.contains("“–-nemesis” begins with a dash"), "{printed}");
+}
+
+#[test]
+fn the_envelope_is_validated() {
+    for (field, in_test, in_nodes, words) in [
+        (r#"src="""#, Failed, Failed, "with the `src` “”"),
+        (r#"src="c77""#, Failed, Failed, "with the `src` “c77”"),
+        ("src=0", Failed, Failed, "no message"),
+        (r#"dest="""#, Failed, Failed, "which does not exist"),
+        (r#"id="a""#, Failed, Held, "an integer `id`"),
+        ("more=1", Failed, Held, "`more` “1” beside its body"),
+        ("id=7", Held, Held, "The only answer"),
+    ] {
+        let (options, program) =
+            ("-w echo --nodes 1 --rate 0 --time-limit 0", format!("faulty.py {field}"));
+        ends(in_test, &test(options, &program), words);
+        ends(in_nodes, &format!("nodes {options} -- {program}"), words);
+    }
+}
+
+#[test]
+fn a_number_after_nodes_is_the_size_of_the_cluster() {
+    assert_eq!(objects(&ends(Failed, "test --nodes 3 --json --bin false", ""))[0]["nodes"], 3);
+}
+
+#[test]
+fn services_return_any_message_id() {
+    for id in [json!("n1-7"), json!(-1), json!([1, 2]), json!(7)] {
+        let request = Body::new(json!({ "type": "read", "key": 1, "msg_id": id }));
+        for service in SERVICES {
+            let answer = Services::new(1).answer(service, &"n1".into(), &request);
+            assert_eq!(answer.field("in_reply_to"), &id);
+        }
+    }
 }

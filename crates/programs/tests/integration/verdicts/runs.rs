@@ -32,7 +32,7 @@ fn wrong_programs_fail() {
         ("lin-kv", "text-code", "expected a number such as 11"),
         ("echo", "drops-half", "and got no answer"),
         (weakest, "zero-for-missing", "c1 read 0 from key "),
-        ("txn-rw-register", "keeps-nothing", "it involves the transaction of c1 at n0 at "),
+        ("txn-rw-register", "keeps-nothing", "It involves the transaction of c1 at n0 at "),
         (weakest, "misses-own", "misses its own write: it wrote "),
         ("lin-kv --node-count 3 --availability 0.5", "leader-only", "did not succeed"),
     ] {
@@ -45,26 +45,26 @@ fn a_run_that_shows_nothing_is_no_pass() {
     for (workload, kind) in
         [("broadcast", "broadcast"), ("g-counter", "add"), ("lin-kv", "write"), ("kafka", "send")]
     {
-        ends(Undecided, &case(workload, "never-acknowledges"), &format!("no `{kind}` succeeded"));
+        ends(Undecided, &case(workload, "never-acknowledges"), &format!("No `{kind}` succeeded"));
     }
     for (options, name, words) in [
-        ("lin-kv", "never-swaps", "no `cas` succeeded"),
-        ("g-set --rate 0", "right", "no `add` was sent"),
+        ("lin-kv", "never-swaps", "No `cas` succeeded"),
+        ("g-set --rate 0", "right", "No `add` was sent"),
         (
             "txn-rw-register --consistency-models read-committed",
             "keeps-nothing",
-            "no transaction read",
+            "No transaction read",
         ),
-        ("g-set --nemesis partition", "right", "there was no partition: it takes two nodes"),
-        ("echo --nemesis partition", "right", "there was no partition: it takes two nodes"),
-        ("g-set --node-count 2 --loss 0.01", "right", "none of the "),
+        ("g-set --nemesis partition", "right", "There was no partition: it takes two nodes"),
+        ("echo --nemesis partition", "right", "There was no partition: it takes two nodes"),
+        ("g-set --node-count 2 --loss 0.01", "right", "no message between nodes was lost"),
         ("echo --nemesis kill --play /dev/null", "right", "the run had no such fault"),
-        ("lin-kv --seeds 1..1", "never-swaps", "seed 1: no `cas` succeeded"),
+        ("lin-kv --seeds 1..1", "never-swaps", "seed 1: No `cas` succeeded"),
     ] {
         ends(Undecided, &case(options, name), words);
     }
     let silent = "nodes -w echo --node-count 2 --loss 50 --time-limit 1 -- plain.py wordy";
-    ends(Undecided, silent, "none of the 0 messages");
+    ends(Undecided, silent, "was lost (0 sent)");
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn right_programs_pass() {
         ("lin-kv", "no-code", "operations are linearizable"),
         ("kafka --rate 400", "short-lines", "acknowledged messages, in order"),
         ("echo --nemesis pause,kill --rate 100", "right", "that a fault left without an answer"),
-        ("echo --consistency-models causal", "right", "--consistency-models has no effect on echo"),
+        ("echo --consistency-models causal", "right", "--consistency-model has no effect on echo"),
     ] {
         ends(Held, &case(options, name), words);
     }
@@ -91,7 +91,7 @@ fn a_fault_happens_though_its_interval_is_as_long_as_the_run() {
 #[test]
 fn later_requests_do_not_repair_what_the_last_fault_lost() {
     let options = "g-set --node-count 3 --rate 100";
-    ends(Held, &case(options, "tells-once"), "all 3 nodes hold all");
+    ends(Held, &case(options, "tells-once"), "All 3 nodes hold all");
     let cut = case(&format!("{options} --nemesis partition"), "tells-once");
     assert!(ends(Failed, &cut, "never heard of").contains("at 2000 heal"));
 }
@@ -146,7 +146,7 @@ fn nodes_start_together_and_talk_before_they_are_ready() {
     ends(
         Held,
         "nodes -w echo --node-count 2 --play TMP/all-crash.txt -- plain.py talks",
-        "all 2 answers",
+        "All 2 answers",
     );
 }
 
@@ -174,10 +174,10 @@ fn a_long_line_of_a_log_is_cut() {
 fn a_recording_ends_as_its_run_did() {
     let options = "txn-rw-register --consistency-models read-committed --record TMP/ends.jsonl";
     for (ending, name, words) in [
-        (Held, "right", "= held: "),
-        (Failed, "zero-for-missing", "= FAILED c1 read 0"),
-        (Failed, "empty-transaction", "= FAILED n0 answered"),
-        (Undecided, "keeps-nothing", "= not decided: no transaction read"),
+        (Held, "right", "holds: "),
+        (Failed, "zero-for-missing", "violated: c1 read 0"),
+        (Failed, "empty-transaction", "violated: n0 answered"),
+        (Undecided, "keeps-nothing", "inconclusive: No transaction read"),
     ] {
         ends(ending, &case(options, name), words);
         ends(ending, "trace TMP/ends.jsonl", words);

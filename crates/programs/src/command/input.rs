@@ -1,0 +1,83 @@
+//! The text files that the commands read, and the positions of errors in them.
+
+use std::path::Path;
+
+use files::{Diagnostic, Input, Kind};
+use stdx::text_file;
+
+use crate::steps::TEXT_BYTES_MAX;
+
+const RECORDING_BYTES_MAX: u64 = 2 << 30;
+
+/// A decoded input.
+pub(crate) struct Text {
+    pub name: String,
+    pub content: String,
+    kind: Kind,
+}
+
+impl Text {
+    /// Reads steps or names. `what` names the file in the error about its size.
+    pub(crate) fn read(path: &Path, what: &str) -> Result<Self, Diagnostic> {
+        let input = Input::open(path)?;
+        let (name, kind) = (input.name().to_owned(), input.kind());
+        Ok(Text { name, kind, content: input.text(TEXT_BYTES_MAX, what)? })
+    }
+
+    /// Reads a recording, which an interruption may have cut off within a character.
+    pub(crate) fn read_recording(path: &Path) -> Result<Self, Diagnostic> {
+        let input = Input::open(path)?;
+        let (name, kind) = (input.name().to_owned(), input.kind());
+        let mut bytes = input.bytes(RECORDING_BYTES_MAX + 1)?;
+        if bytes.len() as u64 > RECORDING_BYTES_MAX {
+            return Err(format!(
+                "{name}: a recording has at most {} GB",
+                RECORDING_BYTES_MAX >> 30
+            )
+            .into());
+        }
+        if let Some(error) = str::from_utf8(&bytes).err().filter(|it| it.error_len().is_none()) {
+            bytes.truncate(error.valid_up_to());
+        }
+        let text = Text { name, kind, content: String::new() };
+        match text_file::decode(bytes) {
+            Ok(content) => Ok(Text { content: text_file::plain(&content).to_string(), ..text }),
+            Err(line) => Err(text
+                .wrong_kind(Kind::Recording.description())
+                .unwrap_or_else(|| format!("{}:{line}: expected UTF-8 text", text.name).into())),
+        }
+    }
+
+    /// The error for a file that could not be parsed, if another command reads its kind.
+    pub(crate) fn wrong_kind(&self, expected: &str) -> Option<Diagnostic> {
+        let has_protocol = || self.content.lines().any(|line| line.starts_with("protocol "));
+        let command = match self.kind {
+            // Steps have the syntax of a scenario.
+            Kind::Scenario if !has_protocol() => return None,
+            Kind::Scenario | Kind::Link | Kind::Export | Kind::Replay | Kind::Module => "run",
+            Kind::Source | Kind::Task | Kind::Chapter => "check",
+            Kind::History | Kind::ForeignHistory => "history",
+            Kind::Recording | Kind::ForeignRecording
+                if expected != Kind::Recording.description() =>
+            {
+                "trace"
+            }
+            _ => return None,
+        };
+        let (name, found) = (&self.name, self.kind.description());
+        let advice = format!("try `consensus-playground {command} {name}`");
+        Some(format!("{name}: expected {expected}, found {found}; {advice}").into())
+    }
+
+    /// Places an error of the released parsers, which give the position only in words.
+    pub(crate) fn locate(&self, error: &str) -> Diagnostic {
+        let located = || {
+            let (position, message) = error.strip_prefix("line ")?.split_once(": ")?;
+            let (line, column) = position.split_once(", column ").unwrap_or((position, "0"));
+            let (message, column) = message.rsplit_once(" at column ").unwrap_or((message, column));
+            let (line, column) = (line.parse().ok()?, column.parse().ok()?);
+            Some(Diagnostic::new(message).at(&self.name, &self.content, line, column))
+        };
+        located().unwrap_or_else(|| format!("{}: {error}", self.name).into())
+    }
+}

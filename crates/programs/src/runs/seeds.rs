@@ -1,0 +1,178 @@
+//! `--seeds`: one run after another until a seed fails, and the shortening of that run.
+
+use std::time::{Duration, Instant};
+
+use files::Diagnostic;
+use serde_json::json;
+use stdx::conclusion::{Conclusion, Findings, INTERRUPTED};
+use stdx::wording::counted;
+
+use super::summary::{Summary, print_details, with_conclusion};
+use crate::command::{Console, Plan};
+use crate::host::{self, Stop};
+use crate::settings::Settings;
+use crate::trace::Event;
+
+/// The time for which a failing run is made shorter.
+const SHORTENING: Duration = Duration::from_secs(60);
+
+fn range(text: &str) -> Result<std::ops::RangeInclusive<u64>, String> {
+    let (first, last) = text.split_once("..").unwrap_or((text, text));
+    match (first.parse::<u64>(), last.trim_start_matches('=').parse::<u64>()) {
+        (Ok(first), Ok(last)) if first <= last => Ok(first..=last),
+        _ => Err(format!("--seeds: expected a range such as 1..200, found “{text}”")),
+    }
+}
+
+fn run_silently(
+    plan: &Plan,
+    settings: &Settings,
+    activity: &str,
+    console: &mut Console<'_>,
+) -> Result<Summary, Diagnostic> {
+    let mut progress = |_: &Event| (console.progress)(activity);
+    Summary::of(
+        host::run_with(settings, &plan.options, None, &mut progress, console.is_stopped),
+        plan,
+    )
+}
+
+pub(super) fn search(
+    mut plan: Plan,
+    seeds: &str,
+    console: &mut Console<'_>,
+) -> Result<Conclusion, Diagnostic> {
+    let (mut count, mut undecided, mut faults) = (0_u64, 0_u64, 0);
+    let (mut findings, mut gaps, mut notes) = (Findings::default(), Vec::new(), Vec::new());
+    for seed in range(seeds)? {
+        plan.settings.seed = seed;
+        plan.arguments.add_faults(&mut plan.settings)?;
+        let found =
+            run_silently(&plan, &plan.settings, &format!("seed {seed} of {seeds}"), console)?;
+        let conclusion = &found.run.conclusion;
+        if conclusion.is_violated() {
+            return report_failure(plan, found, console);
+        }
+        if found.run.report.stop == Some(Stop::Interrupted) {
+            findings.gap(INTERRUPTED, format!("The search was stopped in seed {seed} of {seeds}."));
+            break;
+        }
+        if !conclusion.holds() && gaps.is_empty() {
+            let reasons = conclusion.reasons().iter();
+            gaps.extend(reasons.map(|it| (it.kind.clone(), format!("seed {seed}: {}", it.text))));
+        }
+        if count == 0 {
+            notes.clone_from(&found.notes);
+        }
+        // A note must be true of every run.
+        notes.retain(|note| found.notes.contains(note));
+        count += 1;
+        undecided += u64::from(!conclusion.holds());
+        faults += found.run.faults;
+    }
+    let all = counted(count, "seed");
+    findings.evidence(
+        count - undecided,
+        format!("No violation in {all}, with {}.", counted(faults, "fault")),
+    );
+    for (kind, text) in &gaps {
+        findings.gap(kind, format!("No verdict for {undecided} of {all}; {text}"));
+    }
+    let conclusion = findings.conclude();
+    if plan.arguments.json {
+        let why: Vec<_> = gaps.iter().map(|(_, text)| text).collect();
+        let object = json!({ "workload": plan.settings.workload.name(), "seeds": count,
+            "undecided": undecided, "why": why, "notes": notes, "faults": faults });
+        (console.say)(&with_conclusion(object, &conclusion).to_string());
+    } else {
+        print_details(&conclusion, &notes, console.say);
+    }
+    Ok(conclusion)
+}
+
+fn report_failure(
+    mut plan: Plan,
+    mut found: Summary,
+    console: &mut Console<'_>,
+) -> Result<Conclusion, Diagnostic> {
+    let (all, is_repeatable) = (plan.settings.steps.len(), found.run.report.is_repeatable);
+    if is_repeatable {
+        shorten(&mut plan, &mut found, console)?;
+    }
+    let summary = format!("Seed {}: {}", plan.settings.seed, found.run.conclusion.summary());
+    found.run.conclusion = found.run.conclusion.with_summary(summary);
+    if plan.arguments.json {
+        let mut object = found.json(&plan);
+        object["steps"] = plan.settings.steps.iter().map(|line| line.text.clone()).collect();
+        (console.say)(&object.to_string());
+    } else {
+        (console.say)(&format!("seed {}:", plan.settings.seed));
+        found.print(console.say);
+        print_steps(&plan, all, is_repeatable, console.say);
+    }
+    Ok(found.run.conclusion)
+}
+
+/// Prints the steps that break something, and how to play them again.
+fn print_steps(
+    Plan { arguments, settings, .. }: &Plan,
+    all: usize,
+    is_repeatable: bool,
+    say: &mut dyn FnMut(&str),
+) {
+    let count = settings.steps.len();
+    say(&match (count, all - count) {
+        (0, _) => "  The failure needs no fault.".to_owned(),
+        (_, 0) => "  The steps:".to_owned(),
+        (_, left_out) => format!("  The steps, without {left_out} that the failure does not need:"),
+    });
+    settings.steps.iter().for_each(|line| say(&format!("    {}", line.text)));
+    let seconds = settings.duration_ms as f64 / 1000.0;
+    let rate = settings.rate as f64 / 1000.0;
+    let seeds = arguments.seeds.as_deref().unwrap_or_default();
+    let seed = settings.seed;
+    say(&match count {
+        0 => format!("  To replay: --seed {seed} in place of --seeds {seeds}"),
+        _ => format!(
+            "  To replay, save them to a file: --seed {seed} --rate {rate} --time-limit {seconds} \
+             --play FILE in place of --seeds {seeds}"
+        ),
+    });
+    if !is_repeatable {
+        say("  The programs run in real time, so another run may differ; with the host's clock \
+             (docs/programs.md) the same seed gives the same run.");
+    }
+}
+
+/// Leaves out faults as long as something breaks without them.
+fn shorten(
+    plan: &mut Plan,
+    found: &mut Summary,
+    console: &mut Console<'_>,
+) -> Result<(), Diagnostic> {
+    let begun = Instant::now();
+    let mut place = 0;
+    // A fault and its end are two lines. What is left out at once is halved until it is one of these.
+    let mut size = (plan.settings.steps.len() / 2).next_power_of_two() * 2;
+    while size >= 2 && begun.elapsed() < SHORTENING && !(console.is_stopped)() {
+        let settings = &plan.settings;
+        if place >= settings.steps.len() {
+            (place, size) = (0, size / 2);
+            continue;
+        }
+        let end = (place + size).min(settings.steps.len());
+        let without = [&settings.steps[..place], &settings.steps[end..]].concat();
+        let shorter = Settings { steps: without, ..settings.clone() };
+        let again =
+            run_silently(plan, &shorter, &format!("shortening seed {}", shorter.seed), console)?;
+        if again.run.conclusion.is_violated() {
+            // The released figures of `--json` are those of the seed's whole run.
+            (found.run.conclusion, found.run.report.stop) =
+                (again.run.conclusion, again.run.report.stop);
+            (found.notes, plan.settings) = (again.notes, shorter);
+        } else {
+            place = end;
+        }
+    }
+    Ok(())
+}
