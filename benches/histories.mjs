@@ -13,6 +13,10 @@ const TIMES_MAX = 1 << 16;
 start();
 let etcd = { native: 0, wasm: 0, files: 0 };
 for (const name of native("names").trim().split("\n")) measure(name);
+for (const line of native("failing").trim().split("\n")) {
+  const [name, ratio] = line.split(" ");
+  print(`${name}, failing / passing`, Number(ratio), "", "native, with reading and weaker models; goal: at most 2");
+}
 if (etcd.files > 0) {
   const note = `${etcd.files} files of porcupine's 102, with explanations; its 102 take 1,120 ms`;
   print("check all etcd logs here, native", etcd.native, "ms", note);

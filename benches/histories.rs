@@ -6,6 +6,7 @@
 //! - `text NAME` prints one;
 //! - `time NAME` reads it, judges it several times and prints the verdict, the number of operations
 //!   and the median of the seconds;
+//! - `failing` prints the time for each failing history as a multiple of that for its passing twin;
 //! - anything else measures each history and prints a line of JSON for it.
 
 mod history;
@@ -13,7 +14,7 @@ mod history;
 use std::path::PathBuf;
 use std::time::Instant;
 
-use consistency::history_files::{Recorded, read};
+use consistency::history_files::{BYTES_MAX, Checker, HistoryFile, Reading, Recorded, read};
 use consistency::{Limits, Model, judge};
 use history::{FIFTY_CLIENTS, Shape};
 
@@ -22,6 +23,16 @@ const ROUNDS: usize = 9;
 const OPERATIONS: [u32; 3] = [100, 1_000, 10_000];
 const CLIENTS: [u32; 3] = [2, 10, 50];
 const GROWTH: [u32; 3] = [1_000, 10_000, 100_000];
+/// These are also measured with one stale read, as NAME-bad.
+const FAILING: [&str; 7] = [
+    "register-10000-10",
+    "kv-10000-10",
+    "queue-10000-10",
+    "set-1000-10",
+    "append-10000-10",
+    "rw-10000-10",
+    "kv-50",
+];
 /// Recorded histories, which are not in the repository.
 const SAMPLES: [&str; 4] = [
     "kv/c10-ok.txt",
@@ -50,6 +61,7 @@ fn names() -> Vec<String> {
         names.extend(GROWTH.map(|operations| format!("{kind}-{operations}-10")));
     }
     names.push("kv-50".to_owned());
+    names.extend(FAILING.map(|name| format!("{name}-bad")));
     if folder().is_dir() {
         names.extend(ETCD.map(|number| format!("etcd/etcd_{number}.log")));
         names.extend(SAMPLES.map(str::to_owned));
@@ -60,6 +72,10 @@ fn names() -> Vec<String> {
 }
 
 fn text_of(name: &str) -> String {
+    if let Some(passing) = name.strip_suffix("-bad").map(text_of) {
+        let mut variants = history::with_stale_read(&passing);
+        return variants.find(|text| check(text) == Some(false)).expect("some stale read shows");
+    }
     let shape = |operations, clients| Shape { operations, clients, keys: 10, seed: 7 };
     let words: Vec<&str> = name.split('-').collect();
     match words[..] {
@@ -81,6 +97,31 @@ fn text_of(name: &str) -> String {
                 .unwrap_or_else(|error| panic!("{}: {error}", path.display()))
         }
     }
+}
+
+/// The work of the command: reading, the verdict with its explanation, and the search for weaker models.
+fn check(text: &str) -> Option<bool> {
+    let file =
+        HistoryFile::read(text, &Reading::default(), BYTES_MAX).expect("the text is generated");
+    let checker = Checker::new(&file, Limits::default());
+    let holds = checker.model(Model::Linearizable).verdict.holds();
+    if holds != Some(true) {
+        std::hint::black_box(checker.strongest_briefly());
+    }
+    holds
+}
+
+/// The median ratio of that work for a failing history and for the passing one that it was made from.
+fn failing_ratio(name: &str) -> f64 {
+    let (passing, failing) = (text_of(name), text_of(&format!("{name}-bad")));
+    let seconds = |text| {
+        let start = Instant::now();
+        std::hint::black_box(check(text));
+        start.elapsed().as_secs_f64()
+    };
+    let mut ratios: Vec<f64> = (0..ROUNDS).map(|_| seconds(&failing) / seconds(&passing)).collect();
+    ratios.sort_by(f64::total_cmp);
+    ratios[ROUNDS / 2]
 }
 
 fn recorded(name: &str) -> Recorded {
@@ -113,6 +154,9 @@ fn main() {
     match words[..] {
         ["names"] => names().iter().for_each(|name| println!("{name}")),
         ["text", name] => print!("{}", text_of(name)),
+        ["failing"] => {
+            FAILING.iter().for_each(|name| println!("{name} {:.2}", failing_ratio(name)))
+        }
         ["time", name] => {
             let recorded = recorded(name);
             let (verdict, seconds) = time(&recorded);

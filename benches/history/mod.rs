@@ -229,3 +229,29 @@ fn line(text: &mut String, client: usize, kind: &str, call: &Call, has_key: bool
     }
     let _ = writeln!(text, ":value {value}}}");
 }
+
+/// Variants of a history in which one late read returns the result of an earlier read of the same
+/// key. Concurrent writes may excuse that, so the caller takes a variant that fails.
+pub fn with_stale_read(text: &str) -> impl Iterator<Item = String> {
+    /// The number of reads of the key between the two.
+    const AGE: usize = 10;
+    let lines: Vec<&str> = text.lines().collect();
+    (lines.len() / 2..lines.len()).filter_map(move |at| {
+        let (target, result) = read_in(lines[at])?;
+        let earlier = lines[..at].iter().rev().filter_map(|line| read_in(line));
+        let (_, old) = earlier.filter(|(other, _)| *other == target).take(AGE).last()?;
+        let start = result.as_ptr().addr() - text.as_ptr().addr();
+        (old != result).then(|| [&text[..start], old, &text[start + result.len()..]].concat())
+    })
+}
+
+/// The function and key of a read that returned, and its result.
+fn read_in(line: &str) -> Option<(&str, &str)> {
+    let (_, call) = line.split_once(":type :ok, :f :")?;
+    if let Some((_, step)) = call.split_once("[:r ") {
+        let (key, rest) = step.split_once(' ')?;
+        return Some((key, rest.split(']').next()?));
+    }
+    let is_read = ["read", "get", "dequeue"].iter().any(|name| call.starts_with(name));
+    call.split_once(":value ").filter(|_| is_read)
+}

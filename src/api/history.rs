@@ -1,8 +1,9 @@
 //! Checking client histories against consistency models.
 
-use consistency::history_files::{judged, read};
+use consistency::history_files::{Judging, judged, read};
 use consistency::transactions::{BASES, Isolation};
-use consistency::{MODELS, Model};
+use consistency::{Limits, MODELS, Model};
+use stdx::conclusion::Conclusion;
 
 use super::{Error, ErrorKind, Run};
 use crate::history::earned_verdict;
@@ -34,34 +35,61 @@ pub enum Verdict {
 /// Checks a recorded history against a consistency model, such as `linearizable` or `causal`, or against an
 /// isolation level, such as `repeatable-read`.
 ///
-/// The format (Jepsen's EDN, JSON or log lines, porcupine's, etcd's, JSON lines) and the type of object are
-/// guessed from the text. `docs/histories.md` in the repository describes them.
+/// The format (Jepsen's EDN, JSON or log lines, porcupine's, etcd's, JSON lines, CSV) and the type of object
+/// are guessed from the text. `docs/histories.md` in the repository describes them.
 ///
 /// # Errors
 /// There is no such model, or a line cannot be read.
 pub fn check_history(text: &str, model: &str) -> Result<Verdict, Error> {
-    let checked = match (Model::of_id(model), Isolation::of(model)) {
-        (Some(_), _) => judged(text, None, None, model),
-        // A level is an option behind the object's name, and takes the place of the model.
-        (None, Some(_)) => {
-            judged(text, None, Some(&format!("\nguarantee {model}")), "serializable")
-        }
-        (None, None) => {
-            let levels =
-                BASES.iter().map(|(_, name)| *name).filter(|name| Model::of_id(name).is_none());
-            return Err(unknown_model(model, levels));
-        }
-    };
-    let checked = checked.map_err(|message| match read(text, None, None) {
-        // Only the reader's own error has the line as a number.
-        Err(error) => Error::new(ErrorKind::History, error.message).at_line(error.line),
-        Ok(_) => Error::new(ErrorKind::History, message),
-    })?;
+    let (options, model) = question(model)?;
+    let checked =
+        judged(text, None, options.as_deref(), model).map_err(|it| unreadable(text, it))?;
     Ok(match checked.holds {
         Some(true) => Verdict::Holds,
         Some(false) => Verdict::Violated { reason: checked.why, lines: checked.culprits },
         None => Verdict::Undecided { reason: checked.why },
     })
+}
+
+/// Like [`check_history`], with the conclusion that the command `history` prints. A history without
+/// operations is inconclusive.
+///
+/// # Errors
+/// There is no such model, or a line cannot be read.
+pub fn history_conclusion(text: &str, model: &str) -> Result<Conclusion, Error> {
+    let (options, model) = question(model)?;
+    match Judging::open(text, None, options.as_deref(), model, Limits::default()) {
+        Ok(mut judging) => {
+            while judging.advance(u64::MAX).verdict.is_none() {}
+            Ok(judging.conclusion())
+        }
+        Err((_, message)) => {
+            let empty = read(text, None, None).err().and_then(|error| error.conclusion());
+            empty.ok_or_else(|| unreadable(text, message))
+        }
+    }
+}
+
+/// The checker's options and model for the name of a model or level.
+fn question(model: &str) -> Result<(Option<String>, &str), Error> {
+    match (Model::of_id(model), Isolation::of(model)) {
+        (Some(_), _) => Ok((None, model)),
+        // A level is an option behind the object's name, and takes the place of the model.
+        (None, Some(_)) => Ok((Some(format!("\nguarantee {model}")), "serializable")),
+        (None, None) => {
+            let levels =
+                BASES.iter().map(|(_, name)| *name).filter(|name| Model::of_id(name).is_none());
+            Err(unknown_model(model, levels))
+        }
+    }
+}
+
+fn unreadable(text: &str, message: String) -> Error {
+    match read(text, None, None) {
+        // Only the reader's own error has the line as a number.
+        Err(error) => Error::new(ErrorKind::History, error.message).at_line(error.line),
+        Ok(_) => Error::new(ErrorKind::History, message),
+    }
 }
 
 impl Run {

@@ -21,7 +21,7 @@ mod sweep;
 pub use crate::explore::{HandlerReport, PropertyReport, SearchReport};
 pub use crate::model::caveat::Caveat;
 pub use error::{Error, ErrorKind};
-pub use history::{Verdict, check_history};
+pub use history::{Verdict, check_history, history_conclusion};
 pub use run::{Counterexample, Run, Violation};
 pub use search::{Search, SearchEnd, SearchResult};
 pub use sweep::SweepResult;

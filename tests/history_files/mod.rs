@@ -170,7 +170,7 @@ fn our_own_lines_are_read() {
     let found = reads(
         "{\"history\": 1, \"object\": \"kv\", \"initial\": {\"x\": 0}}\n\n\
          {\"client\": \"B\", \"call\": 10, \"return\": 30, \"do\": \"read\", \"key\": \"x\", \"found\": 1}\n\
-         {\"client\":\"A\", \"call\":5, \"return\":10, \"do\":\"write\", \"key\":\"x\", \"value\":\"1\"}\n\
+         {\"client\":\"A\", \"call\":5, \"return\":10, \"do\":\"write\", \"key\":\"x\", \"value\":1}\n\
          {\"client\": \"C\", \"call\": 7, \"do\": \"write\", \"key\": \"x\", \"value\": null}\n",
     );
     assert_eq!((found.format, found.object), (Format::Jsonl, Object::Kv));

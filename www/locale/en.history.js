@@ -30,6 +30,7 @@ export default {
     "In every read the accounts add up to the same total. No balance is negative, unless that is allowed.",
   "consistency.rule.counter": "Every read lies between what was certainly added and what may have been added.",
   "consistency.rule.set-full": "Every item that was added or once seen is in the last read.",
+  "consistency.rule.g-set": "Every item that was added or once seen is in the last read.",
   "consistency.rule.broadcast": "Every message that was acknowledged or once seen is in the last read.",
   "consistency.rule.unique-ids": "No id is given out twice.",
   "consistency.rule.long-fork": "Of two reads of the same keys, one sees every write that the other sees.",
@@ -196,6 +197,8 @@ export default {
   "format.jsonl": "JSON lines",
   "format.log": "Jepsen's log lines",
   "format.json": "Jepsen's events in JSON",
+  "format.array": "a JSON array",
+  "format.csv": "CSV",
   "format.plume": "Plume's text",
   "format.robustness": "operations of etcd's robustness tests",
 };

@@ -108,6 +108,7 @@ const PARTS: &[Part] = &[
             "judgeHistory",
             "judgeLoaded",
             "judging_advance",
+            "judging_conclusion",
             "judging_cycle",
             "judging_facts",
             "judging_fromText",

@@ -68,8 +68,8 @@ struct Arbiter<'a> {
     steps: u64,
 }
 
-/// Judges a history.
-pub(super) fn judge(compiled: &Compiled) -> Arbitrated {
+/// Judges a history in about so many steps, or fewer.
+pub(super) fn judge(compiled: &Compiled, steps: u64) -> Arbitrated {
     let is_single = |op: &Op| op.steps.len() == 1 && op.whole != Whole::Refused;
     let is_transfer = |op: &Op| matches!(op.steps[0].act, Act::Pay(_) | Act::Receive(_));
     if !compiled.ops.iter().all(|op| is_single(op) && !is_transfer(op)) {
@@ -88,7 +88,7 @@ pub(super) fn judge(compiled: &Compiled) -> Arbitrated {
         pairs: Vec::new(),
         ways: Vec::new(),
         is_partial: false,
-        steps: STEPS_MAX,
+        steps: steps.min(STEPS_MAX),
     };
     for op in &compiled.ops {
         let step = op.steps[0];
@@ -103,7 +103,7 @@ pub(super) fn judge(compiled: &Compiled) -> Arbitrated {
     if arbiter.steps == 0 {
         return Arbitrated::GaveUp("too many updates may explain a value that grew");
     }
-    arbiter.arbitrate()
+    arbiter.arbitrate(steps)
 }
 
 impl Arbiter<'_> {
@@ -303,10 +303,12 @@ impl Arbiter<'_> {
     }
 
     /// Seeks the arbitration.
-    fn arbitrate(&self) -> Arbitrated {
+    fn arbitrate(&self, steps: u64) -> Arbitrated {
         let record = |place: &u32| self.compiled.ops[*place as usize].record;
         let all: Vec<&Ways> = self.ways.iter().collect();
-        let mut tries = TRIES_MAX;
+        let pairs: usize = all.iter().map(|(_, ways)| ways[0].len()).sum();
+        let cost = (1 + pairs + self.compiled.ops.len()) as u64;
+        let mut tries = (steps / cost).min(TRIES_MAX.into()) as u32;
         if let Some(order) = self.order(&all, &mut tries) {
             return Arbitrated::Holds(order.iter().map(record).collect());
         }

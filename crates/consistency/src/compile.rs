@@ -86,6 +86,20 @@ pub(super) struct Compiled {
     pub is_loose: bool,
 }
 
+impl Compiled {
+    /// The time of one search step, in steps on a single register. A step copies and hashes the values of
+    /// all keys, and whatever it appends to.
+    pub fn step_weight(&self) -> u64 {
+        let size = |step: &KeyAct| match step.act {
+            Act::Read(value) => self.machine.texts.text(value).len() / 64,
+            Act::Items(items) => self.machine.sequences.items(items).len() / 8,
+            _ => 0,
+        };
+        let largest = self.ops.iter().flat_map(|op| &op.steps).map(size).max().unwrap_or(0);
+        (2 + self.machine.keys as usize / 8 + largest) as u64
+    }
+}
+
 /// Why a history cannot be read as one of an object.
 const FOREIGN: &str = "an operation is not one of this type of object";
 const UNFIT: &str = "an answer does not match its request";

@@ -6,25 +6,29 @@ use super::machine::{Act, KeyAct};
 use super::missing::Clash;
 use super::model::{Model, Object};
 use super::record::History;
+use super::stale::StaleRead;
 use super::verdict::{Order, Verdict, Violation};
 use super::{convergence, words};
 use stdx::compact_sort;
 
-/// The violation that one operation is, which found what nobody wrote.
-pub(super) fn unwritten(
+/// The violation by a read of a value that was outdated, or not written.
+pub(super) fn stale(
     history: &History,
+    compiled: &Compiled,
     model: Model,
-    reader: Option<u32>,
+    StaleRead { reader, source, newer }: StaleRead,
     violation: Violation,
 ) -> Violation {
-    let culprits: Vec<u32> = reader.into_iter().collect();
-    let end = |place: &u32| history.records[*place as usize].returned;
-    Violation {
-        at: culprits.iter().find_map(end).unwrap_or_default(),
-        explanation: words::sentence(history, model, &culprits, violation.longest.viewer).english(),
-        culprits,
-        ..violation
-    }
+    let place = |op: u32| compiled.ops[op as usize].record;
+    let record = |op: u32| &history.records[place(op) as usize];
+    let culprits: Vec<u32> =
+        [source, newer, Some(reader)].into_iter().flatten().map(place).collect();
+    let explanation = match newer {
+        Some(newer) => words::after(history, record(newer), record(reader)),
+        None => words::sentence(history, model, &culprits, violation.longest.viewer),
+    };
+    let at = record(reader).returned.unwrap_or_default();
+    Violation { at, explanation: explanation.english(), culprits, ..violation }
 }
 
 /// The violation that two operations on a set or list are.
@@ -64,7 +68,12 @@ pub(super) fn converged(history: &History, compiled: &Compiled) -> Verdict {
 }
 
 /// Checks that one order of the updates explains every answer, and that sessions agree in the end.
-pub(super) fn arbitrated(history: &History, compiled: &Compiled, object: Object) -> Verdict {
+pub(super) fn arbitrated(
+    history: &History,
+    compiled: &Compiled,
+    object: Object,
+    steps: u64,
+) -> Verdict {
     if object == Object::Consensus {
         return Verdict::NotApplicable(
             "what was decided is no update that one may have seen or not",
@@ -78,7 +87,7 @@ pub(super) fn arbitrated(history: &History, compiled: &Compiled, object: Object)
     if let violated @ Verdict::Violated(_) = converged(history, compiled) {
         return violated;
     }
-    match arbitration::judge(compiled) {
+    match arbitration::judge(compiled, steps) {
         Arbitrated::Holds(records) => Verdict::Holds(vec![Order { viewer: None, records }]),
         Arbitrated::Violated(mut culprits) => {
             compact_sort::by_number(&mut culprits, |place| history.records[*place as usize].call);

@@ -3,12 +3,14 @@
 //! Method: leave operations out for as long as the rest still cannot be ordered (delta debugging,
 //! Zeller 2002): whole keys, then all that one value is about, then single operations. A write may
 //! only go when nothing is left that may have found it, since otherwise the rest would fail for
-//! another reason than the whole. The history is first cut after the first return at which it fails. All of
-//! it within a bound of steps; where that is reached, what is left is still a violation.
+//! another reason than the whole. The history is first cut after the first return at which it fails; a long
+//! one is halved by its values before that. All of it
+//! within a bound of steps; where that is reached, what is left is still a violation.
 
 use std::collections::BTreeMap;
 
-use super::compile::{Op, compile};
+use super::check::{Check, Purpose, SHORT_MAX};
+use super::compile::Op;
 use super::judge::Judge;
 use super::machine::{Act, KeyAct, Whole};
 use super::model::{Model, Object};
@@ -39,7 +41,9 @@ pub(super) struct Explainer {
     returns: Vec<u64>,
     /// Of `returns`: it is not violated up to the first, and is up to the second.
     bounds: (usize, usize),
-    phase: u8,
+    /// The most returns by which the next cut lies above the first bound.
+    stride: usize,
+    phase: Phase,
     units: Vec<Vec<u32>>,
     size: usize,
     at: usize,
@@ -47,6 +51,21 @@ pub(super) struct Explainer {
     trials: u64,
     used: u64,
 }
+
+/// The units that are being left out.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Phase {
+    /// Large shares of the values of a long history. Each success makes all later attempts cheaper.
+    Coarse,
+    Returns,
+    Keys,
+    Values,
+    Operations,
+    OperationsAgain,
+}
+
+/// The coarse phase ends when no share of this size can be left out.
+const COARSE_SHARES: usize = 8;
 
 struct Trial {
     judge: Judge,
@@ -62,37 +81,62 @@ impl Explainer {
         model: Model,
         limits: Limits,
         violation: Violation,
-        failed: Vec<u32>,
+        check: &mut Check,
     ) -> Self {
+        let (kept, cut) = check.failed_records();
         let mut ops = vec![None; history.records.len()];
-        if let Ok(compiled) = compile(history, object) {
-            for op in compiled.ops {
-                let record = op.record as usize;
-                ops[record] = Some(op);
-            }
+        for op in std::mem::take(&mut check.compiled.ops) {
+            let record = op.record as usize;
+            ops[record] = Some(op);
         }
-        let ends = failed.iter().filter_map(|place| history.records[*place as usize].returned);
-        let mut returns: Vec<u64> = ends.collect();
-        returns.sort_unstable();
-        let bounds = (0, returns.len());
-        Explainer {
+        let mut explainer = Explainer {
             object,
             model,
             limits,
             violation,
-            kept: failed,
+            kept,
             ops,
-            cut: u64::MAX,
-            returns,
-            bounds,
-            phase: 0,
+            cut,
+            returns: Vec::new(),
+            bounds: (0, 0),
+            stride: usize::MAX,
+            phase: Phase::Coarse,
             units: Vec::new(),
             size: 0,
             at: 0,
             trial: None,
             trials: 0,
             used: 0,
+        };
+        if explainer.kept.len() > SHORT_MAX {
+            explainer.units = explainer.groups(|step| (step.key, number(step.act)));
+            // Later values go first, so that an early violation stays.
+            explainer.units.reverse();
+            explainer.size = explainer.units.len().div_ceil(2);
         }
+        explainer
+    }
+
+    /// Starts the search for the first return at which the kept records fail.
+    fn start_cutting(&mut self, history: &History) {
+        let returned = |place: &u32| history.records[*place as usize].returned;
+        self.returns = self.kept.iter().filter_map(returned).filter(|at| *at <= self.cut).collect();
+        self.returns.sort_unstable();
+        self.bounds = (0, self.returns.len());
+        if self.respects_time() && self.kept.len() > SHORT_MAX {
+            // The longest order explains every return before the first that it lacks, and seldom fewer than
+            // any other order.
+            let mut ordered = self.violation.longest.records.clone();
+            compact_sort::numbers(&mut ordered);
+            let lacking = self.kept.iter().filter(|place| ordered.binary_search(place).is_err());
+            let first = lacking.filter_map(returned).min().unwrap_or(0);
+            (self.bounds.0, self.stride) = (self.returns.partition_point(|at| *at < first), 1);
+        }
+    }
+
+    /// The number of returns in the next attempt to cut.
+    fn middle(&self) -> usize {
+        self.bounds.0 + self.stride.min((self.bounds.1 - self.bounds.0) / 2)
     }
 
     fn respects_time(&self) -> bool {
@@ -110,7 +154,13 @@ impl Explainer {
                 match self.propose(history) {
                     Some((kept, cut)) if self.used < ALL_STEPS => {
                         let part = part_of(history, &kept, cut);
-                        let judge = Judge::new(part, self.object, self.model, self.limits);
+                        let judge = Judge::with_purpose(
+                            part,
+                            self.object,
+                            self.model,
+                            self.limits,
+                            Purpose::Verdict,
+                        );
                         self.used += kept.len() as u64;
                         *steps = steps.saturating_sub(kept.len() as u64);
                         self.trials += 1;
@@ -139,7 +189,7 @@ impl Explainer {
     /// The next history to try: the records to keep and the last event.
     fn propose(&mut self, history: &History) -> Option<(Vec<u32>, u64)> {
         while self.bounds.0 + 1 < self.bounds.1 {
-            let middle = (self.bounds.0 + self.bounds.1) / 2;
+            let middle = self.middle();
             let cut = self.returns[middle - 1];
             let is_called = |place: &u32| history.records[*place as usize].call < cut;
             let kept: Vec<u32> = self.kept.iter().copied().filter(is_called).collect();
@@ -164,17 +214,32 @@ impl Explainer {
                 {
                     return Some((kept, self.cut));
                 }
+                // A proposal that is not tried has still gone through all kept records.
+                self.used += self.kept.len() as u64;
+                if self.used >= ALL_STEPS {
+                    return None;
+                }
                 self.at += self.size;
             }
             self.at = 0;
             self.size /= 2;
+            if self.phase == Phase::Coarse && self.size <= self.units.len() / COARSE_SHARES / 2 {
+                (self.phase, self.units, self.size) = (Phase::Returns, Vec::new(), 0);
+                self.start_cutting(history);
+                return self.propose(history);
+            }
             if self.size == 0 {
-                self.phase += 1;
-                self.units = match self.phase {
-                    1 => self.groups(|step| (step.key, 0)),
-                    2 => self.groups(|step| (step.key, number(step.act))),
-                    3 | 4 => self.kept.iter().rev().map(|place| vec![*place]).collect(),
-                    _ => return None,
+                let singles = || self.kept.iter().rev().map(|place| vec![*place]).collect();
+                (self.phase, self.units) = match self.phase {
+                    Phase::Coarse | Phase::Returns => {
+                        (Phase::Keys, self.groups(|step| (step.key, 0)))
+                    }
+                    Phase::Keys => {
+                        (Phase::Values, self.groups(|step| (step.key, number(step.act))))
+                    }
+                    Phase::Values => (Phase::Operations, singles()),
+                    Phase::Operations => (Phase::OperationsAgain, singles()),
+                    Phase::OperationsAgain => return None,
                 };
                 self.size = self.units.len().div_ceil(2).max(1);
             }
@@ -183,12 +248,13 @@ impl Explainer {
 
     fn learn(&mut self, trial: Trial, is_violated: bool) {
         if self.bounds.0 + 1 < self.bounds.1 {
-            let middle = (self.bounds.0 + self.bounds.1) / 2;
+            let middle = self.middle();
             if is_violated {
                 self.bounds.1 = middle;
                 self.kept = trial.kept;
                 self.cut = trial.cut;
             } else {
+                self.stride = self.stride.saturating_mul(8);
                 self.bounds.0 = middle;
             }
             return;

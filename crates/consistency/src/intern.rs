@@ -18,12 +18,20 @@ impl Texts {
         texts
     }
 
-    pub fn number(&mut self, text: &Text) -> u32 {
-        let hash = text.as_bytes().chunks(8).fold(text.len() as u64, |hash, part| {
+    fn hash(text: &str) -> u64 {
+        text.as_bytes().chunks(8).fold(text.len() as u64, |hash, part| {
             let mut word = [0; 8];
             word[..part.len()].copy_from_slice(part);
             scramble(hash ^ u64::from_le_bytes(word))
-        });
+        })
+    }
+
+    pub fn find(&self, text: &str) -> Option<u32> {
+        self.table.find(Self::hash(text), |place| *self.texts[place as usize] == *text)
+    }
+
+    pub fn number(&mut self, text: &Text) -> u32 {
+        let hash = Self::hash(text);
         if let Some(found) = self.table.find(hash, |place| self.texts[place as usize] == *text) {
             return found;
         }

@@ -2,6 +2,7 @@
 #![doc = include_str!("../README.md")]
 
 mod arbitration;
+mod check;
 mod compile;
 mod convergence;
 #[cfg(test)]
@@ -27,12 +28,14 @@ mod registers;
 mod relation;
 mod search;
 mod snapshot;
+mod stale;
 pub mod transactions;
 #[cfg(test)]
 mod types;
 mod values;
 mod verdict;
 mod views;
+mod window;
 mod words;
 mod written;
 

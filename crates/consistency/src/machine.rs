@@ -67,6 +67,15 @@ impl Act {
         }
     }
 
+    /// The value that it may put in the place of another.
+    pub fn written(self) -> Option<u32> {
+        match self {
+            Act::Write(value) | Act::MaySwap(_, value) => Some(value),
+            Act::Swap(expected, value) if expected != value => Some(value),
+            _ => None,
+        }
+    }
+
     /// True if it fits some states and not others.
     pub fn observes(self) -> bool {
         !matches!(

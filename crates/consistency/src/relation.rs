@@ -10,7 +10,7 @@ use super::machine::{Act, Machine};
 use stdx::compact_sort;
 
 /// More writers of what was found are not listed: it costs the square.
-const SOURCES_MAX: usize = 1 << 20;
+pub(super) const SOURCES_MAX: usize = 1 << 20;
 
 /// Pairs of places in a list of operations.
 pub(super) type Pairs = Vec<(u32, u32)>;
@@ -274,6 +274,11 @@ impl Relation {
 
 /// More operations than this are not saturated: it costs the third power.
 pub(super) const SATURATE_MAX: usize = 1024;
+
+/// The time that closing and saturating a relation of so many operations takes, in steps of a search.
+pub(super) fn cost(count: usize) -> u64 {
+    if count > SATURATE_MAX { 0 } else { (count * count / 4) as u64 }
+}
 
 /// Adds to pairs what follows where only one operation can have written what was read: the reader
 /// comes after it, and another writer of that key comes before it or after the reader (the bad

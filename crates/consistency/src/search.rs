@@ -55,6 +55,8 @@ pub(super) enum Found {
     None,
     /// The memory is used up.
     Memory,
+    /// Not done, and `Search::patience` orders were tried without progress in time.
+    Stuck,
 }
 
 struct Frame {
@@ -95,6 +97,12 @@ pub(super) struct Search {
     longest: Vec<u32>,
     /// The number of frames at the beginning that are as in `longest`.
     shared: usize,
+    /// With real time, the first return that no order so far has explained.
+    pub frontier: u64,
+    /// The number of orders that had been tried when it was reached.
+    tried_at_frontier: u64,
+    /// The number of orders without progress after which the search reports [`Found::Stuck`].
+    pub patience: u64,
 }
 
 impl Search {
@@ -142,6 +150,9 @@ impl Search {
             memo: Memo::new(),
             longest: Vec::new(),
             shared: 0,
+            frontier: 0,
+            tried_at_frontier: 0,
+            patience: u64::MAX,
         };
         // The list is a ring through one more place than there are operations.
         search.next[count] = count as u32;
@@ -272,6 +283,9 @@ impl Search {
                 if self.missing == 0 {
                     return Found::Order;
                 }
+                if self.limit > self.frontier {
+                    (self.frontier, self.tried_at_frontier) = (self.limit, self.tried());
+                }
                 self.closed = true;
                 self.restart();
                 // The set alone is what must not be tried twice, so it is noted when closed.
@@ -283,6 +297,9 @@ impl Search {
                 }
                 if self.memo.bytes() + machine.bytes() > memory {
                     return Found::Memory;
+                }
+                if self.tried() - self.tried_at_frontier >= self.patience {
+                    return Found::Stuck;
                 }
             }
             if !self.branch(machine, steps) && !self.back() {

@@ -45,7 +45,7 @@ pub struct Violation {
     /// left out, as far as the check could afford to try.
     pub culprits: Vec<u32>,
     /// The position of the return at which it shows: the first such return where the model respects
-    /// real time, otherwise the last of the culprits.
+    /// real time and the history is short, otherwise the last of the culprits.
     pub at: u64,
     /// Why, in one sentence.
     pub explanation: String,

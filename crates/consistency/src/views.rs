@@ -28,10 +28,21 @@ pub(super) type Choice = Vec<u32>;
 /// # Errors
 /// Says why they cannot be told.
 pub(super) fn sources(compiled: &Compiled, model: Model) -> Result<Vec<Source>, &'static str> {
-    if model != Model::Causal && model != Model::WritesFollowReads {
+    if !has_sources(model) {
         return Ok(Vec::new());
     }
     relation::sources(&compiled.ops, &compiled.machine, &compiled.start)
+}
+
+/// The most steps that [`sources`] takes for so many operations: each read may list each write.
+pub(super) fn sources_cost(count: u64, model: Model) -> u64 {
+    const ENTRIES_PER_STEP: u64 = 16;
+    let entries = (count * count / 4).min(relation::SOURCES_MAX as u64);
+    if has_sources(model) { entries / ENTRIES_PER_STEP } else { 0 }
+}
+
+fn has_sources(model: Model) -> bool {
+    matches!(model, Model::Causal | Model::WritesFollowReads)
 }
 
 /// The sessions whose views may fail: those that were told something.

@@ -104,7 +104,7 @@ fn client(history: &History, record: &Record) -> Phrase {
 }
 
 /// The sentence for an operation that contradicts an earlier one.
-fn after(history: &History, earlier: &Record, later: &Record) -> Phrase {
+pub(super) fn after(history: &History, earlier: &Record, later: &Record) -> Phrase {
     let (then, before) = (client(history, later), deed(earlier, true));
     match earlier.client == later.client {
         true => phrase!("{0} after it had already {1}.", then, before),

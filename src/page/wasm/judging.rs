@@ -105,6 +105,15 @@ impl Judging {
         plain(&self.judging.levels())
     }
 
+    /// The conclusion so far, as the field `conclusion` of the command line's JSON.
+    #[wasm_bindgen(
+        unchecked_return_type = "{ verdict: 'holds' | 'violated' | 'inconclusive', summary: string, \
+            checked: number, reasons: { kind: string, text: string }[] }"
+    )]
+    pub fn conclusion(&self) -> Result<JsValue, JsValue> {
+        plain(&self.judging.conclusion())
+    }
+
     /// The dependency cycle that violates that model or level, as HTML.
     #[wasm_bindgen(unchecked_return_type = "CycleView")]
     pub fn cycle(&self, model: &str) -> Result<JsValue, JsValue> {

@@ -22,9 +22,10 @@ import { withWordings } from "../../core/worker-templates.js";
  * @typedef {import("../../../crates/consistency/src/types.js").DrawnBar} Bar
  * @typedef {import("../../../crates/consistency/src/types.js").PictureView & {markup: string, overview: Overview}} Picture
  * @typedef {import("../../../crates/consistency/src/types.js").Models} Models
+ * @typedef {ReturnType<Judging["conclusion"]>} Conclusion
  * @typedef {{kind: "ready", models: Models} | {kind: "opened", id: number, facts: Facts}
- *   | {kind: "standing", id: number, standing: Standing} | {kind: "done" | "stopped", id: number}
- *   | {kind: "levels", id: number, levels: Level[]}
+ *   | {kind: "standing", id: number, standing: Standing, conclusion: Conclusion} | {kind: "done" | "stopped", id: number}
+ *   | {kind: "levels", id: number, levels: Level[], conclusion: Conclusion}
  *   | {kind: "wrong", id: number, message: string, line: number | null}
  *   | {kind: "picture", id: number, model: string, picture: Picture} | {kind: "failed", id: number, message: string}} Answer
  * @typedef {{onmessage: ((event: MessageEvent) => void) | null, postMessage(answer: Answer): void}} Port
@@ -97,7 +98,7 @@ export function serve(port, sliceMs) {
     const levels = byLevels ? judging.levels() : [];
     if (levels.length > 0) {
       for (const level of levels) addCycle(level.id, level.verdict);
-      port.postMessage(withWordings({ kind: "levels", id, levels }));
+      port.postMessage(withWordings({ kind: "levels", id, levels, conclusion: judging.conclusion() }));
       if (running === id) running = 0;
       return port.postMessage({ kind: "done", id });
     }
@@ -115,7 +116,7 @@ export function serve(port, sliceMs) {
         if (standing.model && standing.verdict) addCycle(standing.model, standing.verdict);
         if (standing.verdict || now - toldAt > 100) {
           toldAt = now;
-          port.postMessage(withWordings({ kind: "standing", id, standing }));
+          port.postMessage(withWordings({ kind: "standing", id, standing, conclusion: judging.conclusion() }));
         }
         if (standing.judged === standing.of) {
           if (running === id) running = 0;

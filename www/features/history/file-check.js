@@ -24,6 +24,8 @@ export class FileCheck {
   standing = null;
   /** @type {Map<string, import("./checker.js").Verdict>} */
   verdicts = new Map();
+  /** The core's conclusion from the verdicts so far. @type {import("./checker.js").Conclusion | null} */
+  conclusion = null;
   /** The levels of isolation, if these are checked in place of the models. @type {import("./checker.js").Level[]} */
   levels = [];
   /** @type {{model: string, picture: import("./checker.js").Picture} | null} */
@@ -46,6 +48,7 @@ export class FileCheck {
   again() {
     Object.assign(this, { why: "", wrongLine: null, facts: null, standing: null, drawn: null, levels: [] });
     this.verdicts = new Map();
+    this.conclusion = null;
     this.#wanted = "";
     this.state = this.text === null ? "wrong" : "running";
     this.changed();
@@ -65,6 +68,7 @@ export class FileCheck {
 
   /** @param {import("./checker.js").Answer} answer */
   #hear(answer) {
+    if ("conclusion" in answer) this.conclusion = answer.conclusion;
     switch (answer.kind) {
       case "opened":
         this.facts = answer.facts;

@@ -19,6 +19,7 @@ import { Verdicts, because, capital, nameOf, violatedWords } from "./verdicts.js
 
 /** For some files the core answers one of these questions in place of all models. */
 const QUESTIONS = ["rule", "level", "idle"];
+const MOODS = { holds: "ok", violated: "bad", inconclusive: "" };
 
 /** @param {import("../../run/app.js").App} app @param {(file: File) => unknown} openAnother */
 export function createFilePage(app, openAnother) {
@@ -79,30 +80,25 @@ export function createFilePage(app, openAnother) {
     };
   }
 
-  /**
-   * The verdict on the file.
-   * @param {FileCheck} check @param {ReturnType<typeof judged>} found
-   * @returns {{words: string, mood?: string}}
-   */
-  function headline({ state, text, why, facts, verdicts, options }, { question, all }) {
-    if (text === null) return { words: app.t("consistency.tooLarge", { mb: FILE_BYTES_MAX / 2 ** 20 }), mood: "bad" };
-    if (state === "wrong") return { words: app.t("history.unreadable"), mood: "bad" };
-    if (state === "failed") return { words: app.t("consistency.failed", { why: whyOf(app, why) }), mood: "bad" };
+  /** The verdict on the file in words. @param {FileCheck} check @param {ReturnType<typeof judged>} found */
+  function headline({ state, text, why, facts, verdicts, options, conclusion }, { question, all }) {
+    if (text === null) return app.t("consistency.tooLarge", { mb: FILE_BYTES_MAX / 2 ** 20 });
+    if (state === "wrong") return app.t("history.unreadable");
+    if (state === "failed") return app.t("consistency.failed", { why: whyOf(app, why) });
     // A violation is final, but what holds is not known before the end.
     if (state !== "done" && all?.broken) {
       const claim = violatedWords(app, all.broken);
-      return { words: app.t(state === "running" ? "history.goesOn" : "history.stoppedAfter", { claim }), mood: "bad" };
+      return app.t(state === "running" ? "history.goesOn" : "history.stoppedAfter", { claim });
     }
-    if (state === "running") return { words: app.t("history.checking") };
-    if (state === "stopped") return { words: app.t("history.stopped") };
-    if (question === "idle") return { words: app.t("consistency.idle") };
+    if (state === "running") return app.t("history.checking");
+    if (state === "stopped") return app.t("history.stopped");
+    if (question === "idle") return app.t("consistency.idle");
     const verdict = verdicts.get(question ?? "");
-    if (question === "rule" && verdict) {
-      const test = { name: facts?.object ?? "" };
-      if (verdict.state === "holds") return { words: app.t("history.passes", test), mood: "ok" };
-      if (verdict.state === "violated")
-        return { words: because(app, app.t("history.fails", test), verdict), mood: "bad" };
-      return { words: app.t("history.undecided", { why: reasonWords(app, verdict.why) }) };
+    if (question === "rule" && verdict && facts && conclusion) {
+      const test = { name: facts.object };
+      if (conclusion.verdict === "holds") return app.t("history.passes", test);
+      if (conclusion.verdict === "violated") return because(app, app.t("history.fails", test), verdict);
+      return app.t("history.undecided", { why: reasonWords(app, verdict.why) });
     }
     const said =
       all ??
@@ -111,7 +107,7 @@ export function createFilePage(app, openAnother) {
         () => false,
         () => verdict,
       );
-    return said.sentence(app, true) ?? { words: app.t("consistency.nothingYet") };
+    return said.sentence(app, true) ?? app.t("consistency.nothingYet");
   }
 
   /** @param {FileCheck} check */
@@ -214,7 +210,8 @@ export function createFilePage(app, openAnother) {
       show();
       root.querySelector(".history-middle")?.scrollIntoView({ block: "nearest" });
     };
-    const { words, mood = "" } = headline(check, found);
+    const words = headline(check, found);
+    const mood = ["wrong", "failed"].includes(check.state) ? "bad" : MOODS[check.conclusion?.verdict ?? "inconclusive"];
     const hasCycle = view === "evidence" && Boolean(check.verdicts.get(model)?.cycle);
     const page = html`
       <div class="history-head">

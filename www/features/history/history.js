@@ -116,7 +116,7 @@ export function create(host, app) {
     if (state === "running" && record.former.size === 0)
       return line("verdict-line", "status", app.t("history.checking"));
     const said = verdictsOf(models).sentence(app, false);
-    return line("verdict-line", "status", said?.words ?? app.t("consistency.nothingYet"));
+    return line("verdict-line", "status", said ?? app.t("consistency.nothingYet"));
   }
 
   /** The map of all models, and the verdict on the selected one. @param {Models} all */

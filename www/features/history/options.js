@@ -17,7 +17,7 @@ const OBJECTS = [
 /** Tests go by the names that Jepsen has for them, in every language. */
 const TESTS = [
   ...["cas-register", "multi-register", "list-append", "rw-register", "fifo-queue", "counter", "set-full"],
-  ...["broadcast", "unique-ids", "long-fork", "sequential", "comments", "total-queue"],
+  ...["broadcast", "unique-ids", "long-fork", "sequential", "comments", "total-queue", "g-set"],
 ];
 const LEVELS = [
   ...["read-uncommitted", "read-committed", "cursor-stability", "monotonic-atomic-view", "read-atomic"],

@@ -69,7 +69,7 @@ export class Verdicts {
 
   /**
    * @param {App} app @param {boolean} hasReason whether to say why a model is violated
-   * @returns {{words: string, mood: "bad" | "ok" | ""} | null} null if nothing has a verdict or a reason
+   * @returns {string | null} null if nothing has a verdict or a reason
    */
   sentence(app, hasReason) {
     const { broken, strongest, ids } = this;
@@ -81,15 +81,15 @@ export class Verdicts {
       all.flatMap((one) => (one ? [capital(one)] : [])).join(app.language === "zh" ? "" : " ");
     if (broken) {
       const claim = violatedWords(app, broken);
-      return { words: join(because(app, claim, hasReason ? this.of(broken) : null), holds), mood: "bad" };
+      return join(because(app, claim, hasReason ? this.of(broken) : null), holds);
     }
     if (strongest.includes(ids[0])) {
       const words = lookUp(app.language, `history.is.${ids[0]}`) ?? holds;
-      return { words: join(words), mood: "ok" };
+      return join(words);
     }
-    if (holds) return { words: join(holds, app.t("history.undecidedOne", { name: nameOf(app, ids[0]) })), mood: "" };
+    if (holds) return join(holds, app.t("history.undecidedOne", { name: nameOf(app, ids[0]) }));
     const why = ids.map((id) => this.of(id)?.why).find(Boolean);
-    return why ? { words: app.t("history.undecided", { why: reasonWords(app, why) }), mood: "" } : null;
+    return why ? app.t("history.undecided", { why: reasonWords(app, why) }) : null;
   }
 }
 

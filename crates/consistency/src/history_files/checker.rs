@@ -6,6 +6,7 @@
 
 use std::cell::RefCell;
 
+use crate::check;
 use crate::evidence::NO_RESULT;
 use crate::transactions::{Anomaly, Base, Finding, Isolation, Judged, Reach, Transactions};
 use crate::{Command, Limits, MODELS, Model, Object, Order, Verdict, decide, judge};
@@ -19,6 +20,17 @@ const NO_SESSIONS: &str = "the file names no processes, so the sessions are not 
 
 /// The most steps for a model that nobody asked about.
 const ASIDE_STEPS: u64 = 500_000;
+
+/// The steps for all models that nobody asked about: a fixed number, and a number for each operation.
+struct Effort {
+    search: (u64, u64),
+    /// For levels of isolation, whose steps along dependencies are shorter.
+    graph: (u64, u64),
+}
+
+/// About the time of starting the command and reading the file.
+const BRIEF: Effort = Effort { search: (45_000, 24), graph: (300_000, 700) };
+const THOROUGH: Effort = Effort { search: (10_000_000, 600), graph: (100_000_000, 20_000) };
 
 /// The verdict on one question.
 #[derive(Clone, Debug)]
@@ -295,11 +307,25 @@ impl<'a> Checker<'a> {
     /// The strongest levels of isolation that hold, or of other histories the strongest models. Searches get
     /// few steps. `None` if the file has no evidence for any.
     pub fn strongest(&self) -> Option<Strongest> {
+        self.strongest_within(&THOROUGH)
+    }
+
+    /// Like [`Checker::strongest`], in about the time that reading the file took. More stays undecided.
+    pub fn strongest_briefly(&self) -> Option<Strongest> {
+        self.strongest_within(&BRIEF)
+    }
+
+    fn strongest_within(&self, effort: &Effort) -> Option<Strongest> {
+        let steps = |(fixed, each): (u64, u64)| {
+            fixed + each * self.file.recorded.history.records.len() as u64
+        };
         let mut found = self.file.lack.is_none().then(Strongest::default)?;
-        if self.transactions.is_ok() {
-            self.strongest_levels(&mut found);
+        if let Ok(transactions) = &self.transactions {
+            let transactions = Ok(transactions.with_allowance(steps(effort.graph)));
+            Checker { transactions, searched: self.searched.clone(), ..*self }
+                .strongest_levels(&mut found);
         } else {
-            self.strongest_models(&mut found);
+            self.strongest_models(&mut found, steps(effort.search));
         }
         Some(found)
     }
@@ -327,11 +353,12 @@ impl<'a> Checker<'a> {
         found.holding = holding.iter().map(|level| level.name()).collect();
     }
 
-    fn strongest_models(&self, found: &mut Strongest) {
+    fn strongest_models(&self, found: &mut Strongest, mut steps: u64) {
         let Recorded { history, object, .. } = &self.file.recorded;
-        let limits = self.aside_limits();
         let is_of_transactions = matches!(object, Object::Bank | Object::Store);
-        let mut holding: Vec<Model> = Vec::new();
+        let (mut holding, mut undecided) = (Vec::<Model>::new(), Vec::new());
+        let recall =
+            |model: Model| self.recalled(&|other| (other.implies(model), model.implies(other)));
         for info in MODELS.iter().filter(|info| self.file.lacks(reach_of(info.model)).is_none()) {
             let model = info.model;
             if holding.iter().any(|stronger| stronger.implies(model))
@@ -339,19 +366,26 @@ impl<'a> Checker<'a> {
             {
                 continue;
             }
-            let recalled = self.recalled(&|other| (other.implies(model), model.implies(other)));
-            let holds = recalled.or_else(|| {
-                let verdict = decide(history, *object, model, limits);
+            let is_serial = model == Model::Serializable
+                && holding.iter().any(|other| other.implies(Model::Sequential));
+            let holds = recall(model).or(is_serial.then_some(true)).or_else(|| {
+                // One hard model must leave steps for the others.
+                let mut share = (steps / 3).min(self.limits.steps);
+                steps -= share;
+                let verdict = check::extra(history, *object, model, &mut share, self.limits);
+                steps += share;
                 if matches!(verdict, Verdict::GaveUp(_)) {
-                    found.undecided.push(info.id.to_owned());
+                    undecided.push(model);
                 }
-                verdict.holds()
+                self.noted(model, verdict).holds()
             });
             if holds == Some(true) {
                 holding.retain(|weaker| !model.implies(*weaker));
                 holding.push(model);
             }
         }
-        found.holding = holding.iter().map(|model| model.info().id.to_owned()).collect();
+        undecided.retain(|model| recall(*model).is_none());
+        let names = |models: Vec<Model>| models.iter().map(|it| it.info().id.to_owned()).collect();
+        (found.holding, found.undecided) = (names(holding), names(undecided));
     }
 }

@@ -5,12 +5,12 @@ use std::cmp::Reverse;
 use stdx::compact_sort;
 
 /// The files that hold a whole history, the best first: what a test stores before what it logs.
-const WHOLE: [&str; 5] =
-    ["history.edn", "history.jsonl", "history.json", "history.txt", "jepsen.log"];
+const WHOLE: [&str; 6] =
+    ["history.edn", "history.jsonl", "history.json", "history.txt", "jepsen.log", "history.csv"];
 
 /// The needs of a folder for its history to be found, in words.
-pub const RUN_FILES: &str = "history.edn, history.jsonl, history.json, history.txt, jepsen.log or \
-    client-*/operations.json";
+pub const RUN_FILES: &str = "history.edn, history.jsonl, history.json, history.txt, jepsen.log, \
+    history.csv or client-*/operations.json";
 
 /// The folder of the run that a file is of, and how good a source the file is.
 fn run_of(path: &str) -> Option<(&str, usize)> {
@@ -20,7 +20,8 @@ fn run_of(path: &str) -> Option<(&str, usize)> {
         let (run, client) = folder.rsplit_once('/').unwrap_or(("", folder));
         return client.starts_with("client-").then_some((run, WHOLE.len()));
     }
-    WHOLE.iter().position(|whole| *whole == name).map(|rank| (folder, rank))
+    let (name, worse) = name.strip_suffix(".gz").map_or((name, 0), |name| (name, WHOLE.len() + 1));
+    WHOLE.iter().position(|whole| *whole == name).map(|rank| (folder, rank + worse))
 }
 
 /// The files that are the history of a folder, by their places; `paths` are relative to it, with slashes.
@@ -62,6 +63,8 @@ mod tests {
             ),
             (&["a/client-1/operations.json", "b/client-1/operations.json"], &[1]),
             (&["results.edn", "operations.json", "notes/history.md"], &[]),
+            (&["history.edn.gz", "history.edn"], &[1]),
+            (&["results.edn", "history.csv.gz"], &[1]),
             (&[], &[]),
         ] {
             assert_eq!(history_in(paths), expected, "{paths:?}");

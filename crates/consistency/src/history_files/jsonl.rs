@@ -12,9 +12,11 @@ use crate::{Answer, Command, Contents, History, Invariant, OBJECTS, Object, Reco
 use stdx::compact_sort;
 
 use super::coverage::Coverage;
-use super::notation::{Moment, Notation, Reader, Value};
+use super::maps::Maps;
+use super::notation::{Moment, Value};
 use super::operations::Place;
 use super::picture::client_name;
+use super::strings::Strings;
 use super::subjects::Subject;
 use super::{FileError, Format, Recorded};
 use stdx::worded;
@@ -30,29 +32,18 @@ const COMMON: [&str; 7] = ["client", "session", "call", "return", "do", "key", "
 /// The fields of arguments and results, each of which belongs to some operations.
 const SPECIAL: [&str; 6] = ["value", "expected", "steps", "found", "items", "present"];
 
-/// Reads the lines of a file.
+/// Reads the operations of a file.
 pub(super) fn read(
-    text: &str,
+    maps: Maps<'_>,
     subject: Option<Subject>,
+    strings: &Strings<'_>,
     coverage: &mut Coverage,
 ) -> Result<Recorded, FileError> {
     let mut spans = Vec::new();
     let mut found = Recorded::new(Format::Jsonl, *Subject::of_object(Object::Register));
     let (mut named, mut clients, mut header) = (None, Clients::default(), 1);
-    for (number, content) in (1..).zip(text.lines()) {
-        let mut reader = Reader::new(content, number, Notation::Json);
-        if reader.peek()?.is_none() {
-            continue;
-        }
-        let map = reader.read()?;
-        if reader.peek()?.is_some() {
-            return Err(reader.wrong("the end of the line after an object"));
-        }
-        if !matches!(map, Value::Map(_)) {
-            return Err(FileError::expected(number, "an object in braces", map.kind()));
-        }
-        map.check_distinct(number)?;
-        let line = Line { map: &map, place: Place { line: number } };
+    maps.each(&mut |number, map| {
+        let line = Line { map: &map, place: Place { line: number, strings } };
         if map.field("history").is_some() {
             if !found.history.records.is_empty() {
                 return Err(line.wrong("`history` on the first line alone", "it after operations"));
@@ -61,7 +52,7 @@ pub(super) fn read(
             line.others(&["history", "object", "initial"])
                 .for_each(|(name, _)| coverage.ignore_field(name));
             header = number;
-            continue;
+            return Ok(());
         }
         coverage.admit(found.history.records.len(), number)?;
         let client = clients.number(&line)?;
@@ -71,7 +62,8 @@ pub(super) fn read(
         spans.push(span);
         found.history.records.push(record);
         found.lines.push(number);
-    }
+        Ok(())
+    })?;
     if clients.are_named == Some(true) {
         let name = |(client, name): (u32, String)| (client, Text::from(name));
         found.history.names = clients.names.into_iter().map(name).collect();
@@ -116,7 +108,7 @@ fn rank_fractions(records: &mut [Record], spans: &[Span]) {
 /// One line.
 struct Line<'a> {
     map: &'a Value<'a>,
-    place: Place,
+    place: Place<'a>,
 }
 
 impl Line<'_> {
@@ -222,6 +214,12 @@ impl Line<'_> {
         Ok((call, returned))
     }
 
+    /// Siblings as one value.
+    fn siblings(&self, items: &[Text]) -> String {
+        let joined = items.join("|");
+        if self.place.strings.are_quoted { joined.replace('"', "") } else { joined }
+    }
+
     /// The fields that are none of these.
     fn others(&self, known: &[&str]) -> impl Iterator<Item = (&str, &Value<'_>)> {
         let entries = if let Value::Map(entries) = self.map { &entries[..] } else { &[] };
@@ -251,7 +249,7 @@ impl Line<'_> {
                 // Runs are written with their siblings in `found` too, for readers that know no `items`.
                 if let ("found", Answer::Items(items)) = (name, &record.answer)
                     && !value.is_blank()
-                    && value.word() != Some(&items.join("|"))
+                    && value.word() != Some(&self.siblings(items))
                 {
                     return refuse(worded!("`{0}` contradicts `{1}`", name, "items"));
                 }

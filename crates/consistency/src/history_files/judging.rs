@@ -17,6 +17,7 @@ use super::picture::{PictureView, client_name, picture};
 use super::question::Question;
 use super::words::{label, short};
 use super::{Answered, BYTES_MAX, Checker, Format, HistoryFile, Recorded};
+use stdx::conclusion::{Conclusion, INTERRUPTED};
 use stdx::worded;
 
 /// The most numbers of an order that are told with a verdict; of the rest their count.
@@ -33,6 +34,8 @@ pub struct Judging {
     remarks: Vec<String>,
     limits: Limits,
     models: Vec<Model>,
+    /// True if no models were named.
+    has_all: bool,
     question: Option<Question>,
     /// True if verdicts go by the names of the models although there is a question.
     is_named: bool,
@@ -216,7 +219,8 @@ impl Judging {
                 None => return Err((None, unknown("guarantee", word))),
             }
         }
-        if models.is_empty() {
+        let has_all = models.is_empty();
+        if has_all {
             models.extend(MODELS.iter().map(|info| info.model));
         }
         let file = HistoryFile::read(text, &options.reading, BYTES_MAX)
@@ -234,6 +238,7 @@ impl Judging {
             remarks,
             limits,
             models,
+            has_all,
             question,
             is_named,
             verdicts: Vec::new(),
@@ -324,6 +329,27 @@ impl Judging {
             self.levels.push((level.name(), verdict));
         }
         views
+    }
+
+    /// The conclusion so far. The history holds if all models or levels do, by a verdict or by implication.
+    pub fn conclusion(&self) -> Conclusion {
+        let level = match self.question {
+            Some(Question::Level(level)) => Some(level.name()),
+            _ => None,
+        };
+        let names = self.models.iter().map(|model| level.as_deref().unwrap_or(model.info().id));
+        let levels = self.levels.iter().map(|(name, verdict)| (&**name, verdict));
+        let all = levels.chain(names.zip(&self.verdicts));
+        let mut parts: Vec<_> = all.map(|(name, it)| self.file.conclusion(name, it)).collect();
+        // Of all models or levels, the first implies every other one that applies.
+        if parts.first().is_some_and(Conclusion::holds) && (self.has_all || !self.levels.is_empty())
+        {
+            parts.retain(|part| part.holds() || part.is_violated());
+        }
+        if self.levels.is_empty() && self.verdicts.len() < self.models.len() {
+            parts.push(Conclusion::inconclusive(INTERRUPTED, "The check has not ended."));
+        }
+        Conclusion::of_all(&parts)
     }
 
     /// A verdict as plain data. One that holds says what was not checked.

@@ -12,6 +12,7 @@ use super::coverage::Coverage;
 use super::events::{Event, Kind, Pair, Pairing, is_nemesis};
 use super::notation::{Notation, Reader, Value};
 use super::operations::are_steps;
+use super::table::Table;
 use stdx::worded;
 
 /// Fields that Jepsen's events have and that say nothing about a result.
@@ -20,13 +21,52 @@ const USUAL: [&str; 3] = ["error", "exception", "node"];
 const RESULTS: [&str; 9] =
     ["result", "results", "found", "output", "values", "val", "ret", "got", "items"];
 
-/// Reads the events of a file.
-pub(super) fn read<'a>(
-    text: &'a str,
-    notation: Notation,
-    coverage: &mut Coverage,
-) -> Result<Vec<Pair<'a>>, FileError> {
-    let mut pairing = Pairing::new(coverage);
+/// Takes a map with its line.
+pub(super) type Sink<'s, 'a> = &'s mut dyn FnMut(u32, Value<'a>) -> Result<(), FileError>;
+
+/// The ways in which a file holds its maps.
+#[derive(Clone, Copy)]
+pub(super) enum Maps<'a> {
+    /// One JSON object on each line.
+    Lines(&'a str),
+    /// In a list, or one after the other.
+    Stream(&'a str, Notation),
+    Table(&'a Table),
+}
+
+impl<'a> Maps<'a> {
+    pub fn each(self, sink: Sink<'_, 'a>) -> Result<(), FileError> {
+        let sink = &mut |line, map: Value<'a>| {
+            map.check_distinct(line)?;
+            sink(line, map)
+        };
+        match self {
+            Maps::Lines(text) => lines(text, sink),
+            Maps::Stream(text, notation) => stream(text, notation, sink),
+            Maps::Table(table) => table.each(sink),
+        }
+    }
+}
+
+fn lines<'a>(text: &'a str, sink: Sink<'_, 'a>) -> Result<(), FileError> {
+    for (number, content) in (1..).zip(text.lines()) {
+        let mut reader = Reader::new(content, number, Notation::Json);
+        if reader.peek()?.is_none() {
+            continue;
+        }
+        let map = reader.read()?;
+        if reader.peek()?.is_some() {
+            return Err(reader.wrong("the end of the line after an object"));
+        }
+        if !matches!(map, Value::Map(_)) {
+            return Err(FileError::expected(number, "an object in braces", map.kind()));
+        }
+        sink(number, map)?;
+    }
+    Ok(())
+}
+
+fn stream<'a>(text: &'a str, notation: Notation, sink: Sink<'_, 'a>) -> Result<(), FileError> {
     let mut reader = Reader::new(text, 1, notation);
     let is_json = notation == Notation::Json;
     let closing = match reader.peek()? {
@@ -37,7 +77,7 @@ pub(super) fn read<'a>(
     if closing.is_some() {
         reader.step();
     }
-    let (mut is_first, mut index) = (true, None);
+    let mut is_first = true;
     loop {
         let mut next = reader.peek()?;
         if next.is_none() && closing.is_none() {
@@ -59,19 +99,34 @@ pub(super) fn read<'a>(
         }
         is_first = false;
         if !matches!(next, Some(b'{' | b'#')) {
-            return Err(reader.wrong("a map such as {:process 0, :type :invoke, …}"));
+            let expected = if is_json {
+                "an object in braces"
+            } else {
+                "a map such as {:process 0, :type :invoke, …}"
+            };
+            return Err(reader.wrong(expected));
         }
-        let line = reader.line();
-        let value = reader.read()?;
-        value.check_distinct(line)?;
+        sink(reader.line(), reader.read()?)?;
+    }
+    Ok(())
+}
+
+/// Reads the events of a file.
+pub(super) fn read<'a>(
+    maps: Maps<'a>,
+    coverage: &mut Coverage,
+) -> Result<Vec<Pair<'a>>, FileError> {
+    let (mut pairing, mut index) = (Pairing::new(coverage), None);
+    let is_json = !matches!(maps, Maps::Stream(_, Notation::Edn));
+    maps.each(&mut |line, value| {
         // Recorders number events or operations, of all clients or of each, so this tells no order.
         let next = value.field("index").and_then(Value::moment);
         if next.is_some() && next < index && value.field("time").is_none() {
             pairing.coverage.ignore_field("index");
         }
         index = next;
-        add(&mut pairing, line, value, is_json)?;
-    }
+        add(&mut pairing, line, value, is_json)
+    })?;
     Ok(pairing.finish())
 }
 

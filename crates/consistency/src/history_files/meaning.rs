@@ -12,15 +12,19 @@ use crate::{Answer, Command, Invariant, Object, Record};
 use super::events::{Ending, Pair, is_named};
 use super::notation::Value;
 use super::operations::{Manner, Place, are_steps};
+use super::strings::Strings;
 use super::subjects::Subject;
 use super::{FileError, Format, Recorded};
+use stdx::worded;
 
 /// Makes the history of a file's operations.
 pub(super) fn recorded(
     pairs: Vec<Pair<'_>>,
     format: Format,
     subject: Option<Subject>,
+    strings: &Strings<'_>,
 ) -> Result<Recorded, FileError> {
+    pairs.iter().try_for_each(check_workload)?;
     let is_tupled = is_tupled(&pairs);
     let mut subject = subject.unwrap_or_else(|| guess(&pairs, is_tupled));
     // Transactions and transfers are both what people call a bank.
@@ -34,7 +38,7 @@ pub(super) fn recorded(
     let clients = clients(&pairs, &mut found.history.names)?;
     for (pair, client) in pairs.into_iter().zip(clients) {
         let Pair { call, place, session, ending } = pair;
-        let line = Place { line: call.line };
+        let line = Place { line: call.line, strings };
         let mut record = Record {
             client,
             session,
@@ -46,7 +50,7 @@ pub(super) fn recorded(
         };
         if call.function == "drain" && matches!(subject.object, Object::Queue | Object::Bag) {
             let key = Text::from(call.key.as_deref().unwrap_or_default());
-            drain(&mut found, Record { key, ..record }, ending, call.line)?;
+            drain(&mut found, Record { key, ..record }, ending, line)?;
             continue;
         }
         let (key, argument) = part(call.value, call.key.as_deref(), is_tupled, line)?;
@@ -65,7 +69,7 @@ pub(super) fn recorded(
                 record.returned = Some(u64::from(place));
             }
             Ending::Returned { place, value, line, .. } => {
-                let line = Place { line };
+                let line = Place { line, strings };
                 let (of_return, value) = part(value, call.key.as_deref(), is_tupled, line)?;
                 if of_return != key {
                     return Err(FileError::instead(line.line, "the key of the call", &of_return));
@@ -86,6 +90,27 @@ pub(super) fn recorded(
         found.history.records.push(record);
     }
     Ok(found)
+}
+
+/// Names the workloads of Maelstrom whose operations no type of object has.
+fn check_workload(Pair { call, .. }: &Pair<'_>) -> Result<(), FileError> {
+    let is_of_kafka = |step: &Value<'_>| match step {
+        Value::List(parts) => matches!(parts.first().and_then(Value::word), Some("send" | "poll")),
+        _ => false,
+    };
+    let workload = match (&*call.function, &call.value) {
+        ("echo", _) => "echo",
+        ("assign" | "subscribe", Value::List(_)) => "kafka",
+        (_, Value::List(steps)) if steps.iter().any(is_of_kafka) => "kafka",
+        _ => return Ok(()),
+    };
+    let message = worded!(
+        "“{0}” belongs to the {1} workload, whose histories are not supported; \
+         `test -w {1}` checks the running nodes",
+        call.function,
+        workload
+    );
+    Err(FileError { line: call.line, message })
 }
 
 /// The client of each operation. Processes with names get the numbers behind all others, and an operation
@@ -136,8 +161,9 @@ fn drain(
     found: &mut Recorded,
     record: Record,
     ending: Ending<'_>,
-    line: u32,
+    at: Place<'_>,
 ) -> Result<(), FileError> {
+    let line = at.line;
     let (place, value) = match ending {
         Ending::Returned { is_failed: true, .. } => {
             found.failed += 1;
@@ -153,7 +179,7 @@ fn drain(
             ));
         }
     };
-    let items = Place { line }.items(&value)?;
+    let items = at.items(&value)?;
     for item in items.into_iter().map(Some).chain([None]) {
         found.lines.push(line);
         found.history.records.push(Record {
@@ -171,7 +197,7 @@ fn part<'a>(
     value: Value<'a>,
     key: Option<&str>,
     is_tupled: bool,
-    place: Place,
+    place: Place<'_>,
 ) -> Result<(Text, Value<'a>), FileError> {
     if !is_tupled {
         return Ok((Text::from(key.unwrap_or_default()), value));

@@ -2,16 +2,18 @@
 //!
 //! The formats are guessed from the content where nobody says which: what Jepsen logs and stores, in
 //! EDN or in JSON, the key-value lines of porcupine's tests, the operations of etcd's robustness tests,
-//! Plume's text, and lines of JSON of our own (docs/histories.md). All become a [`History`], which the
-//! checkers judge.
+//! Plume's text, and our own operations in JSON or CSV (docs/histories.md). All become a [`History`], which
+//! the checkers judge.
 //!
 //! Pure text in, data out, so that the command line and the page read alike. A file is read once,
 //! value by value; what is wrong is said with its line.
 
 mod anomaly;
 mod checker;
+mod conclusion;
 mod coverage;
 mod cycle;
+mod error;
 mod events;
 mod folder;
 mod jsonl;
@@ -30,13 +32,16 @@ mod picture;
 mod plume;
 mod question;
 mod robustness;
+mod strings;
 mod subjects;
+mod table;
 mod words;
 mod write;
 
 pub use anomaly::{AnomalyView, DependencyView, anomaly};
 pub use checker::{Answered, Checker, Strongest};
 pub use cycle::CycleView;
+pub use error::FileError;
 pub use folder::{RUN_FILES, history_in};
 pub use judged::{JudgedFile, judged, named};
 pub use judging::{
@@ -47,17 +52,19 @@ pub use markup::escaped;
 pub use overview::Overview;
 pub use picture::{DRAWN_MAX, DrawnBar, Left, PictureView, client_name, shown};
 pub use subjects::{SUBJECTS, Subject};
+pub use table::is_table;
 pub use words::{LABEL_MAX, label, label_width, short};
 pub use write::write;
-
-use std::fmt;
 
 use crate::{Answer, Command, History, Object, Step, Text};
 use stdx::{compact_sort, text_file};
 
 use coverage::Coverage;
+use maps::Maps;
 use notation::Notation;
 use stdx::worded;
+use strings::Strings;
+use table::Table;
 
 /// The largest file, in bytes, unless [`HistoryFile::read`] is given another limit.
 pub const BYTES_MAX: usize = 64 << 20;
@@ -84,7 +91,7 @@ pub enum Format {
     Robustness,
 }
 
-/// All formats with their words and names. The content tells the two kinds of [`Format::Log`] apart.
+/// All formats with their words and names. The content tells the kinds of one [`Format`] apart.
 pub const FORMATS: &[(Format, &str, &str)] = &[
     (Format::Etcd, "etcd", "log lines of Jepsen's etcd test"),
     (Format::Kv, "kv", "porcupine's key-value lines"),
@@ -94,6 +101,8 @@ pub const FORMATS: &[(Format, &str, &str)] = &[
     (Format::Json, "json", "Jepsen's events in JSON"),
     (Format::Robustness, "robustness", "operations of etcd's robustness tests"),
     (Format::Log, "plume", "Plume's text"),
+    (Format::Jsonl, "array", "a JSON array"),
+    (Format::Jsonl, "csv", "CSV"),
 ];
 
 /// A history as it was read.
@@ -139,37 +148,6 @@ pub struct Reading<'a> {
     pub nil_is_unknown: Option<bool>,
 }
 
-/// An error in a file, with its line.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FileError {
-    /// The line, from 1.
-    pub line: u32,
-    /// The error, in a sentence.
-    pub message: String,
-}
-
-impl FileError {
-    /// Something else was expected; `found` says what was found.
-    fn expected(line: u32, expected: &str, found: &str) -> Self {
-        FileError { line, message: worded!("expected {0}, found {1}", expected, found) }
-    }
-
-    /// Something else was expected; `found` stands there, and is cut to what fits on a line.
-    fn instead(line: u32, expected: &str, found: &str) -> Self {
-        const FOUND_MAX: usize = 60;
-        let mut quoted = String::from("“");
-        quoted.extend(found.chars().take(FOUND_MAX).map(|c| if c.is_control() { ' ' } else { c }));
-        quoted += if found.chars().nth(FOUND_MAX).is_some() { "…”" } else { "”" };
-        FileError::expected(line, expected, &quoted)
-    }
-}
-
-impl fmt::Display for FileError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&worded!("line {0}: {1}", self.line, self.message))
-    }
-}
-
 /// Reads a history; format and object are guessed where they are not given.
 ///
 /// # Errors
@@ -197,7 +175,8 @@ pub fn read_as(text: &str, reading: &Reading<'_>) -> Result<Recorded, FileError>
 pub struct HistoryFile {
     recorded: Recorded,
     coverage: Coverage,
-    is_plume: bool,
+    /// The word of its format, where [`Recorded::format`] has several.
+    variant: Option<&'static str>,
     /// Why no model can be said to hold, if none can.
     lack: Option<&'static str>,
 }
@@ -214,29 +193,55 @@ impl HistoryFile {
         }
         let text = &*text_file::plain(text);
         let subject = reading.subject.copied();
-        let format = match reading.format {
-            Some(format) => format,
-            None => guess(text)?,
+        let table = match reading.format {
+            None | Some(Format::Jsonl) => Table::read(text)?,
+            Some(_) => None,
+        };
+        let format = match (&table, reading.format) {
+            (Some(table), _) => table.format,
+            (_, Some(Format::Json)) if is_own_array(text) => Format::Jsonl,
+            (_, Some(format)) => format,
+            (_, None) => guess(text)?,
         };
         let is_plume = format == Format::Log && plume::is_plume(text);
-        let mut coverage =
-            Coverage::new(bytes_max.div_ceil(BYTES_MAX).saturating_mul(OPERATIONS_MAX));
-        let events = |pairs| meaning::recorded(pairs, format, subject);
-        let mut recorded = match format {
-            Format::Jsonl => jsonl::read(text, subject, &mut coverage)?,
-            Format::Robustness => robustness::read(text, subject, &mut coverage)?,
-            Format::Log if is_plume => plume::read(text, subject, &mut coverage)?,
-            Format::Etcd | Format::Log => events(log::read(text, &mut coverage)?)?,
-            Format::Json => events(maps::read(text, Notation::Json, &mut coverage)?)?,
-            Format::Kv | Format::Edn => events(maps::read(text, Notation::Edn, &mut coverage)?)?,
+        let (maps, variant) = match (&table, format) {
+            (Some(table), _) => (Maps::Table(table), Some("csv")),
+            (_, Format::Jsonl) if is_own_array(text) => {
+                (Maps::Stream(text, Notation::Json), Some("array"))
+            }
+            (_, Format::Jsonl) => (Maps::Lines(text), None),
+            (_, Format::Json) => (Maps::Stream(text, Notation::Json), None),
+            _ => (Maps::Stream(text, Notation::Edn), is_plume.then_some("plume")),
+        };
+        let mut strings = Strings::new(reading.initial);
+        let (mut recorded, coverage) = loop {
+            let mut coverage =
+                Coverage::new(bytes_max.div_ceil(BYTES_MAX).saturating_mul(OPERATIONS_MAX));
+            let events = |pairs| meaning::recorded(pairs, format, subject, &strings);
+            let recorded = match format {
+                Format::Jsonl => jsonl::read(maps, subject, &strings, &mut coverage)?,
+                Format::Robustness => robustness::read(text, subject, &mut coverage)?,
+                Format::Log if is_plume => plume::read(text, subject, &mut coverage)?,
+                Format::Etcd | Format::Log => events(log::read(text, &mut coverage)?)?,
+                Format::Json | Format::Kv | Format::Edn => {
+                    events(maps::read(maps, &mut coverage)?)?
+                }
+            };
+            if strings.are_quoted || table.is_some() || !strings.need_quotes(&recorded) {
+                break (recorded, coverage);
+            }
+            strings.are_quoted = true;
         };
         if recorded.history.records.is_empty() && recorded.failed == 0 {
-            let message = "expected operations of clients, found none in the whole file".to_owned();
+            let message = error::NO_OPERATIONS.to_owned();
             return Err(FileError { line: 1, message });
         }
         recorded.format = format;
-        if let Some(initial) = reading.initial.filter(|initial| !initial.is_empty()) {
-            begin(&mut recorded, initial)?;
+        if let Some(initial) = strings.initial() {
+            begin(&mut recorded, &initial)?;
+        }
+        if recorded.subject.allows_duplicates() {
+            drop_duplicates(&mut recorded.history);
         }
         if reading.nil_is_unknown.unwrap_or(recorded.subject.nil_is_unknown) {
             forget_nil(&mut recorded.history);
@@ -246,7 +251,7 @@ impl HistoryFile {
         if is_plume && recorded.history.initial.is_empty() {
             begin(&mut recorded, plume::INITIAL)?;
         }
-        Ok(HistoryFile { recorded, coverage, is_plume, lack })
+        Ok(HistoryFile { recorded, coverage, variant, lack })
     }
 
     /// The history.
@@ -256,13 +261,29 @@ impl HistoryFile {
 
     /// The word and the name of its format.
     pub fn format(&self) -> (&'static str, &'static str) {
-        let mut rows = FORMATS.iter().filter(|(format, ..)| *format == self.recorded.format);
-        rows.nth(usize::from(self.is_plume)).map_or(("", ""), |(_, word, name)| (word, name))
+        let row = FORMATS.iter().find(|(format, word, _)| {
+            self.variant.map_or(*format == self.recorded.format, |variant| variant == *word)
+        });
+        row.map_or(("", ""), |(_, word, name)| (word, name))
     }
 
     /// Sentences on what no verdict covers.
     pub fn remarks(&self) -> Vec<String> {
         self.coverage.remarks(&self.recorded)
+    }
+}
+
+/// Takes the items of each read as a set.
+fn drop_duplicates(history: &mut History) {
+    for record in &mut history.records {
+        if let Answer::Items(items) = &mut record.answer {
+            let mut distinct = items.clone();
+            compact_sort::by(&mut distinct, Ord::cmp);
+            distinct.dedup();
+            if distinct.len() < items.len() {
+                *items = distinct;
+            }
+        }
     }
 }
 
@@ -318,13 +339,23 @@ fn is_json(text: &str) -> bool {
     map.is_some_and(|map| map.trim_start().starts_with(['"', '}']))
 }
 
+/// True for a JSON array that starts with an operation or the header of our own format.
+fn is_own_array(text: &str) -> bool {
+    let items = text.trim_start().strip_prefix('[');
+    let first = items.and_then(|items| notation::Reader::new(items, 1, Notation::Json).read().ok());
+    first.is_some_and(|first| {
+        let has = |name| first.field(name).is_some();
+        !has("f") && (has("do") || has("call") || has("history"))
+    })
+}
+
 /// Guesses the format of a text from its first lines that are not blank.
 fn guess(text: &str) -> Result<Format, FileError> {
     /// Logs may begin with other remarks.
     const LINES_MAX: usize = 200;
     let mut lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
     let Some((number, first)) = lines.clone().next() else {
-        return Err(FileError { line: 1, message: "the file is empty".to_owned() });
+        return Err(FileError { line: 1, message: error::EMPTY.to_owned() });
     };
     let mut logged = lines.by_ref().take(LINES_MAX).filter(|(_, line)| line.contains(log::LOGGER));
     if let Some((_, line)) = logged.next() {
@@ -337,6 +368,8 @@ fn guess(text: &str) -> Result<Format, FileError> {
             let has = |word| text.lines().take(LINES_MAX).any(|line| line.contains(word));
             Ok(if has("\"ClientId\"") && has("\"Input\"") {
                 Format::Robustness
+            } else if is_own_array(text) {
+                Format::Jsonl
             } else if has("\"process\"")
                 || has("\"type\"") && !has("\"call\"")
                 || first.starts_with('[')
@@ -350,7 +383,7 @@ fn guess(text: &str) -> Result<Format, FileError> {
         Some(b'{' | b'[' | b'(' | b';' | b'#') => Ok(Format::Edn),
         _ => Err(FileError::instead(
             number,
-            "etcd log lines, key-value lines, EDN or JSON lines",
+            "etcd log lines, key-value lines, EDN or JSON lines, or the CSV columns client,call,return,do",
             first,
         )),
     }

@@ -5,6 +5,7 @@ use crate::{Answer, Command, Invariant, Object, Step, Value as Held};
 
 use super::FileError;
 use super::notation::Value;
+use super::strings::Strings;
 use super::subjects::Subject;
 
 /// A plain value as text: a text, number, name or truth. `None` for lists and maps.
@@ -58,14 +59,19 @@ pub(super) struct Manner {
 
 /// The position of a value, for messages about it.
 #[derive(Clone, Copy)]
-pub(super) struct Place {
+pub(super) struct Place<'a> {
     /// The line of the event.
     pub(super) line: u32,
+    pub(super) strings: &'a Strings<'a>,
 }
 
-impl Place {
+impl Place<'_> {
     /// A plain value or nil.
     pub(super) fn held(self, value: &Value<'_>) -> Result<Held, FileError> {
+        Ok(self.untyped(value)?.map(|text| self.strings.spelling(value, text)))
+    }
+
+    fn untyped(self, value: &Value<'_>) -> Result<Held, FileError> {
         plain(value)
             .ok_or_else(|| FileError::expected(self.line, "a plain value or nil", value.kind()))
     }
@@ -73,12 +79,12 @@ impl Place {
     /// A plain value that is not nil.
     pub(super) fn item(self, value: &Value<'_>) -> Result<Text, FileError> {
         let wrong = || FileError::expected(self.line, "a value that is not nil", value.kind());
-        plain(value).flatten().ok_or_else(wrong)
+        plain(value).flatten().map(|text| self.strings.spelling(value, text)).ok_or_else(wrong)
     }
 
     /// A key: any plain value; nil and the empty text are the key without a name.
     pub(super) fn key(self, value: &Value<'_>) -> Result<Text, FileError> {
-        Ok(self.held(value)?.unwrap_or_default())
+        Ok(self.untyped(value)?.unwrap_or_default())
     }
 
     /// An item of a set, which may be a list of plain values, as a text.

@@ -56,9 +56,15 @@ pub const SUBJECTS: &[Subject] = &[
     invariant("sequential", Object::Set, Invariant::Gapless),
     invariant("comments", Object::Set, Invariant::Foregone),
     invariant("total-queue", Object::Bag, Invariant::Lasting),
+    invariant("g-set", Object::Set, Invariant::Lasting),
 ];
 
 impl Subject {
+    /// True for Maelstrom's workloads, in which a node may list an item twice.
+    pub(super) fn allows_duplicates(&self) -> bool {
+        matches!(self.name, "broadcast" | "g-set")
+    }
+
     /// The subject of this name.
     pub fn of(name: &str) -> Option<&'static Subject> {
         SUBJECTS.iter().find(|subject| subject.name == name)

@@ -18,7 +18,8 @@ pub use anomaly::{Anomaly, Dependency, Finding};
 pub use graph::Kind;
 pub use isolation::{BASES, Base, Isolation, Reach};
 
-use std::sync::OnceLock;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::sync::{Arc, OnceLock};
 
 use crate::model::Model;
 use crate::record::History;
@@ -33,8 +34,11 @@ use stdx::compact_sort;
 const SHORTER_STEPS: u64 = 5_000_000;
 /// Steps to make sure that there is no circle of a kind that components do not tell.
 const SURE_STEPS: u64 = 2_000_000_000;
+/// The time that the linear work for one level takes, in steps for each transaction.
+const PASSES_STEPS: u64 = 64;
 
 const NO_ORDER: &str = "what was read shows no order of versions";
+const TOO_MANY: &str = "there are too many dependencies to look for a cycle of this kind";
 const UNORDERED: &str = "the order in which values of a key were written does not show";
 const UNREAD: &str = "nobody read in which order some writes came, and none was found that fits";
 
@@ -52,8 +56,10 @@ pub enum Judged {
 /// A history of transactions with its dependencies.
 pub struct Transactions<'a> {
     history: &'a History,
-    observed: Observed,
-    graph: Graph,
+    observed: Arc<Observed>,
+    graph: Arc<Graph>,
+    /// The steps left for all levels together, if nobody asked about them.
+    allowance: Option<AtomicU64>,
     /// The verdict on each level by itself, once it was asked for.
     verdicts: Vec<OnceLock<Judged>>,
 }
@@ -119,7 +125,37 @@ impl<'a> Transactions<'a> {
         let observed = Observed::new(history)?;
         let graph = Graph::new(&observed);
         let verdicts = Isolation::all().map(|_| OnceLock::new()).collect();
-        Ok(Transactions { history, observed, graph, verdicts })
+        let (observed, graph) = (Arc::new(observed), Arc::new(graph));
+        Ok(Transactions { history, observed, graph, allowance: None, verdicts })
+    }
+
+    /// A copy for levels that nobody asked about. It leaves undecided what takes more steps along edges.
+    pub(crate) fn with_allowance(&self, steps: u64) -> Self {
+        Transactions {
+            history: self.history,
+            observed: self.observed.clone(),
+            graph: self.graph.clone(),
+            allowance: Some(AtomicU64::new(steps)),
+            verdicts: self.verdicts.clone(),
+        }
+    }
+
+    /// Runs a search with its usual steps, or with a share of the allowance.
+    fn within<T>(&self, usual: u64, search: impl FnOnce(&mut u64) -> T) -> T {
+        let share = self.allowance.as_ref().map_or(usual, |left| usual.min(left.load(Relaxed) / 4));
+        let mut steps = share;
+        let found = search(&mut steps);
+        self.allowance.iter().for_each(|left| _ = left.fetch_sub(share - steps, Relaxed));
+        found
+    }
+
+    /// Pays for a few passes over the graph; false if the allowance is used up.
+    fn pay_for_passes(&self) -> bool {
+        let cost = PASSES_STEPS * u64::from(self.graph.transactions);
+        let pay = |left: &AtomicU64| {
+            left.fetch_update(Relaxed, Relaxed, |it| it.checked_sub(cost)).is_ok()
+        };
+        self.allowance.as_ref().is_none_or(pay)
     }
 
     /// Judges one level. It is undecided only if no verdict on another level decides it.
@@ -202,6 +238,9 @@ impl<'a> Transactions<'a> {
             }
             Some(wrong) if wrong.anomaly != G1b => return Judged::Unclear(NO_ORDER),
             _ => {}
+        }
+        if !self.pay_for_passes() {
+            return Judged::Unclear("the limit of steps was reached");
         }
         // Circles of what was read and written come before what takes fewer transactions.
         if isolation.base > Base::ReadCommitted {
@@ -311,7 +350,9 @@ impl<'a> Transactions<'a> {
         let reads = View::of(Kind::Write.bit() | Kind::Read.bit() | order);
         let all = View::of(reads.kinds | ANTI);
         let split = View { is_split: true, ..all };
-        let mut steps = SHORTER_STEPS;
+        // Nobody sees the cycles of levels that were not asked about.
+        let mut steps =
+            if self.allowance.is_some() { graph.transactions.into() } else { SHORTER_STEPS };
         let mut seek = |first: Kinds, view: View, around: (&Components, View)| {
             graph.circle(first, view, around, &mut steps).map(circle)
         };
@@ -343,17 +384,18 @@ impl<'a> Transactions<'a> {
             if base == Base::ParallelSnapshotIsolation {
                 let leavers: Vec<u32> =
                     (0..graph.transactions).filter(|one| inner.is_in_circle(one * 2)).collect();
-                let mut sure = SURE_STEPS;
-                return match graph.comes_back(ANTI, reads, &leavers, &mut sure) {
+                let search = |steps: &mut u64| graph.comes_back(ANTI, reads, &leavers, steps);
+                return match self.within(SURE_STEPS, search) {
                     Ok(None) => Ok(None),
                     // One was found, so that a search without a limit will find it.
                     Ok(Some(_)) => {
-                        let mut sure = u64::MAX;
-                        Ok(graph.circle(ANTI, reads, (&inner, split), &mut sure).map(circle))
+                        let search =
+                            |steps: &mut u64| graph.circle(ANTI, reads, (&inner, split), steps);
+                        self.within(u64::MAX, search)
+                            .map(|found| Some(circle(found)))
+                            .ok_or(TOO_MANY)
                     }
-                    Err(()) => {
-                        Err("there are too many dependencies to look for a cycle of this kind")
-                    }
+                    Err(()) => Err(TOO_MANY),
                 };
             }
             return Ok(seek(ANTI, split, (&inner, split)));
@@ -370,11 +412,11 @@ impl<'a> Transactions<'a> {
         let leavers: Vec<u32> = (0..graph.transactions)
             .filter(|one| is_reader(one) && around.is_in_circle(*one))
             .collect();
-        let mut sure = SURE_STEPS;
-        match graph.comes_back(all.kinds, updates, &leavers, &mut sure) {
+        match self.within(SURE_STEPS, |steps| graph.comes_back(all.kinds, updates, &leavers, steps))
+        {
             Ok(None) => Ok(None),
             Ok(Some(reader)) => Ok(graph.around(reader, updates).map(circle)),
-            Err(()) => Err("there are too many dependencies to look for a cycle of this kind"),
+            Err(()) => Err(TOO_MANY),
         }
     }
 

@@ -52,7 +52,16 @@ impl Transactions<'_> {
     }
 
     fn search(&self, view: View, chains: &[Chain]) -> Result<Vec<u32>, Option<Conflict>> {
-        Versions::new(&self.observed, &self.graph, view, chains).ok_or(None)?.search()
+        if !self.pay_for_passes() {
+            return Err(None);
+        }
+        let mut versions = Versions::new(&self.observed, &self.graph, view, chains).ok_or(None)?;
+        self.within(versions.steps, |steps| {
+            versions.steps = *steps;
+            let found = versions.search();
+            *steps = versions.steps;
+            found
+        })
     }
 
     /// The weakest level that the writes of a conflict break, with the circle of their likeliest order.

@@ -123,7 +123,7 @@ pub(super) struct Versions<'a> {
     choices: Vec<Choice>,
     /// By node, the node and choice from which the current walk reached it.
     came: Vec<Option<(u32, u32)>>,
-    steps: u64,
+    pub steps: u64,
 }
 
 impl<'a> Versions<'a> {
@@ -178,7 +178,7 @@ impl<'a> Versions<'a> {
     ///
     /// # Errors
     /// There is no such order; `None` if the steps ran out first.
-    pub fn search(mut self) -> Result<Vec<u32>, Option<Conflict>> {
+    pub fn search(&mut self) -> Result<Vec<u32>, Option<Conflict>> {
         let chains = self.chains;
         let all: Vec<u32> = (0..chains.len() as u32).collect();
         let by_key = all.chunk_by(|a, b| chains[*a as usize].key == chains[*b as usize].key);
@@ -189,7 +189,7 @@ impl<'a> Versions<'a> {
                 while self.separate(of_key)? {}
             }
             if self.choices.len() == before {
-                return Ok(self.ranks);
+                return Ok(std::mem::take(&mut self.ranks));
             }
         }
     }

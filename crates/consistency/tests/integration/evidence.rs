@@ -66,7 +66,7 @@ fn says(text: &str, name: &str, expected: &str) {
 
 #[test]
 fn a_result_in_json_lines_is_checked_or_refused() {
-    let write = r#"{"client":"A","call":0.5,"return":1,"do":"write","value":"1"}"#;
+    let write = r#"{"client":"A","call":0.5,"return":1,"do":"write","value":1}"#;
     for (rest, expected) in [
         (
             r#""return":3,"do":"read","value":"7""#,
@@ -241,7 +241,7 @@ fn what_is_left_out_is_named_also_on_the_page() {
 
 #[test]
 fn each_model_of_a_run_is_undecided_while_it_has_only_writes() {
-    let run = r#"{"client":1,"call":0,"return":1,"do":"write","value":"1"}"#;
+    let run = r#"{"client":1,"call":0,"return":1,"do":"write","value":1}"#;
     let mut judging = Judging::open(run, None, None, "", Limits::default()).unwrap();
     assert!(judging.facts().models.contains(&"causal"));
     assert_eq!(judging.advance(1_000).verdict.unwrap().state, "not-applicable");
