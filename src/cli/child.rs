@@ -1,59 +1,207 @@
-//! Work in a second process of this program. A process that runs out of memory is ended without a word of
-//! its own, and one that computes cannot be interrupted; its parent can tell of the first and do the second.
+//! Work in a second process of this program.
+//!
+//! A process that exceeds a limit of the system dies without a message, and a long computation cannot stop at
+//! once. A parent can name the cause, stop the child, and still give the verdict so far.
 
-use std::io::Write;
-use std::process::{Command, Output, Stdio};
+use std::env;
+use std::io::{self, Write};
+use std::process::{self, Command, ExitStatus, Stdio};
 
-use crate::cli::Diagnostic;
+use files::Diagnostic;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT};
+use tokio::io::{AsyncBufReadExt, BufReader};
+use tokio::process::Child;
 
-/// The variable that is set in a child.
-const MARK: &str = "CONSENSUS_PLAYGROUND_CHILD";
+use super::{output, report};
+
+/// The variable that holds the parent's process id in a child.
+const PARENT: &str = "CONSENSUS_PLAYGROUND_CHILD";
+
+/// A line from a supervised child, on its standard error.
+#[derive(Serialize, Deserialize)]
+enum Message {
+    Checkpoint {
+        conclusion: Conclusion,
+        is_final: bool,
+    },
+    /// The parent prints errors, since only its standard error can be a terminal.
+    Error {
+        message: String,
+        position: Option<(String, u32, u32, String)>,
+        is_final: bool,
+    },
+}
 
 /// True if this process was started by [`command`].
 pub(super) fn is_child() -> bool {
-    std::env::var_os(MARK).is_some()
+    env::var_os(PARENT).is_some()
 }
 
 /// This program once more, as a child.
-pub(super) fn command() -> std::io::Result<Command> {
-    let mut command = Command::new(std::env::current_exe()?);
-    command.env(MARK, "1");
+pub(super) fn command() -> io::Result<Command> {
+    let mut command = Command::new(env::current_exe()?);
+    command.env(PARENT, process::id().to_string());
     Ok(command)
 }
 
-/// True if a child ended for want of memory: by its allocator, or by the system.
-pub(super) fn lacked_memory(Output { status, stderr, .. }: &Output) -> bool {
+/// Makes a child exit when its parent is gone, even by SIGKILL. On Linux, the parent is the starting thread.
+pub(super) fn end_with_parent() {
     #[cfg(unix)]
-    let is_killed = std::os::unix::process::ExitStatusExt::signal(status) == Some(9);
-    #[cfg(not(unix))]
-    let is_killed = false;
-    is_killed
-        || !status.success() && String::from_utf8_lossy(stderr).contains("memory allocation of")
+    if let Some(parent) = env::var(PARENT).ok().and_then(|id| id.parse::<u32>().ok()) {
+        let has_parent = move || std::os::unix::process::parent_id() == parent;
+        #[cfg(target_os = "linux")]
+        if rustix::process::set_parent_process_death_signal(Some(rustix::process::Signal::KILL))
+            .is_ok()
+            && has_parent()
+        {
+            return;
+        }
+        std::thread::spawn(move || {
+            while has_parent() {
+                std::thread::sleep(std::time::Duration::from_millis(50));
+            }
+            process::exit(report::BAD_INPUT.into());
+        });
+    }
 }
 
-/// Hands the whole command to a child, and ends as that does. It returns `Ok` only in the process that is to
-/// do the work: the child, or this one if none can be started.
+/// Sends the conclusion so far to the parent. It is final if only unrequested work remains.
+pub(super) fn checkpoint(conclusion: Conclusion, is_final: bool) {
+    if is_child() {
+        send(&Message::Checkpoint { conclusion, is_final });
+    }
+}
+
+/// Prints an error during [`supervised`] work.
+pub(super) fn report_error(error: &Diagnostic) {
+    if is_child() { send_error(error, false) } else { report::error(error) }
+}
+
+fn send_error(error: &Diagnostic, is_final: bool) {
+    let position = error.position.clone().map(|at| (at.file, at.line, at.column, at.excerpt));
+    send(&Message::Error { message: error.message.clone(), position, is_final });
+}
+
+fn send(message: &Message) {
+    let _ = io::stderr().write_all(format!("{}\n", json!(message)).as_bytes());
+}
+
+/// Runs the command again in a child, which does the work, and exits as that child does. If the child is
+/// stopped, the result is the conclusion so far. `advice` is for a child that runs out of memory.
 ///
 /// # Errors
-/// The child ran out of memory; the message ends with the advice.
-pub(super) fn with_memory_guard(advice: &str) -> Result<(), Diagnostic> {
+/// The work failed. If no child can be started, it runs in this process.
+pub(super) fn supervised(
+    advice: &str,
+    work: impl FnOnce() -> Result<Conclusion, Diagnostic>,
+) -> Result<Conclusion, Diagnostic> {
     if is_child() {
-        return Ok(());
+        return work().inspect_err(|error| {
+            send_error(error, true);
+            process::exit(report::BAD_INPUT.into());
+        });
     }
-    let ended = command().and_then(|mut command| {
-        command.args(std::env::args_os().skip(1)).stderr(Stdio::piped()).spawn()?.wait_with_output()
-    });
-    let Ok(ended) = ended else { return Ok(()) };
-    if lacked_memory(&ended) {
-        return Err(Diagnostic::new(format!(
-            "the check ran out of memory, and has no verdict; {advice}"
-        )));
+    // No threads: each takes address space, which may be the very limit that has to be reported.
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build();
+    let (Ok(runtime), Ok(mut command)) = (runtime, command()) else { return work() };
+    command.args(env::args_os().skip(1)).stderr(Stdio::piped());
+    let conclusion = runtime.block_on(async {
+        match tokio::process::Command::from(command).spawn() {
+            Ok(child) => watch(child, advice).await.map(Some),
+            Err(_) => Ok(None),
+        }
+    })?;
+    let Some(conclusion) = conclusion else { return work() };
+    if output::mode().is_json {
+        report::json(json!({}), Some(&conclusion));
     }
-    let _ = std::io::stderr().write_all(&ended.stderr);
-    match ended.status.code() {
-        Some(code) => std::process::exit(code),
-        None => {
-            Err(Diagnostic::new(format!("the check has no verdict: it ended by {}", ended.status)))
+    Ok(conclusion)
+}
+
+async fn watch(mut child: Child, advice: &str) -> Result<Conclusion, Diagnostic> {
+    let mut lines = BufReader::new(child.stderr.take().expect("it is piped")).lines();
+    let mut ctrl_c = std::pin::pin!(tokio::signal::ctrl_c());
+    let (mut so_far, mut lacks_memory, mut is_interrupted) = (None, false, false);
+    loop {
+        let next = std::future::poll_fn(|context| {
+            if !is_interrupted && ctrl_c.as_mut().poll(context).is_ready() {
+                is_interrupted = true;
+                let _ = child.start_kill();
+            }
+            std::pin::Pin::new(&mut lines).poll_next_line(context)
+        });
+        let Ok(Some(line)) = next.await else { break };
+        match serde_json::from_str(&line) {
+            Ok(Message::Checkpoint { conclusion, is_final }) => {
+                so_far = Some((conclusion, is_final))
+            }
+            Ok(Message::Error { message, position, is_final }) => {
+                let mut error = Diagnostic::new(message);
+                if let Some((file, line, column, excerpt)) = position {
+                    error = error.at(&file, &excerpt, 1, column);
+                    error.position.iter_mut().for_each(|position| position.line = line);
+                }
+                if is_final {
+                    let _ = child.wait().await;
+                    return Err(error);
+                }
+                report::error(&error);
+            }
+            Err(_) if lacks_memory || line.starts_with("memory allocation of") => {
+                lacks_memory = true
+            }
+            Err(_) => output::raw_error(format_args!("{line}\n")),
         }
     }
+    let status =
+        child.wait().await.map_err(|error| format!("could not wait for the check: {error}"))?;
+    let (kind, cause) = match status.code() {
+        _ if lacks_memory => (LIMIT, format!("ran out of memory; {advice}")),
+        Some(code) if cfg!(unix) || !is_interrupted => process::exit(code),
+        _ if is_interrupted => (INTERRUPTED, "was interrupted".to_owned()),
+        _ => cause_of(status, advice),
+    };
+    Ok(match so_far {
+        Some((conclusion, is_final)) if is_final || conclusion.is_violated() => {
+            report::warning(&format!("the rest of the check {cause}"));
+            conclusion
+        }
+        _ => Conclusion::inconclusive(kind, format!("The check {cause}.")),
+    })
+}
+
+/// The kind of reason and the words for a child that a signal ended.
+fn cause_of(status: ExitStatus, advice: &str) -> (&'static str, String) {
+    const SIGINT: i32 = 2;
+    const SIGKILL: i32 = 9;
+    const SIGXCPU: i32 = 24;
+    #[cfg(unix)]
+    let signal = std::os::unix::process::ExitStatusExt::signal(&status);
+    #[cfg(not(unix))]
+    let signal = None;
+    match (signal, used_all_processor_time()) {
+        (Some(SIGINT), _) => (INTERRUPTED, "was interrupted".to_owned()),
+        (Some(SIGXCPU), _) | (Some(SIGKILL), Some(true)) => {
+            (LIMIT, "reached the limit on processor time (ulimit -t)".to_owned())
+        }
+        (Some(SIGKILL), _) => (INTERRUPTED, format!("was killed; if memory ran out, {advice}")),
+        _ => (INTERRUPTED, format!("was ended by {status}")),
+    }
+}
+
+/// Linux sends the same SIGKILL for the hard limit on processor time as for lack of memory.
+fn used_all_processor_time() -> Option<bool> {
+    const TICKS_PER_SECOND: u64 = 100;
+    /// The place of `cutime` and `cstime` among the fields after the program's name.
+    const CHILDREN_TIMES: usize = 13;
+    let limits = std::fs::read_to_string("/proc/self/limits").ok()?;
+    let seconds: u64 =
+        limits.split_once("Max cpu time")?.1.split_whitespace().nth(1)?.parse().ok()?;
+    let stat = std::fs::read_to_string("/proc/self/stat").ok()?;
+    let times = stat.rsplit_once(')')?.1.split_whitespace().skip(CHILDREN_TIMES).take(2);
+    let ticks: u64 = times.filter_map(|time| time.parse::<u64>().ok()).sum();
+    // The kernel enforces the limit by samples, which differ from the exact times on a busy machine.
+    Some(ticks >= seconds.saturating_mul(TICKS_PER_SECOND) / 4 * 3)
 }

@@ -158,6 +158,7 @@ fn command() -> clap::Command {
 
 /// Runs the command line.
 pub fn main() -> ExitCode {
+    child::end_with_parent();
     CompleteEnv::with_factory(command).var(names::ASKS).complete();
     let matches = command().try_get_matches();
     let (arguments, matches) =

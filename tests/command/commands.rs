@@ -124,7 +124,7 @@ fn history_judges_files_and_ends_by_the_verdict() {
     assert_eq!(
         output,
         "-: linearizable.\n  2 operations by 2 clients; read as Jepsen's EDN about a register \
-         (both guessed).\n"
+         (both guessed).\nholds: The history of 2 operations is linearizable.\n"
     );
     let output = ends(1, &["history", "-"], Some(STEPS_BACK));
     assert!(output.starts_with("-: not linearizable: client B read nil after "), "{output}");
@@ -141,7 +141,7 @@ fn history_judges_files_and_ends_by_the_verdict() {
     assert!(output.starts_with("-: writes-follow-reads.\n-: not monotonic-reads: "), "{output}");
     assert_eq!(
         ends(0, &["history", "-", guarantees[0], guarantees[1]], Some(STEPS_BACK)).lines().count(),
-        3
+        4
     );
 }
 
@@ -212,21 +212,20 @@ fn history_names_file_and_line_of_bad_input() {
         let output = playground(&["history", files[0], files[1]], None);
         let error = String::from_utf8(output.stderr).unwrap();
         assert_eq!(output.status.code(), Some(2), "{error}");
-        let begins = format!("error: {}: line 2: expected ", scratch.path());
-        assert!(error.starts_with(&begins), "{error}");
+        let place = format!("{}:2:", scratch.path());
+        assert!(error.starts_with("error: expected ") && error.contains(&place), "{error}");
         let verdict = String::from_utf8(output.stdout).unwrap();
         assert!(verdict.starts_with(&format!("{}: linearizable.", good.path())), "{verdict}");
     }
-    assert!(complains(&["history", "-"], b"").contains("-: line 1: the file is empty"));
-    assert!(complains(&["history", "-"], b"{:process 0\n\xff}").contains("line 2: expected UTF-8"));
+    assert!(complains(&["history", "-"], b"{:process 0\n\xff}").contains("-:2:1"));
     assert!(complains(&["history", "no/such/file"], b"").contains("no/such/file"));
     for (arguments, part) in [
         (&["history"][..], "required"),
         (&["history", "-", "--model", "tree"], "expected one of: register, kv, set"),
         (&["history", "-", "--format", "xml"], "expected one of: etcd, kv, edn, jsonl"),
         (&["history", "-", "--guarantee", "luck"], "expected one of: linearizable, sequential"),
-        (&["history", "-", "--model", "queue"], "line 1: expected enqueue or dequeue"),
-        (&["history", "-", "--format", "jsonl"], "line 1: expected a value, found “:process 0"),
+        (&["history", "-", "--model", "queue"], "expected enqueue or dequeue"),
+        (&["history", "-", "--format", "jsonl"], "expected a value, found “:process 0"),
     ] {
         let error = complains(arguments, IN_ORDER.as_bytes());
         assert!(error.contains(part), "{arguments:?}: {error}");

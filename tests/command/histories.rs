@@ -1,5 +1,6 @@
 //! `history` with what lies on people's disks: folders that tests left, and several files at once.
 
+use std::io::Write;
 use std::path::PathBuf;
 
 use crate::common::command::{complains, ends, json, playground};
@@ -104,7 +105,7 @@ fn the_clients_of_a_run_are_one_history() {
         let output = ends(0, &arguments, None);
         let name = good.path("client-*/operations.json");
         assert!(output.starts_with(&format!("{name}: linearizable.\n  3 operations")), "{output}");
-        assert_eq!(output.lines().count(), 2, "{output}");
+        assert_eq!(output.lines().count(), 3, "{output}");
     }
     let reader = bad.path("client-2/operations.json");
     let output = ends(1, &["history", &bad.path("")], None);
@@ -128,7 +129,7 @@ fn each_file_has_its_verdict_or_its_error() {
     let told: Vec<_> = told.lines().map(json).collect();
     assert_eq!(told.iter().map(|one| one["file"].as_str().unwrap()).collect::<Vec<_>>(), names);
     assert_eq!(told[0]["verdicts"][0]["holds"], true);
-    assert!(told[1]["error"].as_str().unwrap().contains("notes.md: line 2: expected "));
+    assert!(told[1]["error"].as_str().unwrap().contains("notes.md: expected a history"));
     assert_eq!(told[2]["verdicts"][0]["holds"], false);
     assert!(told[3]["error"].as_str().unwrap().contains("there is no such file"));
 }
@@ -230,11 +231,132 @@ fn running_out_of_memory_is_a_message() {
     let text = passed(1, 1).replace(":value nil", &format!(":value [{}]", "1 ".repeat(4 << 20)));
     let files = Folder::new("wide", &[("history.edn", &text)]);
     let output = std::process::Command::new("sh")
-        .args(["-c", "ulimit -v 200000 && exec \"$0\" history \"$1\""])
+        .args(["-c", "ulimit -v 130000 && exec \"$0\" history \"$1\""])
         .args([env!("CARGO_BIN_EXE_consensus-playground"), &files.path("")])
         .output()
         .unwrap();
-    let error = String::from_utf8_lossy(&output.stderr);
+    let error = String::from_utf8_lossy(&output.stdout);
     assert_eq!(output.status.code(), Some(2), "{error}");
-    assert!(error.starts_with("error: the check ran out of memory"), "{error}");
+    assert!(error.starts_with("inconclusive: The check ran out of memory"), "{error}");
+}
+
+#[test]
+fn the_report_replaces_only_an_earlier_report() {
+    let text = passed(1, 1);
+    let files = Folder::new("report", &[("a.edn", &text), ("run/history.edn", &text)]);
+    for (html, input) in [("a.edn", "run"), ("a.edn", "a.edn"), ("run/history.edn", "run")] {
+        complains(&["history", "--html", &files.path(html), &files.path(input)], b"");
+        assert_eq!(std::fs::read_to_string(files.path(html)).unwrap(), text);
+    }
+    let html = files.path("report.html");
+    ends(0, &["history", "-", "--html", &html], Some(&text));
+    ends(1, &["history", "-", "--html", &html], Some(&passed(1, 2)));
+    assert!(std::fs::read_to_string(html).unwrap().contains(">Violated: The history is not "));
+}
+
+#[test]
+fn text_json_and_the_api_have_one_conclusion() {
+    for (text, status, verdict) in [
+        (passed(1, 1), 0, "holds"),
+        (passed(1, 2), 1, "violated"),
+        (passed(1, 1).replace(":ok", ":fail"), 2, "inconclusive"),
+        ("client,call,return,do\n".to_owned(), 2, "inconclusive"),
+        (String::new(), 2, "inconclusive"),
+    ] {
+        let conclusion = consensus_playground::api::history_conclusion(&text, "causal").unwrap();
+        assert_eq!(conclusion.outcome().word(), verdict);
+        let run =
+            |option| ends(status, &["history", "-", "--model", "causal", option], Some(&text));
+        assert_eq!(run("--quiet"), format!("{conclusion}\n"));
+        assert!(run("--verbose").ends_with(&format!("\n{conclusion}\n")));
+        assert_eq!(json(&run("--json"))["conclusion"], serde_json::json!(conclusion));
+    }
+}
+
+#[test]
+fn a_table_may_be_gzipped_or_in_a_legacy_code_page() {
+    for (letter, status) in [(0xe9, 0), (0xe8, 1)] {
+        let start = b"client;call;return;do;value;found\r\nA;1;2;write;caf\xe9;\r\nB;3;4;read;;caf";
+        let table = [&start[..], &[letter]].concat();
+        let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+        gzip.write_all(&table).unwrap();
+        for bytes in [table, gzip.finish().unwrap()] {
+            assert_eq!(playground(&["history", "-"], Some(&bytes)).status.code(), Some(status));
+        }
+    }
+}
+
+#[test]
+fn errors_have_a_caret_colour_and_advice() {
+    let good = passed(1, 1);
+    for (text, option, part) in [
+        (&*good.replace(":read", ":jump"), "--color=never", "-:3:33\n"),
+        ("{", "--color=always", "\x1b["),
+        (&good, "--model=sequential", "did you mean --consistency-model sequential?"),
+        ("protocol raft\n", "--color=never", "found a scenario; `run --history"),
+    ] {
+        let output = playground(&["history", "-", option], Some(text.as_bytes()));
+        let error = String::from_utf8(output.stderr).unwrap();
+        assert!(output.status.code() == Some(2) && error.contains(part), "{error}");
+    }
+}
+
+#[cfg(target_os = "linux")]
+mod stopped {
+    use std::io::{BufRead, BufReader, read_to_string};
+    use std::process::{Command, Stdio};
+
+    use super::*;
+
+    /// Checks `first`, then `causal` with 40^40 choices of writers. Sends a signal after the first verdict.
+    /// The output ends only when the child is gone too.
+    fn endless(first: &str, seconds: u32, signal: &str) -> (Option<i32>, String) {
+        let rows =
+            (0..80).map(|turn| format!("A,{turn},{turn},{}\n", ["read,,1", "write,1,"][turn % 2]));
+        let text = "client,call,return,do,value,found\n".to_owned() + &rows.collect::<String>();
+        let folder = Folder::new("endless", &[("history.csv", &text)]);
+        let mut command = Command::new("sh")
+            .args(["-c", &format!("ulimit -t {seconds} && exec \"$@\""), "sh"])
+            .args([env!("CARGO_BIN_EXE_consensus-playground"), "history", &folder.path("")])
+            .args([
+                "--limit",
+                &u64::MAX.to_string(),
+                "--consistency-model",
+                &format!("{first},causal"),
+            ])
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null())
+            .spawn()
+            .unwrap();
+        let mut output = BufReader::new(command.stdout.take().unwrap());
+        output.read_line(&mut String::new()).unwrap();
+        let kill = format!("kill -{signal} {}", command.id());
+        assert!(Command::new("sh").args(["-c", &kill]).status().unwrap().success());
+        let (sender, rest) = std::sync::mpsc::channel();
+        std::thread::spawn(move || sender.send(read_to_string(output).unwrap()));
+        let status = command.wait().unwrap().code();
+        let rest = rest.recv_timeout(std::time::Duration::from_secs(60)).expect("the child ends");
+        (status, rest.lines().last().unwrap_or_default().to_owned())
+    }
+
+    #[test]
+    fn ctrl_c_gives_the_verdict_so_far() {
+        let violated = "violated: The history is not linearizable.";
+        assert_eq!(endless("linearizable", 90, "INT"), (Some(1), violated.to_owned()));
+        let open = "inconclusive: The check was interrupted.";
+        assert_eq!(endless("serializable", 90, "INT"), (Some(2), open.to_owned()));
+    }
+
+    #[test]
+    fn the_child_ends_with_its_parent() {
+        for signal in ["TERM", "KILL"] {
+            assert_eq!(endless("serializable", 90, signal).0, None);
+        }
+    }
+
+    #[test]
+    fn a_limit_on_processor_time_is_named() {
+        let (status, last) = endless("serializable", 1, "0");
+        assert!(status == Some(2) && last.contains("limit on processor time"), "{last}");
+    }
 }

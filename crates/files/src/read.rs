@@ -12,6 +12,7 @@ use crate::{Diagnostic, Kind, classify};
 /// The part of an input that is read before its kind, and so its limit, is known.
 const HEAD_BYTES: u64 = crate::kind::HEAD_BYTES as u64;
 pub(crate) const GZIP: &[u8] = b"\x1f\x8b";
+const NOT_UTF8: &str = "expected UTF-8 text; save the file as UTF-8";
 const OTHER_COMPRESSIONS: [(&[u8], &str); 5] = [
     (b"PK\x03\x04", "zip"),
     (b"BZh9", "bzip2"),
@@ -89,6 +90,20 @@ impl Input {
     /// # Errors
     /// The file cannot be read or decoded, or has more than `bytes_max` bytes in UTF-8.
     pub fn text(self, bytes_max: usize, what: &str) -> Result<String, Diagnostic> {
+        self.text_or_legacy(bytes_max, what, |_| false)
+    }
+
+    /// Like [`Input::text`], but content that is not Unicode is read as Latin-1 if `accepts` says so of the
+    /// result. That may show letters of other code pages wrongly, but keeps different texts different.
+    ///
+    /// # Errors
+    /// As for [`Input::text`].
+    pub fn text_or_legacy(
+        self,
+        bytes_max: usize,
+        what: &str,
+        accepts: fn(&str) -> bool,
+    ) -> Result<String, Diagnostic> {
         // UTF-16 takes twice the bytes, and a byte-order mark. One more byte shows that the file is too long.
         let limit = 2 * bytes_max as u64 + 3;
         let name = self.name.clone();
@@ -97,11 +112,27 @@ impl Input {
         if bytes.len() as u64 == limit {
             return Err(too_long());
         }
-        let text = text_file::decode(bytes).map_err(|line| {
-            format!("{name}:{line}: expected UTF-8 text; save the file as UTF-8")
-        })?;
+        let text = match String::from_utf8(bytes) {
+            Ok(text) => text_file::decode(text.into_bytes())
+                .map_err(|line| format!("{name}:{line}: {NOT_UTF8}"))?,
+            Err(error) => decode_other(&name, error.as_bytes(), accepts)?,
+        };
         if text.len() > bytes_max { Err(too_long()) } else { Ok(text) }
     }
+}
+
+fn decode_other(name: &str, bytes: &[u8], accepts: fn(&str) -> bool) -> Result<String, Diagnostic> {
+    text_file::decode(bytes.to_vec()).or_else(|line| {
+        let legacy: String = bytes.iter().copied().map(char::from).collect();
+        let legacy = text_file::plain(&legacy);
+        if accepts(&legacy) {
+            return Ok(legacy.into_owned());
+        }
+        let text = text_file::decode_lossy(bytes);
+        let wrong = text.lines().nth(line as usize - 1).unwrap_or_default();
+        let column = wrong.chars().take_while(|c| *c != char::REPLACEMENT_CHARACTER).count();
+        Err(Diagnostic::new(NOT_UTF8).at(name, &text, line, column as u32 + 1))
+    })
 }
 
 fn read_head(source: &mut dyn Read) -> io::Result<Vec<u8>> {

@@ -3,90 +3,153 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use consistency::history_files::{FileError, RUN_FILES, history_in};
+use consistency::Model;
+use consistency::history_files::{FileError, HistoryFile, RUN_FILES, history_in, is_table};
+use files::{Diagnostic, Input, Kind};
+use stdx::conclusion::Conclusion;
 
-use crate::cli::{Diagnostic, input};
+use super::HistoryArguments;
 
 /// Folders are looked into this deep: a store of runs has them by test and time, and clients below.
 const DEPTH_MAX: usize = 5;
 /// More folders of one depth are not looked into.
 const FOLDERS_MAX: usize = 5_000;
 
-/// A history's file, or files.
-#[derive(Clone, PartialEq, Eq)]
+/// The files of one history, or the reason why a folder has none.
+#[derive(PartialEq, Eq)]
 pub(super) struct Source {
-    /// Its name as people read it.
     pub(super) name: String,
-    files: Vec<PathBuf>,
+    files: Result<Vec<PathBuf>, Diagnostic>,
 }
 
-/// The text of a source, with the first line of each file where there are several.
+/// A history that was read.
 pub(super) struct Content {
-    pub(super) text: String,
-    parts: Vec<(u32, String)>,
+    pub(super) name: String,
+    pub(super) file: HistoryFile,
+    parts: Vec<Part>,
+}
+
+/// One of several files that are read as one text: its first line in that text, and its name.
+type Part = (u32, String);
+
+/// The reason why a source gets no check.
+pub(super) enum Unchecked {
+    Empty(String, Conclusion),
+    Bad(Diagnostic),
+}
+
+impl From<Diagnostic> for Unchecked {
+    fn from(error: Diagnostic) -> Self {
+        Unchecked::Bad(error)
+    }
 }
 
 impl Source {
-    /// The history that is meant by what was named.
-    pub(super) fn of(named: &Path) -> Result<Self, Diagnostic> {
-        if named.is_dir() {
-            return in_folder(named);
+    /// The histories at these paths. All clients of a run are one history, whichever of them are named.
+    pub(super) fn all(paths: &[PathBuf]) -> Vec<Self> {
+        let mut sources = Vec::new();
+        for path in paths {
+            let name = path.display().to_string();
+            let source = match folder_of(path).map(in_folder) {
+                Some(Ok(source)) => source,
+                Some(Err(error)) => Source { name, files: Err(error) },
+                None => Source { name, files: Ok(vec![path.clone()]) },
+            };
+            if source.files().len() < 2 || !sources.contains(&source) {
+                sources.push(source);
+            }
         }
-        // One client's part is no history of its own.
-        let is_part = named.file_name().is_some_and(|name| name == "operations.json");
-        let client = named.parent().filter(|_| is_part).unwrap_or(Path::new(""));
-        if client.file_name().is_some_and(|name| name.to_string_lossy().starts_with("client-"))
-            && let Some(run) = client.parent()
-        {
-            let run = if run == Path::new("") { Path::new(".") } else { run };
-            return in_folder(run);
-        }
-        Ok(Source { name: named.display().to_string(), files: vec![named.to_owned()] })
+        sources
     }
 
-    /// True if several files are one history.
-    pub(super) fn has_parts(&self) -> bool {
-        self.files.len() > 1
+    pub(super) fn files(&self) -> &[PathBuf] {
+        self.files.as_deref().unwrap_or_default()
     }
 
-    /// Reads it, if it has at most so many bytes.
-    pub(super) fn read(&self, bytes_max: usize) -> Result<Content, Diagnostic> {
-        let read = |file| {
-            input::read(file, bytes_max, "a history").map_err(
-                |Diagnostic { message: error, .. }| {
-                    let is_large = error.ends_with(" bytes");
-                    Diagnostic::new(if is_large {
-                        error + "; --max-size raises the limit"
-                    } else {
-                        error
-                    })
-                },
-            )
-        };
-        if let [file] = &self.files[..] {
-            return Ok(Content { text: read(file)?, parts: Vec::new() });
+    pub(super) fn read(&self, arguments: &HistoryArguments) -> Result<Content, Unchecked> {
+        let files = self.files.as_ref().map_err(Clone::clone)?;
+        let (mut text, mut parts, mut line, mut misplaced) = (String::new(), Vec::new(), 1, None);
+        for file in files {
+            let input = Input::open(file)?;
+            // The kind only words the error, so a readable history is never refused for its name.
+            misplaced = other_command(&input).filter(|_| arguments.format.is_none());
+            let part = text_of(input, arguments).map_err(|it| misplaced.clone().unwrap_or(it))?;
+            if files.len() == 1 {
+                text = part;
+            } else {
+                parts.push((line, file.display().to_string()));
+                line += part.lines().count() as u32;
+                text.extend(part.lines().flat_map(|line| [line, "\n"]));
+            }
         }
-        let mut content = Content { text: String::new(), parts: Vec::new() };
-        let mut line = 1;
-        for file in &self.files {
-            content.parts.push((line, file.display().to_string()));
-            let text = read(file)?;
-            let text = stdx::text_file::plain(&text);
-            line += text.lines().count() as u32;
-            content.text.extend(text.lines().flat_map(|line| [line, "\n"]));
+        match HistoryFile::read(&text, &arguments.reading(), arguments.bytes_max()) {
+            Ok(file) => Ok(Content { name: self.name.clone(), file, parts }),
+            Err(error) => Err(match (misplaced, error.conclusion()) {
+                (Some(misplaced), _) => Unchecked::Bad(misplaced),
+                (_, Some(conclusion)) => Unchecked::Empty(error.message, conclusion),
+                _ => Unchecked::Bad(self.diagnostic(&error, &text, &parts, arguments)),
+            }),
         }
-        Ok(content)
+    }
+
+    fn diagnostic(
+        &self,
+        error: &FileError,
+        text: &str,
+        parts: &[Part],
+        arguments: &HistoryArguments,
+    ) -> Diagnostic {
+        let mut message = error.message.clone();
+        let subject = arguments.reading().subject.map(|subject| subject.name);
+        if let Some(name) = subject.filter(|name| Model::of_id(name).is_some()) {
+            message += &format!(
+                "; --model {name} is a test of Jepsen: did you mean --consistency-model {name}?"
+            );
+        }
+        let (part, line) = place(parts, error.line);
+        let before = text.split_inclusive('\n').take((error.line - line) as usize);
+        let text = &text[before.map(str::len).sum()..];
+        let excerpt = text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
+        let column = error.column(excerpt).unwrap_or(0);
+        Diagnostic::new(message).at(part.unwrap_or(&self.name), text, line, column)
+    }
+}
+
+fn text_of(input: Input, arguments: &HistoryArguments) -> Result<String, Diagnostic> {
+    input.text_or_legacy(arguments.bytes_max(), "a history", is_table).map_err(|mut error| {
+        if error.message.ends_with(" bytes") {
+            error.message += "; --max-size raises the limit";
+        }
+        error
+    })
+}
+
+/// The error for an input that another command reads.
+fn other_command(input: &Input) -> Option<Diagnostic> {
+    let advice = match input.kind() {
+        Kind::History | Kind::ForeignHistory | Kind::Unknown => return None,
+        Kind::Scenario | Kind::Link | Kind::Export | Kind::Replay => {
+            "; `run --history FILE` writes its history"
+        }
+        Kind::Recording | Kind::ForeignRecording => "; `trace` reads it",
+        Kind::Report | Kind::Picture => "",
+        _ => "; `check` reads it",
+    };
+    let (name, found) = (input.name(), input.kind().description());
+    Some(format!("{name}: expected a history, found {found}{advice}").into())
+}
+
+fn place(parts: &[Part], line: u32) -> (Option<&str>, u32) {
+    match parts.iter().rfind(|(first, _)| *first <= line) {
+        Some((first, name)) => (Some(name), line - first + 1),
+        None => (None, line),
     }
 }
 
 impl Content {
-    /// The file of a line, where there are several, and the line in it.
+    /// The file of a line, where there are several, and the line in that file.
     pub(super) fn place(&self, line: u32) -> (Option<&str>, u32) {
-        let before = self.parts.partition_point(|(first, _)| *first <= line);
-        match before.checked_sub(1).map(|part| &self.parts[part]) {
-            Some((first, name)) => (Some(name), line - first + 1),
-            None => (None, line),
-        }
+        place(&self.parts, line)
     }
 
     /// A line in words.
@@ -96,12 +159,17 @@ impl Content {
             (None, line) => format!("line {line}"),
         }
     }
+}
 
-    /// The problem.
-    pub(super) fn wrong(&self, name: &str, error: &FileError) -> Diagnostic {
-        let (part, line) = self.place(error.line);
-        Diagnostic::new(format!("{}: line {line}: {}", part.unwrap_or(name), error.message))
+/// The folder that a path stands for. One client's file of an etcd run is no history of its own.
+fn folder_of(path: &Path) -> Option<&Path> {
+    if path.is_dir() {
+        return Some(path);
     }
+    let client = path.parent().filter(|_| path.ends_with("operations.json"))?;
+    let is_client = client.file_name()?.to_string_lossy().starts_with("client-");
+    let run = client.parent().filter(|_| is_client)?;
+    Some(if run == Path::new("") { Path::new(".") } else { run })
 }
 
 /// The history that a test left in a folder, or in those below.
@@ -143,7 +211,7 @@ fn in_folder(folder: &Path) -> Result<Source, Diagnostic> {
                 }
                 [] => continue,
             };
-            return Ok(Source { name, files });
+            return Ok(Source { name, files: Ok(files) });
         }
         below.sort();
         // The newest runs come last.

@@ -7,44 +7,32 @@
 use std::fmt::Write;
 
 use consistency::history_files::{
-    AnomalyView, DRAWN_MAX, DrawnBar, Left, PictureView, Recorded, client_name, escaped, label,
-    short, shown,
+    Answered, DRAWN_MAX, DrawnBar, Left, PictureView, Recorded, anomaly, client_name, escaped,
+    label, short, shown,
 };
 use consistency::{Model, Order, Verdict};
+use stdx::conclusion::{Conclusion, Outcome};
+
+use super::{Check, Checked, Content, HistoryArguments, text};
 
 /// The most operations that cannot be ordered and still have a picture of their own.
 const CULPRITS_MAX: usize = 60;
 /// The most lines of an order that are written out.
 const LISTED_MAX: usize = 3_000;
 
-/// One verdict on one history.
-pub(super) struct Judged<'a> {
-    /// The name of the file.
-    pub(super) name: &'a str,
-    /// The history in it.
-    pub(super) recorded: &'a Recorded,
-    /// A line of it in words.
-    pub(super) line: Box<dyn Fn(u32) -> String + 'a>,
-    /// The guarantee asked for, where it is a model.
-    pub(super) model: Option<Model>,
-    /// The verdict.
-    pub(super) verdict: &'a Verdict,
-    /// The anomaly of transactions that it is.
-    pub(super) anomaly: Option<AnomalyView>,
-    /// The verdict in a sentence, and what the history is.
-    pub(super) sentence: String,
-    pub(super) facts: String,
-}
-
 /// The whole page.
-pub(super) fn page(judged: &[Judged<'_>]) -> String {
+pub(super) fn page(
+    histories: &[Checked],
+    conclusion: &Conclusion,
+    arguments: &HistoryArguments,
+) -> String {
     let mut html = String::from(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>",
     );
-    let title = match judged {
-        [only] => only.name.to_owned(),
-        _ => format!("{} verdicts on histories", judged.len()),
+    let title = match histories {
+        [only] => only.content.name.clone(),
+        _ => format!("Verdicts on {} histories", histories.len()),
     };
     html += &escaped(&title);
     html += "</title>\n<style>\n";
@@ -52,12 +40,16 @@ pub(super) fn page(judged: &[Judged<'_>]) -> String {
     html += include_str!("../../../../../www/features/history/cycle.css");
     html += "</style>\n<body>\n";
     let _ = writeln!(html, "<h1>{}</h1>", escaped(&title));
+    paragraph(&mut html, conclusion, &conclusion.to_string());
     html += "<p class=\"key\"><span>operation</span><span class=\"of-point\">takes effect</span>\
              <span class=\"of-open\">never returned</span><span class=\"of-unplaced\">not reached</span>\
              <span class=\"of-culprit\">cannot be ordered</span></p>\n";
     fades(&mut html);
-    for one in judged {
-        section(&mut html, one, judged.len() > 1);
+    for checked in histories {
+        let facts = text::facts(checked, arguments).join(" ");
+        for check in &checked.checks {
+            section(&mut html, &checked.content, check, &facts, histories.len() > 1);
+        }
     }
     html += "<script>\n";
     html += include_str!("script.js");
@@ -65,21 +57,29 @@ pub(super) fn page(judged: &[Judged<'_>]) -> String {
     html
 }
 
+/// A paragraph in the colour of a conclusion, with a capital first letter.
+fn paragraph(html: &mut String, conclusion: &Conclusion, text: &str) {
+    let class = match conclusion.outcome() {
+        Outcome::Holds => "holds",
+        Outcome::Violated => "broken",
+        _ => "",
+    };
+    let (first, rest) = text.split_at_checked(1).unwrap_or(("", text));
+    let _ = writeln!(html, "<p class=\"{class}\">{}</p>", escaped(&(first.to_uppercase() + rest)));
+}
+
 /// One verdict: the sentence, the picture, the order.
-fn section(html: &mut String, judged: &Judged<'_>, has_title: bool) {
-    let Judged { recorded, verdict, line, .. } = judged;
+fn section(html: &mut String, content: &Content, check: &Check, facts: &str, has_title: bool) {
+    let Answered { verdict, finding, further, .. } = &check.answered;
+    let (recorded, line) = (content.file.recorded(), &|line| content.line(line));
+    let model = Model::of_id(&check.name).filter(|_| recorded.subject.invariant.is_none());
     html.push_str("<section>\n");
     if has_title {
-        let _ = writeln!(html, "<h2>{}</h2>", escaped(judged.name));
+        let _ = writeln!(html, "<h2>{}</h2>", escaped(&content.name));
     }
-    let class = match verdict.holds() {
-        Some(true) => "holds",
-        Some(false) => "broken",
-        None => "",
-    };
-    let _ = writeln!(html, "<p class=\"{class}\">{}</p>", escaped(&judged.sentence));
-    let _ = writeln!(html, "<p class=\"soft\">{}</p>", escaped(&judged.facts));
-    if let Some(info) = judged.model.map(Model::info) {
+    paragraph(html, &check.conclusion, &text::sentence(content, check));
+    let _ = writeln!(html, "<p class=\"soft\">{}</p>", escaped(facts));
+    if let Some(info) = model.map(Model::info) {
         let _ = writeln!(
             html,
             "<p class=\"soft\">{}: {} ({})</p>",
@@ -88,7 +88,8 @@ fn section(html: &mut String, judged: &Judged<'_>, has_title: bool) {
             escaped(info.source)
         );
     }
-    if let Some(anomaly) = &judged.anomaly {
+    if let Some(finding) = further.as_ref().or(finding.as_ref()) {
+        let anomaly = anomaly(recorded, finding);
         let also = anomaly.also.map_or(String::new(), |also| format!(" ({also})"));
         let (name, excludes) = (&anomaly.name, anomaly.excludes.join(", "));
         let _ = writeln!(html, "<p class=\"soft\">{name}{also} excludes {excludes}.</p>");
@@ -106,7 +107,7 @@ fn section(html: &mut String, judged: &Judged<'_>, has_title: bool) {
         [order] => &order.records[..],
         _ => &[],
     };
-    let (shown, left) = shown(recorded, judged.model.unwrap_or(Model::Serializable), culprits);
+    let (shown, left) = shown(recorded, model.unwrap_or(Model::Serializable), culprits);
     let is_ordered = !order.is_empty();
     let few: Vec<usize> = culprits.iter().map(|place| *place as usize).collect();
     if (1..=CULPRITS_MAX).contains(&few.len()) && few.len() < shown.len() {
