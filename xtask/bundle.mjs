@@ -43,7 +43,7 @@ const LATER = [
   ...["explore", "share", "course", "editor"].map((name) => `features/${name}/${name}`),
   "features/scenarios/scenario",
   "features/code/code",
-  "features/history/open",
+  "pages/main/open-by-kind",
   "stage/inbox-buttons",
   "features/why/why",
 ].map((name) => join(root, `www/${name}.js`));

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { ready, state } from "./internals.mjs";
-import { assertWorkersDoIt, browser, hold, open, server, showPanel, useBrowser } from "./lib.mjs";
+import { assertWorkersDoIt, browser, drop, hold, open, server, showPanel, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -48,20 +48,6 @@ function ring(count) {
     `{:process ${at} :type :${type} :f :txn :value [[:r ${at} ${found}] [:append ${(at + count - 1) % count} ${100 + at}]]}`;
   const all = (type, found) => Array.from({ length: count }, (_, at) => event(type, found, at));
   return [...all("invoke", "nil"), ...all("ok", "[]")].join("\n");
-}
-
-/** Drops a file onto the page, as a hand does; its content is a text, or a list of bytes. */
-async function drop(page, name, text) {
-  const data = await page.evaluateHandle(
-    ([called, content]) => {
-      const transfer = new DataTransfer();
-      transfer.items.add(new File([typeof content === "string" ? content : new Uint8Array(content)], called));
-      return transfer;
-    },
-    [name, text],
-  );
-  await page.dispatchEvent("#stage", "dragover", { dataTransfer: data });
-  await page.dispatchEvent("#stage", "drop", { dataTransfer: data });
 }
 
 const viewOf = (page) => page.locator("#history");

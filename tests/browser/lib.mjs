@@ -266,3 +266,17 @@ export async function showPanel(page, id) {
   if ((await tab.getAttribute("aria-selected")) !== "true") await tab.click();
   return page.locator(`#panel-${id}`);
 }
+
+/** Drops a file onto the page, as a hand does; its content is a text, or a list of bytes. */
+export async function drop(page, name, text) {
+  const data = await page.evaluateHandle(
+    ([called, content]) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([typeof content === "string" ? content : new Uint8Array(content)], called));
+      return transfer;
+    },
+    [name, text],
+  );
+  await page.dispatchEvent("#stage", "dragover", { dataTransfer: data });
+  await page.dispatchEvent("#stage", "drop", { dataTransfer: data });
+}

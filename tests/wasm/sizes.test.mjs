@@ -16,6 +16,7 @@ const CEILINGS = {
   "part_code.wasm": 136,
   "part_course.wasm": 57,
   "part_design.wasm": 15,
+  "part_input.wasm": 72,
   "part_judge.wasm": 301,
   "part_lanes.wasm": 12,
   "part_explore.wasm": 192,

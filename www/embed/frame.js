@@ -1,6 +1,7 @@
 // The page for a frame: one run that fills it, asked for by the query (or a link in the fragment), and an
 // interface of messages. docs/embedding.md describes both; messages are data, and all are checked.
 
+import { isPlainAddress } from "../lib/query.js";
 import { ATTRIBUTES, readAttributes } from "./attributes.js";
 import { ConsensusPlayground, define, NAME } from "./element.js";
 
@@ -9,6 +10,8 @@ const TEXT_CHARS_MAX = 262_144;
 /** The options that a parent may change after the start. */
 const SETTABLE = new Set(/** @type {string[]} */ ([...ATTRIBUTES]));
 
+// The element reports a failed download.
+if (!isPlainAddress()) await import("./player.js").then((player) => player.repairFrameAddress()).catch(() => {});
 define();
 const run = /** @type {ConsensusPlayground} */ (document.createElement(NAME));
 const query = new URLSearchParams(location.search);

@@ -1,6 +1,7 @@
 // Begins an embedded run: fetches what all of a page share and what the run needs, all at once, and says of it
 // what is known while the core is on its way. Fetched when the first element of a page comes into view.
 
+import { repairAddress } from "../core/address.js";
 import { fetchProtocol, scenarioText, start } from "../core/engine.js";
 import { addWords, fetchWords } from "../i18n/i18n.js";
 import english from "../locale/en.embed.js";
@@ -26,6 +27,8 @@ export function fetchCore() {
   core.catch(() => (core = null));
   return core;
 }
+
+export const repairFrameAddress = () => fetchCore().then(repairAddress);
 
 function fetchStyles() {
   styles ??= embedStyles().then((text) => new CSSStyleSheet().replace(text));

@@ -11,15 +11,9 @@ export function pageSettings() {
   return kept.size > 0 ? `?${kept}` : "";
 }
 
-/** The fragment, decoded: chat programs encode what they pass on, sometimes more than once. */
-export function decodeHash() {
-  let hash = location.hash;
-  for (let round = 0; round < 3 && hash.includes("%"); round++) {
-    try {
-      hash = decodeURIComponent(hash);
-    } catch {
-      return hash;
-    }
-  }
-  return hash;
+/** True for an address with nothing to repair. It spares most visits the code that repairs. */
+export function isPlainAddress() {
+  const isPlain = (/** @type {string} */ part) =>
+    /^(poster=|module=|scenario=protocol\b|([\w/.,=-]*[a-z\d=])?$)/i.test(part.replaceAll("%2F", "/"));
+  return /^(#[vs]\d+\.|$)/.test(location.hash) && location.search.slice(1).split("&").every(isPlain);
 }

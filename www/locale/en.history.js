@@ -40,6 +40,14 @@ export default {
   "consistency.none": "There is nothing to check: {why}.",
   "consistency.failed": "The check broke off: {why}",
   "consistency.unreadable": "{name} cannot be read: {why}",
+  "file.chapter": "{name} is a chapter of a course. Check it with the command check.",
+  "file.document": "{name} is a document, not a single run. Check its runs with the command check.",
+  "file.report": "{name} is the report on a history. Open it in a browser tab, or drop the history itself.",
+  "file.picture": "{name} is a picture. To open its run, drop a link or the exported JSON.",
+  "file.unknown": "{name} is no scenario, source code, module, link, exported run, history or recording.",
+  "file.asHistory": "Read it as a history",
+  "file.tooLarge": "{name} is larger than {most} MB.",
+  "file.otherPage": "{name} links to another page of the playground. Paste the link into the address bar.",
   "consistency.isTrace":
     "{name} is a recorded run. Open it in programs.html of the full site, or with the command trace.",
   "consistency.noHistory":

@@ -133,6 +133,7 @@ export default {
   "error.place": "line {line}, column {column}",
   "error.nothingOpened": "Nothing else was opened in its place.",
   "error.notALink": "The address ends in something that is no playground link.",
+  "error.noStep": "“at={at}” in the address is no step number, so it was ignored.",
   "error.noScenario": "There is no scenario “{id}”.",
   "error.openDefault": "Open the default scenario",
   "error.restore": "Back to my last run",

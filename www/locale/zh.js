@@ -130,6 +130,7 @@ export default {
   "error.place": "第 {line} 行，第 {column} 列",
   "error.nothingOpened": "没有打开别的内容来代替它。",
   "error.notALink": "地址末尾的内容不是有效的分享链接。",
+  "error.noStep": "地址中的“at={at}”不是步数，已忽略。",
   "error.noScenario": "没有名为“{id}”的场景。",
   "error.openDefault": "打开默认场景",
   "error.restore": "回到我上次的运行",

@@ -137,10 +137,10 @@ export class SavedRuns {
     page.playback.invite(false);
   }
 
-  /** Says that the latest run is saved, with a button that opens it. */
-  offerLatest() {
+  /** Says that the latest run is saved, with a button that opens it. @param {string} [except] a run's name */
+  offerLatest(except) {
     const { page } = this;
-    const [latest] = this.list();
+    const latest = this.list().find(({ name }) => name !== except);
     if (!latest) return;
     page.toast(page.t("toast.ownWorkKept"), "info", {
       words: page.t("header.lastSession"),

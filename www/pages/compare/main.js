@@ -2,6 +2,7 @@
 // address asks for.
 
 import { h } from "../../lib/dom.js";
+import { repairAddress } from "../../core/address.js";
 import { applyLanguage, fetchWords, attachTranslator } from "../../i18n/i18n.js";
 import { yieldToBrowser } from "../../run/page.js";
 import { popoverIsOpen } from "../../ui/popover.js";
@@ -79,6 +80,7 @@ async function boot() {
 
   async function openAddress() {
     try {
+      await repairAddress();
       const asked = readAddress(page);
       if (asked === null) return await openDefault();
       if ("readyId" in asked) {

@@ -3,7 +3,6 @@
 
 import { AT_MS } from "../../core/action-rows.js";
 import { pageAddress } from "../../lib/root.js";
-import { decodeHash } from "../../lib/query.js";
 import { READY } from "./ready.js";
 
 /** @typedef {import("./comparison.js").Comparison} Comparison */
@@ -20,7 +19,7 @@ const BEYOND_MS = 60_000;
  */
 export function readAddress(page) {
   const query = new URLSearchParams(location.search);
-  const link = decodeHash();
+  const link = location.hash;
   if (/^#?v\d+\./.test(link)) {
     const settings = Object.fromEntries(
       [...query].flatMap(([name, value]) => (name.startsWith(SETTING) ? [[name.slice(SETTING.length), value]] : [])),

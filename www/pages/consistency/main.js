@@ -6,7 +6,7 @@ import { createBands, onPlaybackKey } from "../../features/bands/bands.js";
 import { FigurePage, sentence } from "../../features/bands/page.js";
 import { applyLanguage, fetchWords } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
-import { decodeHash } from "../../lib/query.js";
+import { repairAddress } from "../../core/address.js";
 import { applyTheme } from "../../lib/theme.js";
 import { createErrorDialog } from "../../ui/error-dialog.js";
 import { createToasts } from "../../ui/toast.js";
@@ -46,7 +46,10 @@ async function boot() {
   createBands(part("consistency"), page);
   document.addEventListener("keydown", (event) => onPlaybackKey(page, event));
   page.on("open", () => document.body.classList.add("ready"));
-  const openAddress = () => page.open(decodeHash()).catch(showError);
+  const openAddress = () =>
+    repairAddress()
+      .then(() => page.open(location.hash))
+      .catch(showError);
   window.addEventListener("hashchange", openAddress);
   await openAddress();
 }

@@ -1,8 +1,9 @@
 // The page's address. It opens what the address names, and follows the run: a short name for a built-in scenario, a
 // link otherwise. So a reload, the browser's back button and a copied address all lead to the run.
 
+import { repairAddress } from "../../core/address.js";
 import { isCoreError } from "../../core/errors.js";
-import { decodeHash, pageSettings } from "../../lib/query.js";
+import { isPlainAddress, pageSettings } from "../../lib/query.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -40,14 +41,16 @@ async function openFromAddress(app, overlays) {
   if (saved && location.hash.length > 1 === saved.link.length > 0) {
     await savedRuns.restore(saved);
     if (resumes) playback.play();
-  } else if (/^[#\s<(]*v\d+\./.test(decodeHash())) await run.openLink(decodeHash());
+  } else if (/^#v\d+\./.test(location.hash)) await run.openLink(location.hash);
   else if (query.has("protocol")) await run.openQuery(location.search);
   else if (lesson) {
     const step = Number(query.get("step"));
     await (await overlays.load()).openLesson(app, lesson, Number.isInteger(step) && step > 0 ? step - 1 : 0);
   } else if (id) {
     const hasStep = /^\d{1,6}$/.test(at);
-    if (!(await run.openScenario(id, hasStep ? Number(at) : null)) || !hasStep) return;
+    if (!(await run.openScenario(id, hasStep ? Number(at) : null))) return;
+    if (at && !hasStep) app.toast(app.t("error.noStep", { at }), "bad");
+    if (!hasStep) return;
     if (resumes) playback.play();
     else playback.invite();
   } else if (location.hash.length > 1) throw { kind: "link", code: "not-a-link", message: app.t("error.notALink") };
@@ -123,6 +126,8 @@ export function followAddress(app, overlays, onError) {
     known = location.href;
     isOriginal = false;
     navigations++;
+    if (!isPlainAddress()) await repairAddress();
+    known = location.href;
     await openFromAddress(app, overlays).catch((error) => (isCoreError(error) ? onError(error) : app.fail(error)));
     navigations--;
     if (/[?&]gallery\b/.test(location.search)) overlays.open((all) => all.gallery(app, null, onError));

@@ -2,7 +2,7 @@
 
 import { h } from "../../lib/dom.js";
 import { saveFile } from "../../lib/save.js";
-import { textOf } from "../../lib/handover.js";
+import { textOf, unpacked } from "../../lib/file-text.js";
 import { DONE, inSlices } from "../../run/slices.js";
 import { button, onSubmit } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
@@ -39,12 +39,13 @@ export function chooseFile(run) {
 export async function openFile(run, file, expression) {
   const { name } = file;
   if (run.isLive) return run.toast(run.t("programs.isLive"), "bad");
-  if (file.size > BYTES_MAX) return run.toast(run.t("programs.tooLarge", { name, most: BYTES_MAX >> 20 }), "bad");
   const recording = new Recording();
   const ticket = ++opened;
   const isObsolete = () => ticket !== opened;
   try {
-    const text = await textOf(file);
+    const content = await unpacked(file, BYTES_MAX);
+    if (content.size > BYTES_MAX) return run.toast(run.t("programs.tooLarge", { name, most: BYTES_MAX >> 20 }), "bad");
+    const text = await textOf(content);
     if (!/\S/.test(text)) return run.toast(run.t("programs.empty", { name }), "bad");
     const isOurs = /^\s*\{\s*"trace":\s*\d/.test(text);
     const lines = isOurs ? withWholeLines(text) : await traces({ name: "convert", text, option: expression });

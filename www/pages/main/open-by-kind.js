@@ -1,0 +1,119 @@
+// Opens a file or folder with the feature for its kind, which the core decides.
+
+import { assignmentOf, fileKind, routeOf } from "../../../pkg/consensus_playground.js";
+import { callCoreAsync } from "../../core/engine.js";
+import { isCoreError, whyOf } from "../../core/errors.js";
+import { closeHistory, FILE_BYTES_MAX, historyIn, openHistory, prepare } from "../../features/history/open.js";
+import { textOf, unpacked } from "../../lib/file-text.js";
+import { DROPPED, exchange } from "../../lib/handover.js";
+import { pageSettings } from "../../lib/query.js";
+import { SITE } from "../../lib/root.js";
+import { manualOffer } from "../../ui/manual.js";
+
+/** @typedef {import("../../run/app.js").App} App */
+
+const HEAD_BYTES = 1 << 18;
+/** A larger file would not fit in the browser's storage as a draft. */
+const DRAFT_CHARS_MAX = 1 << 18;
+const OWN_PROTOCOL = "protocol written\n";
+
+/** Counts the files: one that is read slowly must not replace a later one. */
+let opened = 0;
+
+/** @param {App} app @param {File | FileSystemDirectoryEntry} dropped */
+export async function openByKind(app, dropped) {
+  const [{ name }, ticket] = [dropped, ++opened];
+  try {
+    await prepare(app);
+    const packed = dropped instanceof File ? dropped : await historyIn(dropped);
+    if (!packed) return app.toast(app.t("consistency.noHistory", { name }), "bad", manualOffer(app, "histories"));
+    const file = await unpacked(packed, FILE_BYTES_MAX);
+    const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
+    const kind = await callCoreAsync(() => fileKind(file.name, head));
+    const isRead = kind !== "module" && kind !== "recording" && file.size <= FILE_BYTES_MAX;
+    const text = isRead ? await textOf(file) : null;
+    if (ticket !== opened) return;
+    if (kind === "module") await (await import("./modules.js")).openModule(app, file);
+    else if (kind === "recording") await openRecording(app, packed);
+    else if (kind === "history") openHistory(app, file.name, text);
+    else if (text === null) app.toast(app.t("file.tooLarge", { name, most: FILE_BYTES_MAX >> 20 }), "bad");
+    else await openText(app, kind, file.name, text);
+  } catch (error) {
+    app.toast(app.t("consistency.unreadable", { name, why: whyOf(app, error) }), "bad");
+  }
+}
+
+/** @param {App} app @param {string} kind @param {string} name @param {string} text */
+async function openText(app, kind, name, text) {
+  const hadWork = app.run.isModified;
+  let isOpen = false;
+  if (kind === "scenario") isOpen = await openScenario(app, name, text);
+  else if (kind === "source" || kind === "task") isOpen = await openSource(app, text, kind === "task");
+  else if (kind === "run" || kind === "document") isOpen = await openRun(app, name, text);
+  else if (kind === "chapter" || kind === "report" || kind === "picture")
+    app.toast(app.t(`file.${kind}`, { name }), "bad");
+  else {
+    // The history's reader names the line at which a damaged file goes wrong.
+    const offer = { words: app.t("file.asHistory"), run: () => openHistory(app, name, text) };
+    app.toast(app.t("file.unknown", { name }), "bad", offer);
+  }
+  if (!isOpen) return;
+  closeHistory();
+  if (hadWork) app.savedRuns.offerLatest(app.savedRuns.name);
+}
+
+/** @param {App} app @param {string} name @param {string} text */
+async function openScenario(app, name, text) {
+  try {
+    return await app.run.openText(text);
+  } catch (error) {
+    if (!isCoreError(error) || !error.line) throw error;
+    const message = app.t("history.badScenario", { name, line: error.line, why: app.say(error.message) });
+    app.toast(message, "bad", manualOffer(app, "scenarios"));
+    return false;
+  }
+}
+
+/** Opens a new run, so that the former one keeps its draft. @param {App} app @param {string} text @param {boolean} isTask */
+async function openSource(app, text, isTask) {
+  const source = text.replace(/\r\n?/g, "\n");
+  try {
+    const task = isTask ? await callCoreAsync(() => assignmentOf(source)) : null;
+    if (!(await app.run.openText(task?.scenario ?? `${OWN_PROTOCOL}program\n${source}`, { plays: false })))
+      return false;
+  } catch (error) {
+    if (!isCoreError(error) || source.length > DRAFT_CHARS_MAX) throw error;
+    // The editor marks the mistakes of a draft.
+    if (!(await app.run.openText(OWN_PROTOCOL, { plays: false }))) return false;
+    app.savedRuns.setDraft("protocol", source);
+    app.emit("restored");
+  }
+  app.panels.show("protocol");
+  return true;
+}
+
+/** @param {App} app @param {string} name @param {string} text */
+async function openRun(app, name, text) {
+  const [way, value] = await callCoreAsync(() => routeOf(name, text));
+  if (way === "link") return app.run.openLink(value);
+  if (way === "text") return openScenario(app, name, value);
+  app.savedRuns.save();
+  if (way === "query") {
+    closeHistory();
+    history.pushState(null, "", value + pageSettings().replace("?", "&"));
+    dispatchEvent(new PopStateEvent("popstate"));
+  } else if (way !== "page") app.toast(app.t("file.document", { name }), "bad");
+  else if (hasOtherPages()) location.assign(`${SITE}${value}`);
+  else app.toast(app.t("file.otherPage", { name }), "bad");
+  return false;
+}
+
+/** False for the playground as one file. */
+const hasOtherPages = () => SITE?.origin === location.origin;
+
+/** @param {App} app @param {File} file */
+async function openRecording(app, file) {
+  if (!hasOtherPages()) return app.toast(app.t("consistency.isTrace", { name: file.name }), "bad");
+  await exchange(file);
+  location.assign(`${SITE}programs.html${pageSettings()}${DROPPED}`);
+}
