@@ -1942,7 +1942,7 @@ class: string,
  */
 why: string,
 /**
- * `bad` for an anomaly or a deadlock that lasts, `open` until all transactions have ended.
+ * `bad` for an anomaly or a deadlock that lasts, `settled` only if serializability holds.
  */
 state: CellState,
 /**
