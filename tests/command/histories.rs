@@ -308,12 +308,12 @@ mod stopped {
 
     use super::*;
 
-    /// Checks `first`, then `causal` with 40^40 choices of writers. Sends a signal after the first verdict.
+    /// Checks `first`, then `causal` with 20^40 choices of writers. Sends a signal after the first verdict.
     /// The output ends only when the child is gone too.
     fn endless(first: &str, seconds: u32, signal: &str) -> (Option<i32>, String) {
-        let rows =
-            (0..80).map(|turn| format!("A,{turn},{turn},{}\n", ["read,,1", "write,1,"][turn % 2]));
-        let text = "client,call,return,do,value,found\n".to_owned() + &rows.collect::<String>();
+        let rows = ["A,read,,1", "B,read,,2", "A,write,2,", "B,write,1,"];
+        let rows = (0..80).map(|turn| format!("{turn},{turn},{}\n", rows[turn % 4]));
+        let text = "call,return,client,do,value,found\n".to_owned() + &rows.collect::<String>();
         let folder = Folder::new("endless", &[("history.csv", &text)]);
         let mut command = Command::new("sh")
             .args(["-c", &format!("ulimit -t {seconds} && exec \"$@\""), "sh"])

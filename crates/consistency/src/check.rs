@@ -28,8 +28,10 @@ const LONGEST_STEPS: u64 = 20_000;
 /// Up to so many operations a search is quick, and finds the very first violation.
 pub(super) const SHORT_MAX: usize = 64;
 /// The orders without progress before the first window is tried, and the most steps for one window.
-const PATIENCE: u64 = 256;
+const PATIENCE: u64 = 1024;
 const WINDOW_STEPS: u64 = 500_000;
+/// After so many choices of writers have failed, the check tries whether all fail for one reason.
+const FAILURES_BEFORE_COMMON: u64 = 16;
 /// The cost of compiling or copying one operation, in steps.
 pub(super) const OPERATION_STEPS: u64 = 6;
 
@@ -66,8 +68,10 @@ pub(super) struct Check {
     sources: Vec<Source>,
     choice: Choice,
     at: usize,
-    /// True from the second choice on.
-    is_repeated: bool,
+    /// The number of choices that failed.
+    failures: u64,
+    /// The next choice, while the views are tried without any.
+    postponed: Option<Choice>,
     /// A read of an outdated or unwritten value, so that no order has to be sought.
     stale: Option<StaleRead>,
     /// A stretch of the present part that has no order.
@@ -178,7 +182,8 @@ pub(super) fn prepare(
         choice,
         at,
         purpose,
-        is_repeated: false,
+        failures: 0,
+        postponed: None,
         stale,
         window: None,
         clash: None,
@@ -243,7 +248,11 @@ impl Check {
     pub fn advance(&mut self, model: Model, steps: &mut u64, limits: Limits) -> Option<Verdict> {
         loop {
             let Some(part) = self.parts.get(self.at) else {
-                return Some(Verdict::Holds(self.witness()));
+                let Some(choice) = self.postponed.take() else {
+                    return Some(Verdict::Holds(self.witness()));
+                };
+                (self.choice, self.at, self.orders) = (choice, 0, Vec::new());
+                continue;
             };
             let viewer = match part {
                 Part::View(process) => Some(self.compiled.processes[*process as usize]),
@@ -335,9 +344,14 @@ impl Check {
                 Found::Memory => return Some(Verdict::GaveUp("the limit of memory was reached")),
                 Found::None => {
                     if self.stale.is_none()
+                        && self.postponed.is_none()
                         && let Some(next) = views::next_choice(&self.sources, &self.choice)
                     {
-                        (self.choice, self.is_repeated) = (next, true);
+                        (self.choice, self.failures) = (next, self.failures + 1);
+                        if self.failures == FAILURES_BEFORE_COMMON {
+                            let common = views::common_choice(&self.sources);
+                            self.postponed = Some(std::mem::replace(&mut self.choice, common));
+                        }
                         self.at = 0;
                         self.orders.clear();
                         *steps = steps.saturating_sub(1);
@@ -362,7 +376,7 @@ impl Check {
         let is_extra = matches!(self.purpose, Purpose::Extra(_));
         let count = self.compiled.ops.len();
         let cost = match self.parts[self.at].places() {
-            _ if !is_extra && !self.is_repeated => 0,
+            _ if !is_extra && self.failures == 0 => 0,
             Some(places) => places.len() as u64 * OPERATION_STEPS,
             None => count as u64 * OPERATION_STEPS + relation::cost(count),
         };
@@ -398,7 +412,7 @@ impl Check {
         steps: &mut u64,
         limits: Limits,
     ) -> Option<Window> {
-        const STEPS_PER_ORDER: u64 = 128;
+        const STEPS_PER_ORDER: u64 = 32;
         let places = self.parts[self.at].places()?;
         let margin = (stuck.patience / PATIENCE).ilog2() as usize / 2 + 1;
         let window = window::around(&self.compiled, places, stuck.frontier, margin)?;

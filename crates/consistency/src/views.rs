@@ -219,6 +219,11 @@ fn hidden(step: &KeyAct) -> Option<KeyAct> {
     Some(KeyAct { key: step.key, act })
 }
 
+/// The part that all choices share: a read with several possible writers gets none.
+pub(super) fn common_choice(sources: &[Source]) -> Choice {
+    sources.iter().map(|source| if source.writers.len() == 1 { 0 } else { u32::MAX }).collect()
+}
+
 /// The next choice, counting up; `None` after the last.
 pub(super) fn next_choice(sources: &[Source], choice: &Choice) -> Option<Choice> {
     let mut next = choice.clone();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use consistency::history_files::{BYTES_MAX, Checker, HistoryFile, Reading, write};
+use consistency::history_files::{BYTES_MAX, Checker, HistoryFile, Reading, read, write};
 use consistency::{Answer, Command, History, Limits, Model, Object, Record, Value, Verdict, judge};
 use stdx::stable_hash::scramble;
 
@@ -139,17 +139,23 @@ fn the_models_that_are_found_to_hold_do_hold_when_requested() {
     assert!(found > 10, "{found}");
 }
 
+/// The causal verdict on clients that repeat these rows, so that each read has several possible writers.
+fn causal(rows: &[&str], count: usize, steps: u64) -> Option<bool> {
+    let rows = rows.iter().cycle().take(count).enumerate();
+    let rows: String = rows.map(|(turn, row)| format!("{turn},{turn},{row}\n")).collect();
+    let history =
+        read(&format!("call,return,client,do,value,found\n{rows}"), None, None).unwrap().history;
+    judge(&history, Object::Register, Model::Causal, Limits { steps, ..Limits::default() }).holds()
+}
+
 #[test]
 fn each_choice_of_writers_costs_the_steps_of_its_relation() {
-    // The first read precedes every write in its own session, so each of the 6^6 choices fails at once.
-    let one: Value = Some("1".into());
-    let record = |turn: u64| {
-        let command =
-            if turn.is_multiple_of(2) { Command::Read } else { Command::Write(one.clone()) };
-        let (answer, returned) = (apply(&one, &command).1, Some(2 * turn + 1));
-        Record { client: 0, session: 0, key: "".into(), command, answer, call: 2 * turn, returned }
-    };
-    let history = History { records: (0..12).map(record).collect(), ..History::default() };
-    let limits = Limits { steps: 200_000, ..Limits::default() };
-    assert_eq!(judge(&history, Object::Register, Model::Causal, limits).holds(), None);
+    // Each client's first read needs a write of the other, so all 3^6 choices have a cycle.
+    let rows = ["A,read,,1", "B,read,,2", "A,write,2,", "B,write,1,"];
+    assert_eq!([20_000, 200_000].map(|steps| causal(&rows, 12, steps)), [None, Some(false)]);
+}
+
+#[test]
+fn a_violation_that_all_choices_share_is_found_without_trying_them() {
+    assert_eq!(causal(&["A,read,,1", "A,write,1,"], 70, 200_000), Some(false));
 }
