@@ -286,7 +286,10 @@ impl Check {
                             Direct::General => {}
                         }
                     }
-                    if is_certain && self.purpose != Purpose::Shown {
+                    if is_certain
+                        && self.purpose != Purpose::Shown
+                        && self.compiled.ops.len() > SHORT_MAX
+                    {
                         return Some(Verdict::Violated(Violation::default()));
                     }
                     if !self.pay_for_problem(steps) {

@@ -12,7 +12,7 @@
 
 use super::compile::{Compiled, OPEN};
 use super::direct::Direct;
-use super::machine::Act;
+use super::machine::{Act, Whole};
 use stdx::compact_sort;
 
 /// Beside the place of a cluster: that it is a forward one.
@@ -37,11 +37,13 @@ pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
     // Value and whether it was read, as one number; the place.
     let mut found: Vec<(u64, u32)> = Vec::with_capacity(places.len());
     for place in places {
-        let [step] = ops[*place as usize].steps[..] else { return Direct::General };
+        let op = &ops[*place as usize];
+        let [step] = op.steps[..] else { return Direct::General };
         match step.act {
-            _ if step.key != key => return Direct::General,
+            _ if step.key != key || op.whole == Whole::Refused => return Direct::General,
             Act::Write(value) => found.push((u64::from(value) * 2, *place)),
-            Act::Read(value) => found.push((u64::from(value) * 2 + 1, *place)),
+            // The read of an open transaction need not have happened.
+            Act::Read(value) if op.required => found.push((u64::from(value) * 2 + 1, *place)),
             _ => return Direct::General,
         }
     }

@@ -50,7 +50,7 @@ pub(super) fn is_of_one_value(compiled: &Compiled, places: &[u32]) -> bool {
     !places.is_empty() && places.iter().all(is_plain)
 }
 
-/// `writers` has the write of each value that returns last. All keys share it, so entries of others are skipped.
+/// `writers` has the write of each value that returns last. Entries of other keys are skipped.
 fn first_of_key(
     compiled: &Compiled,
     places: &[u32],
